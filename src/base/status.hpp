@@ -30,20 +30,20 @@ struct Status {
 };
 
 // A value or the reason why there is none. Our own code throws nothing.
-template <typename T>
+template <typename T, typename Reason = Status>
 class Result {
  public:
   Result(T value) : value_(std::move(value)) {}          // NOLINT(google-explicit-constructor)
-  Result(Status status) : status_(std::move(status)) {}  // NOLINT(google-explicit-constructor)
+  Result(Reason status) : status_(std::move(status)) {}  // NOLINT(google-explicit-constructor)
 
   bool ok() const { return value_.has_value(); }
-  const Status& status() const { return status_; }
+  const Reason& status() const { return status_; }
   T& value() { return *value_; }
   const T& value() const { return *value_; }
 
  private:
   std::optional<T> value_;
-  Status status_;
+  Reason status_;
 };
 
 // How far a long operation has come, in a unit of its own. Worker threads add to it while another

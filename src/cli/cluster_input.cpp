@@ -117,7 +117,7 @@ SnapshotInputs InputOptions::effective() const {
   return chosen;
 }
 
-std::variant<Snapshot, Failure> InputOptions::read(Semantics semantics) const {
+Result<Snapshot, Failure> InputOptions::read(Semantics semantics) const {
   const SnapshotInputs chosen = effective();
   Snapshot snapshot = [&] {
     ProgressLine line("reading", true, chosen.files.empty() ? kSilentKubectl : "");
@@ -149,8 +149,8 @@ bool input_comes() {
   return !silent && ioctl(STDIN_FILENO, FIONREAD, &bytes) == 0 && bytes > 0;
 }
 
-std::variant<PodQuery, Failure> InputOptions::query(bool taken) const {
-  if (std::optional<Failure> failure = check(taken)) return std::move(*failure);
+Result<PodQuery, Failure> InputOptions::query(bool taken) const {
+  RETURN_IF_FAILED(check(taken));
   const Result<LabelQuery> labels = LabelQuery::parse(selector);
   if (!labels.ok()) return Failure{ExitCode::kUsage, {"--selector: " + labels.status().message}};
   // As in kubectl, both flags together mean all namespaces.
@@ -201,7 +201,7 @@ void ConfigOptions::define(CLI::App& app) {
              ->group("Configuration"));
 }
 
-std::variant<SchedulerConfig, Failure> ConfigOptions::load(Semantics semantics) const {
+Result<SchedulerConfig, Failure> ConfigOptions::load(Semantics semantics) const {
   if (file.empty()) return load_scheduler_config("", semantics);
   const Result<std::string> read = read_text_file(file);
   if (!read.ok()) return Failure{ExitCode::kUnreadable, {read.status().message}};
@@ -230,8 +230,8 @@ std::variant<SchedulerConfig, Failure> ConfigOptions::load(Semantics semantics) 
   return failure;
 }
 
-std::variant<const schedule::Profile*, Failure> ConfigOptions::profile_of(
-    const SchedulerConfig& config, const SnapshotPod& pod) const {
+Result<const schedule::Profile*, Failure> ConfigOptions::profile_of(const SchedulerConfig& config,
+                                                                    const SnapshotPod& pod) const {
   if (config.bare_args && !profile.empty()) return no_profiles();
   if (config.bare_args) return &config.profiles.front();
   const std::string& wanted = profile.empty() ? pod.scheduler_name : profile;
@@ -244,7 +244,7 @@ std::variant<const schedule::Profile*, Failure> ConfigOptions::profile_of(
   return no_profile(problem, config);
 }
 
-std::variant<const schedule::Profile*, Failure> ConfigOptions::only_profile(
+Result<const schedule::Profile*, Failure> ConfigOptions::only_profile(
     const SchedulerConfig& config) const {
   if (config.bare_args && !profile.empty()) return no_profiles();
   for (const schedule::Profile& candidate : config.profiles) {
@@ -317,21 +317,16 @@ std::optional<Failure> unreadable(const std::vector<Finding>& findings) {
   return failure;
 }
 
-std::variant<ClusterInput, Failure> read_cluster(const InputOptions& input,
-                                                 const ConfigOptions& config, Semantics semantics) {
-  const auto query = input.query(config.file == "-");
-  if (const auto* failure = std::get_if<Failure>(&query)) return *failure;
-  const auto& loaded = keep(config.load(semantics));
-  if (const auto* failure = std::get_if<Failure>(&loaded)) return *failure;
-  const auto& snapshot = keep(input.read(semantics));
-  if (const auto* failure = std::get_if<Failure>(&snapshot)) return *failure;
-  if (std::get<Snapshot>(snapshot).nodes.empty()) return no_nodes(input.inputs);
-  const auto& profiles = std::get<SchedulerConfig>(loaded);
-  if (config.profile.empty() && !profiles.bare_args) {
-    note_idle_profiles(config.file, profiles.profiles, std::get<Snapshot>(snapshot));
+Result<ClusterInput, Failure> read_cluster(const InputOptions& input, const ConfigOptions& config,
+                                           Semantics semantics) {
+  ASSIGN_OR_RETURN(query, input.query(config.file == "-"));
+  ASSIGN_OR_RETURN(loaded, keep_until_exit(config.load(semantics)));
+  ASSIGN_OR_RETURN(snapshot, keep_until_exit(input.read(semantics)));
+  if (snapshot.nodes.empty()) return no_nodes(input.inputs);
+  if (config.profile.empty() && !loaded.bare_args) {
+    note_idle_profiles(config.file, loaded.profiles, snapshot);
   }
-  return ClusterInput{&std::get<SchedulerConfig>(loaded), &std::get<Snapshot>(snapshot),
-                      std::get<PodQuery>(query)};
+  return ClusterInput{&loaded, &snapshot, query};
 }
 
 void note_idle_profiles(const std::string& name, const std::vector<schedule::Profile>& profiles,
@@ -350,7 +345,7 @@ void note_idle_profiles(const std::string& name, const std::vector<schedule::Pro
 
 SnapshotCluster& keep_cluster(const Snapshot& snapshot,
                               const std::vector<const SnapshotPod*>& asked) {
-  SnapshotCluster& cluster = keep(SnapshotCluster(snapshot, asked));
+  SnapshotCluster& cluster = keep_until_exit(SnapshotCluster(snapshot, asked));
   warn_of_lost_pods(cluster.lost_pods());
   return cluster;
 }
@@ -362,9 +357,8 @@ std::vector<std::string> pod_names(const std::vector<std::string>& words) {
   return names;
 }
 
-std::variant<const SnapshotPod*, Failure> choose_pod(const Snapshot& snapshot,
-                                                     const PodQuery& query,
-                                                     const std::string& name) {
+Result<const SnapshotPod*, Failure> choose_pod(const Snapshot& snapshot, const PodQuery& query,
+                                               const std::string& name) {
   if (name.empty()) {
     const auto unplaced = find_unplaced_pods(snapshot, query);
     if (unplaced.size() == 1) return unplaced.front();

@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include <CLI/CLI.hpp>
 #include <optional>
 #include <string>
 #include <utility>
-#include <variant>
 #include <vector>
 
 #include "cli/command.hpp"
@@ -47,9 +45,9 @@ struct InputOptions {
   // standard input.
   std::optional<Failure> check(bool taken = false) const;
   // Nodes and pods; warnings go to stderr.
-  std::variant<Snapshot, Failure> read(Semantics semantics) const;
+  Result<Snapshot, Failure> read(Semantics semantics) const;
   // Includes check().
-  std::variant<PodQuery, Failure> query(bool taken = false) const;
+  Result<PodQuery, Failure> query(bool taken = false) const;
 };
 
 // The pods for a command: the words after it, or --pod.
@@ -75,18 +73,18 @@ struct ConfigOptions {
   void define(CLI::App& app);
 
   // Without -c it has kube-scheduler's defaults.
-  std::variant<SchedulerConfig, Failure> load(Semantics semantics) const;
+  Result<SchedulerConfig, Failure> load(Semantics semantics) const;
   // The profile that places the pod.
-  std::variant<const schedule::Profile*, Failure> profile_of(const SchedulerConfig& config,
-                                                             const SnapshotPod& pod) const;
+  Result<const schedule::Profile*, Failure> profile_of(const SchedulerConfig& config,
+                                                       const SnapshotPod& pod) const;
   // The profile of --profile, or the only one.
-  std::variant<const schedule::Profile*, Failure> only_profile(const SchedulerConfig& config) const;
+  Result<const schedule::Profile*, Failure> only_profile(const SchedulerConfig& config) const;
 };
 
 // Keeps a value until the process ends. Destroying the objects of a cluster one by one at the end
 // of a command would take a tenth of its time.
 template <typename T>
-T& keep(T value) {
+T& keep_until_exit(T value) {
   static std::vector<T*>& kept = *new std::vector<T*>;
   kept.push_back(new T(std::move(value)));
   return *kept.back();
@@ -101,8 +99,8 @@ struct ClusterInput {
   const Snapshot* snapshot = nullptr;
   PodQuery query;
 };
-std::variant<ClusterInput, Failure> read_cluster(const InputOptions& input,
-                                                 const ConfigOptions& config, Semantics semantics);
+Result<ClusterInput, Failure> read_cluster(const InputOptions& input, const ConfigOptions& config,
+                                           Semantics semantics);
 
 // Logs which profiles of the configuration `name` are not used by any pod, so that they do not
 // affect the answer.
@@ -120,9 +118,8 @@ std::vector<std::string> pod_names(const std::vector<std::string>& words);
 
 // The pod that `name` stands for; "" is the only pod without a node. If the name is unknown or
 // ambiguous, the error lists the candidates.
-std::variant<const SnapshotPod*, Failure> choose_pod(const Snapshot& snapshot,
-                                                     const PodQuery& query,
-                                                     const std::string& name);
+Result<const SnapshotPod*, Failure> choose_pod(const Snapshot& snapshot, const PodQuery& query,
+                                               const std::string& name);
 
 // " in namespace shop matching the selector app=web", or a part of it, depending on the query.
 std::string query_text(const PodQuery& query);

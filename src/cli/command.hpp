@@ -4,11 +4,12 @@
 #include <CLI/CLI.hpp>
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
-#include <variant>
 #include <vector>
 
+#include "base/status.hpp"
 #include "core/semantics.hpp"
 #include "report/table.hpp"
 
@@ -37,7 +38,22 @@ struct Failure {
 };
 
 // The exit status of a command that has an answer, or why it failed.
-using Outcome = std::variant<ExitCode, Failure>;
+using Outcome = Result<ExitCode, Failure>;
+
+// The way out of a command: these pass a failure to the caller, and program.cpp prints it.
+
+// Declares `name` as a reference to the value of a Result, or returns its failure. The value lives
+// until the end of the block.
+#define ASSIGN_OR_RETURN(name, result)                    \
+  auto&& name##_result = (result);                        \
+  if (!name##_result.ok()) return name##_result.status(); \
+  auto& name = name##_result.value()
+
+// Returns the failure in a std::optional, if there is one.
+#define RETURN_IF_FAILED(check)                                        \
+  do {                                                                 \
+    if (const std::optional<Failure> failed = (check)) return *failed; \
+  } while (false)
 
 // One run of the program: what all subcommands share.
 struct Invocation {

@@ -77,22 +77,19 @@ class CompareCommand final : public Command {
     if (piped > 1) return Failure{ExitCode::kUsage, {"standard input can be read only once"}};
     std::vector<Configuration> configurations;
     for (const std::string& file : files_) {
-      auto loaded = load_configuration(file, profile_, invocation.semantics);
-      if (auto* failure = std::get_if<Failure>(&loaded)) return std::move(*failure);
-      configurations.push_back(std::move(std::get<Configuration>(loaded)));
+      ASSIGN_OR_RETURN(loaded, load_configuration(file, profile_, invocation.semantics));
+      configurations.push_back(std::move(loaded));
       configurations.back().name = short_name(file);
     }
-    auto prices = prices_.load();
-    if (auto* failure = std::get_if<Failure>(&prices)) return std::move(*failure);
-    const auto read = scene_.read(invocation.semantics, piped > 0, true);
-    if (const auto* failure = std::get_if<Failure>(&read)) return *failure;
-    const Scene& scene = *std::get<const Scene*>(read);
+    ASSIGN_OR_RETURN(prices, prices_.load());
+    ASSIGN_OR_RETURN(read, scene_.read(invocation.semantics, piped > 0, true));
+    const Scene& scene = *read;
 
     ComparisonListing listing;
     listing.style = output_.style(invocation);
     listing.semantics = invocation.semantics;
-    warn_of_unpriced(scene, std::get<Prices>(prices));
-    const Measurer measurer(scene, std::get<Prices>(prices));
+    warn_of_unpriced(scene, prices);
+    const Measurer measurer(scene, prices);
     std::vector<std::string> names;
     for (Configuration& configuration : configurations) {
       adopt_pods(scene, configuration);
@@ -102,11 +99,10 @@ class CompareCommand final : public Command {
         if (std::find(all.begin(), all.end(), reason) == all.end()) all.push_back(reason);
       }
     }
-    const auto conditions = fail_on_.parse(measurer.measures(), names);
-    if (const auto* failure = std::get_if<Failure>(&conditions)) return *failure;
+    ASSIGN_OR_RETURN(conditions, fail_on_.parse(measurer.measures(), names));
     ComparisonOptions options;
     options.orders = static_cast<std::size_t>(orders_);
-    if (const auto failure = add_shards(measurer, configurations, options)) return *failure;
+    RETURN_IF_FAILED(add_shards(measurer, configurations, options));
     const Comparison comparison = run_all(measurer, configurations, options);
     if (!shard_.empty()) {
       invocation.out = shard_text(measurer, configurations, comparison);
@@ -114,10 +110,8 @@ class CompareCommand final : public Command {
     }
     invocation.out = output_.format == "html" ? comparison_page(measurer, comparison, listing)
                                               : comparison_report(measurer, comparison, listing);
-    return report_failed(std::get<std::vector<Condition>>(conditions), measurer.measures(),
-                         comparison)
-               ? ExitCode::kFindings
-               : ExitCode::kFine;
+    return report_failed(conditions, measurer.measures(), comparison) ? ExitCode::kFindings
+                                                                      : ExitCode::kFine;
   }
 
  private:

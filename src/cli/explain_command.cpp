@@ -41,16 +41,13 @@ class ExplainCommand final : public Command {
   }
 
   Outcome run(Invocation& invocation) override {
-    const auto read = read_cluster(input_, config_, invocation.semantics);
-    if (const auto* failure = std::get_if<Failure>(&read)) return *failure;
-    const auto& input = std::get<ClusterInput>(read);
+    ASSIGN_OR_RETURN(input, read_cluster(input_, config_, invocation.semantics));
     const std::vector<std::string> names = pod_names(pods_);
     if (names.size() > 1) return Failure{ExitCode::kUsage, {"only one pod can be explained"}};
-    const auto pod = choose_pod(*input.snapshot, input.query, names.empty() ? "" : names.front());
-    if (const auto* failure = std::get_if<Failure>(&pod)) return *failure;
-    const SnapshotPod& chosen = *std::get<const SnapshotPod*>(pod);
-    const auto profile = config_.profile_of(*input.config, chosen);
-    if (const auto* failure = std::get_if<Failure>(&profile)) return *failure;
+    ASSIGN_OR_RETURN(pod,
+                     choose_pod(*input.snapshot, input.query, names.empty() ? "" : names.front()));
+    const SnapshotPod& chosen = *pod;
+    ASSIGN_OR_RETURN(profile, config_.profile_of(*input.config, chosen));
 
     warn_of_requests({&chosen}, invocation.semantics);
     SnapshotCluster& cluster = keep_cluster(*input.snapshot, {&chosen});
@@ -60,8 +57,7 @@ class ExplainCommand final : public Command {
       rival = cluster.scheduled().find_node(name);
       if (!rival) return Failure{ExitCode::kUsage, {"--node: there is no node " + name}};
     }
-    const PodAnswer answer =
-        explain_pod(cluster, chosen, *std::get<const schedule::Profile*>(profile), rival);
+    const PodAnswer answer = explain_pod(cluster, chosen, *profile, rival);
     invocation.out = explain_report(cluster, answer, output_.style(invocation));
     return ExitCode::kFine;
   }

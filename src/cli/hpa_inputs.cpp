@@ -220,8 +220,8 @@ void HpaInputs::read_live(const SnapshotInputs& inputs, hpa::ClusterReader& read
   cluster.read_at = std::chrono::duration_cast<std::chrono::milliseconds>(now).count();
 }
 
-std::variant<hpa::Cluster, Failure> HpaInputs::read(Semantics semantics, bool taken) const {
-  if (std::optional<Failure> failure = source_.check()) return std::move(*failure);
+Result<hpa::Cluster, Failure> HpaInputs::read(Semantics semantics, bool taken) const {
+  RETURN_IF_FAILED(source_.check());
   const SnapshotInputs inputs = taken ? source_.inputs : source_.effective();
   const std::vector<std::string>& files = inputs.files;
   if (taken && std::find(files.begin(), files.end(), "-") != files.end()) {
@@ -396,7 +396,7 @@ std::vector<std::string> HpaReplayOptions::read_series(const std::string& option
   return problems;
 }
 
-std::variant<std::unique_ptr<ReplayScene>, Failure> HpaReplayOptions::read(
+Result<std::unique_ptr<ReplayScene>, Failure> HpaReplayOptions::read(
     const Invocation& invocation) const {
   if (model_.start_max < model_.start_min) {
     return Failure{ExitCode::kUsage, {"--start-max must not be less than --start-min"}};
@@ -405,10 +405,9 @@ std::variant<std::unique_ptr<ReplayScene>, Failure> HpaReplayOptions::read(
     const std::size_t equals = end_of_name(option);
     return (equals == option.npos ? option : option.substr(equals + 1)) == "-";
   });
-  auto cluster = inputs_.read(invocation.semantics, piped);
-  if (auto* failure = std::get_if<Failure>(&cluster)) return std::move(*failure);
+  ASSIGN_OR_RETURN(cluster, inputs_.read(invocation.semantics, piped));
   auto scene = std::make_unique<ReplayScene>();
-  scene->cluster = std::get<hpa::Cluster>(std::move(cluster));
+  scene->cluster = std::move(cluster);
   Failure failure{ExitCode::kUnreadable, {}};
   std::vector<hpa::SeriesFile> files;
   for (const std::string& option : series_) {
@@ -444,8 +443,8 @@ void warn_of_failures(const hpa::ReplayInput& input, const hpa::ReplayTotals& to
   }
 }
 
-std::variant<const hpa::ReplayInput*, Failure> only_autoscaler(const ReplayScene& scene,
-                                                               std::string_view done) {
+Result<const hpa::ReplayInput*, Failure> only_autoscaler(const ReplayScene& scene,
+                                                         std::string_view done) {
   const auto& inputs = scene.inputs.inputs;
   if (inputs.size() == 1) return &inputs.front();
   return Failure{ExitCode::kUsage,

@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include <CLI/CLI.hpp>
 #include <cstdint>
 #include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
-#include <variant>
 #include <vector>
 
 #include "cli/cluster_input.hpp"
@@ -46,7 +44,7 @@ class HpaInputs {
 
   // Reads all files as one cluster, or the live one, and keeps only the selected autoscalers.
   // `taken`: standard input is used for something else.
-  std::variant<hpa::Cluster, Failure> read(Semantics semantics, bool taken = false) const;
+  Result<hpa::Cluster, Failure> read(Semantics semantics, bool taken = false) const;
   hpa::ControllerConfig config(Semantics semantics) const;
   std::optional<hpa::UtilizationBasis> basis() const;
   unsigned threads() const { return threads_; }
@@ -86,8 +84,8 @@ struct ReplayScene {
 
 // The only autoscaler of a scene, or an error if there is not exactly one. `done` is what happens
 // to it, such as "drawn".
-std::variant<const hpa::ReplayInput*, Failure> only_autoscaler(const ReplayScene& scene,
-                                                               std::string_view done);
+Result<const hpa::ReplayInput*, Failure> only_autoscaler(const ReplayScene& scene,
+                                                         std::string_view done);
 
 // Logs which metrics failed at some syncs, and why.
 void warn_of_failures(const hpa::ReplayInput& input, const hpa::ReplayTotals& totals);
@@ -97,7 +95,7 @@ class HpaReplayOptions {
   void define(CLI::App& app);
 
   // Logs assumptions.
-  std::variant<std::unique_ptr<ReplayScene>, Failure> read(const Invocation& invocation) const;
+  Result<std::unique_ptr<ReplayScene>, Failure> read(const Invocation& invocation) const;
   const HpaInputs& inputs() const { return inputs_; }
   bool has_series() const { return !series_.empty(); }
   const hpa::ReplayModel& model() const { return model_; }

@@ -29,12 +29,10 @@ class HpaPlotCommand final : public Command {
   }
 
   Outcome run(Invocation& invocation) override {
-    auto read = options_.read(invocation);
-    if (auto* failure = std::get_if<Failure>(&read)) return std::move(*failure);
-    const ReplayScene& scene = *std::get<std::unique_ptr<ReplayScene>>(read);
-    const auto chosen = only_autoscaler(scene, "drawn");
-    if (const auto* failure = std::get_if<Failure>(&chosen)) return *failure;
-    const hpa::ReplayInput& input = *std::get<const hpa::ReplayInput*>(chosen);
+    ASSIGN_OR_RETURN(read, options_.read(invocation));
+    const ReplayScene& scene = *read;
+    ASSIGN_OR_RETURN(chosen, only_autoscaler(scene, "drawn"));
+    const hpa::ReplayInput& input = *chosen;
     const auto result = [&] {
       ProgressLine line("replaying", false);
       if (Progress* const progress = line.counter()) {
@@ -99,9 +97,8 @@ class HpaReplayCommand final : public Command {
     if (!options_.has_series()) {
       return Failure{ExitCode::kUsage, {"--series is required, or --record"}};
     }
-    auto read = options_.read(invocation);
-    if (auto* failure = std::get_if<Failure>(&read)) return std::move(*failure);
-    const ReplayScene& scene = *std::get<std::unique_ptr<ReplayScene>>(read);
+    ASSIGN_OR_RETURN(read, options_.read(invocation));
+    const ReplayScene& scene = *read;
     auto results = [&] {
       ProgressLine line("replaying", false);
       return hpa::replay_all(scene.inputs.inputs, options_.model(), scene.config, false,
@@ -172,12 +169,10 @@ class HpaSweepCommand final : public Command {
   }
 
   Outcome run(Invocation& invocation) override {
-    auto read = options_.read(invocation);
-    if (auto* failure = std::get_if<Failure>(&read)) return std::move(*failure);
-    const ReplayScene& scene = *std::get<std::unique_ptr<ReplayScene>>(read);
-    const auto chosen = only_autoscaler(scene, "swept");
-    if (const auto* failure = std::get_if<Failure>(&chosen)) return *failure;
-    const hpa::ReplayInput& input = *std::get<const hpa::ReplayInput*>(chosen);
+    ASSIGN_OR_RETURN(read, options_.read(invocation));
+    const ReplayScene& scene = *read;
+    ASSIGN_OR_RETURN(chosen, only_autoscaler(scene, "swept"));
+    const hpa::ReplayInput& input = *chosen;
     const auto fail = [&](const Status& status) {
       const bool no_data = status.code == StatusCode::kNotFound;
       return Failure{no_data ? ExitCode::kUnreadable : ExitCode::kUsage,

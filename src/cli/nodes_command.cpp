@@ -47,10 +47,8 @@ class NodesCommand final : public Command {
   Outcome run(Invocation& invocation) override {
     const Result<LabelQuery> nodes = LabelQuery::parse(selector_);
     if (!nodes.ok()) return Failure{ExitCode::kUsage, {"--selector: " + nodes.status().message}};
-    if (const auto failure = input_.check()) return *failure;
-    const auto& input = keep(input_.read(invocation.semantics));
-    if (const auto* failure = std::get_if<Failure>(&input)) return *failure;
-    const auto& snapshot = std::get<Snapshot>(input);
+    RETURN_IF_FAILED(input_.check());
+    ASSIGN_OR_RETURN(snapshot, keep_until_exit(input_.read(invocation.semantics)));
     if (snapshot.nodes.empty()) return no_nodes(input_.inputs);
     std::vector<NodeUse> uses =
         label_.empty() ? node_uses(snapshot, nodes.value(), invocation.semantics)
@@ -116,17 +114,14 @@ class CapacityCommand final : public Command {
   }
 
   Outcome run(Invocation& invocation) override {
-    const auto read = read_cluster(input_, config_, invocation.semantics);
-    if (const auto* failure = std::get_if<Failure>(&read)) return *failure;
-    const auto& input = std::get<ClusterInput>(read);
+    ASSIGN_OR_RETURN(input, read_cluster(input_, config_, invocation.semantics));
     std::vector<const SnapshotPod*> pods;
     for (const std::string& name : pod_names(pods_)) {
-      const auto pod = choose_pod(*input.snapshot, input.query, name);
-      if (const auto* failure = std::get_if<Failure>(&pod)) return *failure;
-      pods.push_back(std::get<const SnapshotPod*>(pod));
+      ASSIGN_OR_RETURN(pod, choose_pod(*input.snapshot, input.query, name));
+      pods.push_back(pod);
     }
     SnapshotPod asked;
-    if (const auto failure = read_requests(invocation.semantics, asked)) return *failure;
+    RETURN_IF_FAILED(read_requests(invocation.semantics, asked));
     if (!asked.name.empty()) pods.push_back(&asked);
     if (pods.empty()) {
       return Failure{ExitCode::kUsage, {"no pod is given; name one, or use --cpu and --memory"}};
@@ -136,12 +131,11 @@ class CapacityCommand final : public Command {
     CapacityListing listing;
     std::vector<schedule::Pod> shapes;
     for (const SnapshotPod* pod : pods) {
-      const auto own = config_.profile_of(*input.config, *pod);
-      if (const auto* failure = std::get_if<Failure>(&own)) return *failure;
-      if (profile != nullptr && profile != std::get<const schedule::Profile*>(own)) {
+      ASSIGN_OR_RETURN(own, config_.profile_of(*input.config, *pod));
+      if (profile != nullptr && profile != own) {
         return Failure{ExitCode::kUsage, {"the pods have different profiles; choose --profile"}};
       }
-      profile = std::get<const schedule::Profile*>(own);
+      profile = own;
       shapes.push_back(waiting_pod(*pod));
       shapes.back().nominated_node_name.clear();
       listing.shapes.push_back(pod == &asked ? asked.name : pod_title(*pod));

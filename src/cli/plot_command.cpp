@@ -38,30 +38,25 @@ class PlotCommand final : public Command {
     const std::vector<std::string> names = pod_names(pods_);
     if (names.size() > 1) return Failure{ExitCode::kUsage, {"only one pod can be plotted"}};
     const bool only_curves = names.empty() && !input_.given();
-    const auto query = input_.query(config_.file == "-" && !only_curves);
-    if (const auto* failure = std::get_if<Failure>(&query)) return *failure;
+    ASSIGN_OR_RETURN(query, input_.query(config_.file == "-" && !only_curves));
     if (names.empty() && !(input_.namespace_name.empty() && input_.selector.empty())) {
       return Failure{ExitCode::kUsage, {"-n and -l need the name of a POD"}};
     }
-    const auto config = config_.load(invocation.semantics);
-    if (const auto* failure = std::get_if<Failure>(&config)) return *failure;
+    ASSIGN_OR_RETURN(config, config_.load(invocation.semantics));
 
     Snapshot snapshot;
     const SnapshotPod* pod = nullptr;
     if (!only_curves || (config_.file != "-" && input_comes())) {
-      auto input = input_.read(invocation.semantics);
-      if (const auto* failure = std::get_if<Failure>(&input)) return *failure;
-      snapshot = std::move(std::get<Snapshot>(input));
+      ASSIGN_OR_RETURN(input, input_.read(invocation.semantics));
+      snapshot = std::move(input);
       if (!names.empty()) {
-        const auto chosen = choose_pod(snapshot, std::get<PodQuery>(query), names.front());
-        if (const auto* failure = std::get_if<Failure>(&chosen)) return *failure;
-        pod = std::get<const SnapshotPod*>(chosen);
+        ASSIGN_OR_RETURN(chosen, choose_pod(snapshot, query, names.front()));
+        pod = chosen;
       }
     }
-    const auto found = pod != nullptr ? config_.profile_of(std::get<SchedulerConfig>(config), *pod)
-                                      : config_.only_profile(std::get<SchedulerConfig>(config));
-    if (const auto* failure = std::get_if<Failure>(&found)) return *failure;
-    const schedule::Profile& profile = *std::get<const schedule::Profile*>(found);
+    ASSIGN_OR_RETURN(
+        found, pod != nullptr ? config_.profile_of(config, *pod) : config_.only_profile(config));
+    const schedule::Profile& profile = *found;
 
     SnapshotCluster cluster(snapshot, {});
     warn_of_lost_pods(cluster.lost_pods());

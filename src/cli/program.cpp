@@ -325,8 +325,8 @@ int run_program(Program& program, int argc, const char* const* argv) {
     return usage_error(program, "a command is missing");
   }
   Outcome outcome = program.chosen()->run(program.invocation());
-  if (const auto* failure = std::get_if<Failure>(&outcome)) return fail(*failure);
-  return finish(program.invocation().out, std::get<ExitCode>(outcome));
+  if (!outcome.ok()) return fail(outcome.status());
+  return finish(program.invocation().out, outcome.value());
 }
 
 }  // namespace

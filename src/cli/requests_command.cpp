@@ -43,25 +43,20 @@ class RequestsCommand final : public Command {
     if (!names.empty() && !sort_by_.empty()) {
       return Failure{ExitCode::kUsage, {"--sort-by sorts the list of pods, not a single one"}};
     }
-    const auto query = input_.query();
-    if (const auto* failure = std::get_if<Failure>(&query)) return *failure;
-    const auto& input = keep(input_.read(invocation.semantics));
-    if (const auto* failure = std::get_if<Failure>(&input)) return *failure;
-    const auto& snapshot = std::get<Snapshot>(input);
+    ASSIGN_OR_RETURN(query, input_.query());
+    ASSIGN_OR_RETURN(snapshot, keep_until_exit(input_.read(invocation.semantics)));
     const OutputStyle style = output_.style(invocation);
     if (!names.empty()) {
-      const auto pod = choose_pod(snapshot, std::get<PodQuery>(query), names.front());
-      if (const auto* failure = std::get_if<Failure>(&pod)) return *failure;
-      note_state(*std::get<const SnapshotPod*>(pod));
-      warn_of_requests({std::get<const SnapshotPod*>(pod)}, invocation.semantics);
-      invocation.out = requests_detail(
-          explain_requests(*std::get<const SnapshotPod*>(pod), invocation.semantics),
-          invocation.semantics, style);
+      ASSIGN_OR_RETURN(pod, choose_pod(snapshot, query, names.front()));
+      note_state(*pod);
+      warn_of_requests({pod}, invocation.semantics);
+      invocation.out = requests_detail(explain_requests(*pod, invocation.semantics),
+                                       invocation.semantics, style);
       return ExitCode::kFine;
     }
-    warn_of_requests(find_pods(snapshot, std::get<PodQuery>(query)), invocation.semantics);
+    warn_of_requests(find_pods(snapshot, query), invocation.semantics);
     std::vector<PodRequests> pods;
-    for (const SnapshotPod* pod : find_pods(snapshot, std::get<PodQuery>(query))) {
+    for (const SnapshotPod* pod : find_pods(snapshot, query)) {
       if (pod->state != PodState::kTerminal) {
         pods.push_back(explain_requests(*pod, invocation.semantics));
       }
@@ -70,7 +65,7 @@ class RequestsCommand final : public Command {
     if (snapshot.pods.empty()) {
       log_note(with_dump_command("the input has no pods"));
     } else if (pods.empty()) {
-      log_note("no pods found" + query_text(std::get<PodQuery>(query)));
+      log_note("no pods found" + query_text(query));
     }
     const std::string sort_by = sort_by_.empty() ? "name" : sort_by_;
     if (sort_by != "name" && !resources.has(sort_by)) {

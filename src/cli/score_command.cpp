@@ -55,16 +55,11 @@ class ScoreCommand final : public Command {
   }
 
   Outcome run(Invocation& invocation) override {
-    const auto read = read_cluster(input_, config_, invocation.semantics);
-    if (const auto* failure = std::get_if<Failure>(&read)) return *failure;
-    const auto& input = std::get<ClusterInput>(read);
-    const auto pods = chosen_pods(input);
-    if (const auto* failure = std::get_if<Failure>(&pods)) return *failure;
-    const auto profiles = profiles_of(*input.config, std::get<Pods>(pods));
-    if (const auto* failure = std::get_if<Failure>(&profiles)) return *failure;
+    ASSIGN_OR_RETURN(input, read_cluster(input_, config_, invocation.semantics));
+    ASSIGN_OR_RETURN(pods, chosen_pods(input));
+    ASSIGN_OR_RETURN(scored, profiles_of(*input.config, pods));
     const OutputStyle style = output_.style(invocation);
     const bool table = style.format == OutputFormat::kTable || style.format == OutputFormat::kWide;
-    std::vector<Scored> scored = std::get<std::vector<Scored>>(profiles);
     if (table && !all_ && pods_.empty()) scored = without_replicas(scored);
 
     std::vector<schedule::Plugin> plugins;
@@ -101,31 +96,30 @@ class ScoreCommand final : public Command {
     std::size_t replicas = 1;
   };
 
-  std::variant<Pods, Failure> chosen_pods(const ClusterInput& input) const {
+  Result<Pods, Failure> chosen_pods(const ClusterInput& input) const {
     Pods pods;
     for (const std::string& name : pod_names(pods_)) {
-      const auto pod = choose_pod(*input.snapshot, input.query, name);
-      if (const auto* failure = std::get_if<Failure>(&pod)) return *failure;
-      pods.push_back(std::get<const SnapshotPod*>(pod));
+      ASSIGN_OR_RETURN(pod, choose_pod(*input.snapshot, input.query, name));
+      pods.push_back(pod);
     }
     if (pods_.empty()) pods = find_unplaced_pods(*input.snapshot, input.query);
     if (pods.empty()) return no_unplaced_pods(*input.snapshot, input.query);
     return pods;
   }
 
-  std::variant<std::vector<Scored>, Failure> profiles_of(const SchedulerConfig& config,
-                                                         const Pods& pods) const {
+  Result<std::vector<Scored>, Failure> profiles_of(const SchedulerConfig& config,
+                                                   const Pods& pods) const {
     std::vector<Scored> scored;
     for (const SnapshotPod* pod : pods) {
       const auto profile = config_.profile_of(config, *pod);
-      if (const auto* failure = std::get_if<Failure>(&profile)) {
+      if (!profile.ok()) {
         // The user did not name this pod, and it belongs to another scheduler.
         const bool another = pods_.empty() && config_.profile.empty() && pods.size() > 1;
-        if (!another) return *failure;
-        log_warning("left out: " + failure->messages.front());
+        if (!another) return profile.status();
+        log_warning("left out: " + profile.status().messages.front());
         continue;
       }
-      scored.push_back({pod, std::get<const schedule::Profile*>(profile)});
+      scored.push_back({pod, profile.value()});
     }
     if (scored.empty()) {
       return Failure{ExitCode::kUsage, {"no pod that waits for a node has a profile"}};

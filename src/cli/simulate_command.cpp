@@ -63,13 +63,11 @@ class SimulateCommand final : public Command {
   }
 
   Outcome run(Invocation& invocation) override {
-    const auto loaded = load_configuration(config_.file, config_.profile, invocation.semantics);
-    if (const auto* failure = std::get_if<Failure>(&loaded)) return *failure;
-    const auto prices = prices_.load();
-    if (const auto* failure = std::get_if<Failure>(&prices)) return *failure;
-    const auto read = scene_.read(invocation.semantics, config_.file == "-", from_empty_);
-    if (const auto* failure = std::get_if<Failure>(&read)) return *failure;
-    const Scene& scene = *std::get<const Scene*>(read);
+    ASSIGN_OR_RETURN(configuration,
+                     load_configuration(config_.file, config_.profile, invocation.semantics));
+    ASSIGN_OR_RETURN(prices, prices_.load());
+    ASSIGN_OR_RETURN(read, scene_.read(invocation.semantics, config_.file == "-", from_empty_));
+    const Scene& scene = *read;
     if (output_.format == "svg" && !scene_.trace) {
       return Failure{ExitCode::kUsage, {"-o svg draws what changes over time: it needs --trace"}};
     }
@@ -80,7 +78,6 @@ class SimulateCommand final : public Command {
       return Failure{ExitCode::kUsage, {"--seed: with --trace, pods come when the trace says so"}};
     }
     if (scene.asked_count() == 0 && !scene_.trace) return nothing_to_place(scene.snapshot());
-    Configuration configuration = std::get<Configuration>(loaded);
     adopt_pods(scene, configuration);
 
     SimulationListing listing;
@@ -89,11 +86,9 @@ class SimulateCommand final : public Command {
     listing.configuration = configuration.name;
     listing.not_considered = not_considered(scene, configuration);
     listing.top = all_ || listing.style.format != OutputFormat::kTable ? 0 : 10;
-    warn_of_unpriced(scene, std::get<Prices>(prices));
-    const Measurer measurer(scene, std::get<Prices>(prices));
-    const auto conditions = fail_on_.parse(measurer.measures(), {});
-    if (const auto* failure = std::get_if<Failure>(&conditions)) return *failure;
-    const auto& all_conditions = std::get<std::vector<Condition>>(conditions);
+    warn_of_unpriced(scene, prices);
+    const Measurer measurer(scene, prices);
+    ASSIGN_OR_RETURN(conditions, fail_on_.parse(measurer.measures(), {}));
     if (scene_.trace) {
       const Timeline timeline = [&] {
         ProgressLine line("scaling workloads", false);
@@ -101,16 +96,16 @@ class SimulateCommand final : public Command {
       }();
       invocation.out = output_.format == "svg" ? svg_charts(timeline_charts(measurer, timeline))
                                                : timeline_report(measurer, timeline, listing);
-      return fails_at_any_time(all_conditions, measurer, timeline) ? ExitCode::kFindings
-                                                                   : ExitCode::kFine;
+      return fails_at_any_time(conditions, measurer, timeline) ? ExitCode::kFindings
+                                                               : ExitCode::kFine;
     }
     ComparisonOptions options;
     options.seed = static_cast<std::uint64_t>(seed_);
     const Comparison comparison = run_all(measurer, {configuration}, options);
     invocation.out = output_.format == "html" ? simulation_page(measurer, comparison, listing)
                                               : simulation_report(measurer, comparison, listing);
-    return report_failed(all_conditions, measurer.measures(), comparison) ? ExitCode::kFindings
-                                                                          : ExitCode::kFine;
+    return report_failed(conditions, measurer.measures(), comparison) ? ExitCode::kFindings
+                                                                      : ExitCode::kFine;
   }
 
  private:
@@ -190,16 +185,14 @@ class DrainCommand final : public Command {
   }
 
   Outcome run(Invocation& invocation) override {
-    auto loaded = load_configuration(config_.file, config_.profile, invocation.semantics);
-    if (const auto* failure = std::get_if<Failure>(&loaded)) return *failure;
-    const auto prices = prices_.load();
-    if (const auto* failure = std::get_if<Failure>(&prices)) return *failure;
+    ASSIGN_OR_RETURN(configuration,
+                     load_configuration(config_.file, config_.profile, invocation.semantics));
+    ASSIGN_OR_RETURN(prices, prices_.load());
     SceneInputs inputs;
     inputs.preemption = false;
     inputs.input = input_;
-    const auto read = inputs.read(invocation.semantics, config_.file == "-", false);
-    if (const auto* failure = std::get_if<Failure>(&read)) return *failure;
-    const Scene& scene = *std::get<const Scene*>(read);
+    ASSIGN_OR_RETURN(read, inputs.read(invocation.semantics, config_.file == "-", false));
+    const Scene& scene = *read;
     std::vector<schedule::NodeId> nodes;
     for (const std::string& named : nodes_) {
       const std::string name = named.substr(named.rfind('/') + 1);  // "node/worker-3", too
@@ -208,13 +201,12 @@ class DrainCommand final : public Command {
       if (std::find(nodes.begin(), nodes.end(), *node) == nodes.end()) nodes.push_back(*node);
     }
     if (nodes_.empty()) nodes = drain_order(scene);
-    Configuration configuration = std::get<Configuration>(loaded);
     adopt_pods(scene, configuration);
 
     DrainListing listing;
     listing.style = output_.style(invocation);
     listing.semantics = invocation.semantics;
-    listing.prices = std::get<Prices>(prices);
+    listing.prices = prices;
     warn_of_unpriced(scene, listing.prices);
     const std::vector<DrainedNode> drained = [&] {
       ProgressLine line("draining nodes", false);
@@ -273,9 +265,9 @@ class SnapshotCommand final : public Command {
     ObjectParts parts;
     if (redact_) parts.redaction = &redaction;
     input_.inputs.parts = &parts;
-    if (std::optional<Failure> failure = input_.check()) return std::move(*failure);
-    const auto& read = keep(input_.read(invocation.semantics));
-    if (const auto* failure = std::get_if<Failure>(&read)) return *failure;
+    RETURN_IF_FAILED(input_.check());
+    const auto& read = keep_until_exit(input_.read(invocation.semantics));
+    if (!read.ok()) return read.status();
     invocation.out = parts.list();
     return ExitCode::kFine;
   }

@@ -33,17 +33,14 @@ void SceneInputs::define(CLI::App& app) {
           1, kMostPods);
 }
 
-std::variant<const Scene*, Failure> SceneInputs::read(Semantics semantics, bool taken,
-                                                      bool from_empty) {
+Result<const Scene*, Failure> SceneInputs::read(Semantics semantics, bool taken, bool from_empty) {
   if (replicas > 0 && manifests.empty()) {
     return Failure{ExitCode::kUsage, {"--replicas needs --pods"}};
   }
   InputOptions all = input;
   all.inputs.manifests = manifests;
-  if (std::optional<Failure> failure = all.check(taken)) return std::move(*failure);
-  const auto& read = keep(all.read(semantics));
-  if (const auto* failure = std::get_if<Failure>(&read)) return *failure;
-  const Snapshot& snapshot = std::get<Snapshot>(read);
+  RETURN_IF_FAILED(all.check(taken));
+  ASSIGN_OR_RETURN(snapshot, keep_until_exit(all.read(semantics)));
   if (snapshot.nodes.empty()) return no_nodes(all.inputs);
   SceneOptions options;
   options.from_empty = from_empty;
@@ -53,7 +50,7 @@ std::variant<const Scene*, Failure> SceneInputs::read(Semantics semantics, bool 
     const FileText table = read_file(trace_file, kMostTableBytes);
     if (!table.problem.empty()) return Failure{ExitCode::kUnreadable, {table.problem}};
     trace.emplace();
-    if (auto failure = unreadable(read_trace(table.text, trace_file, *trace))) return *failure;
+    RETURN_IF_FAILED(unreadable(read_trace(table.text, trace_file, *trace)));
     const std::string missing = missing_workload(snapshot, *trace);
     if (!missing.empty()) {
       return Failure{ExitCode::kUnreadable,
@@ -67,7 +64,7 @@ std::variant<const Scene*, Failure> SceneInputs::read(Semantics semantics, bool 
     return Failure{ExitCode::kUsage,
                    {"more than " + std::to_string(kMostPods) + " pods would have to be placed"}};
   }
-  const Scene& scene = keep(Scene(snapshot, options));
+  const Scene& scene = keep_until_exit(Scene(snapshot, options));
   warn_of_lost_pods(scene.lost_pods());
   return &scene;
 }
@@ -87,7 +84,7 @@ void PriceOptions::define(CLI::App& app) {
              ->group(kPrices));
 }
 
-std::variant<Prices, Failure> PriceOptions::load() const {
+Result<Prices, Failure> PriceOptions::load() const {
   Prices prices;
   prices.label = label;
   if (!flat.empty()) {
@@ -100,19 +97,16 @@ std::variant<Prices, Failure> PriceOptions::load() const {
   if (file.empty()) return prices;
   const FileText table = read_file(file, kMostTableBytes);
   if (!table.problem.empty()) return Failure{ExitCode::kUnreadable, {table.problem}};
-  if (auto failure = unreadable(read_prices(table.text, file, prices.by_name))) return *failure;
+  RETURN_IF_FAILED(unreadable(read_prices(table.text, file, prices.by_name)));
   return prices;
 }
 
-std::variant<Configuration, Failure> load_configuration(const std::string& file,
-                                                        const std::string& profile,
-                                                        Semantics semantics) {
+Result<Configuration, Failure> load_configuration(const std::string& file,
+                                                  const std::string& profile, Semantics semantics) {
   ConfigOptions options;
   options.file = file;
   options.profile = profile;
-  auto loaded = options.load(semantics);
-  if (auto* failure = std::get_if<Failure>(&loaded)) return std::move(*failure);
-  auto& config = std::get<SchedulerConfig>(loaded);
+  ASSIGN_OR_RETURN(config, options.load(semantics));
   Configuration configuration;
   configuration.name = file;
   configuration.fingerprint = config.fingerprint;
@@ -121,9 +115,8 @@ std::variant<Configuration, Failure> load_configuration(const std::string& file,
     configuration.profiles = std::move(config.profiles);
     return configuration;
   }
-  const auto chosen = options.only_profile(config);
-  if (const auto* failure = std::get_if<Failure>(&chosen)) return *failure;
-  configuration.profiles = {*std::get<const schedule::Profile*>(chosen)};
+  ASSIGN_OR_RETURN(chosen, options.only_profile(config));
+  configuration.profiles = {*chosen};
   return configuration;
 }
 
@@ -171,8 +164,8 @@ void FailOn::define(CLI::App& app) {
           ->group("Output"));
 }
 
-std::variant<std::vector<Condition>, Failure> FailOn::parse(
-    const std::vector<Measure>& measures, const std::vector<std::string>& names) const {
+Result<std::vector<Condition>, Failure> FailOn::parse(const std::vector<Measure>& measures,
+                                                      const std::vector<std::string>& names) const {
   std::vector<Condition> conditions;
   for (const std::string& text : texts) {
     Result<Condition> condition = parse_condition(text, measures, names);

@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include <CLI/CLI.hpp>
 #include <optional>
 #include <string>
-#include <variant>
 #include <vector>
 
 #include "cli/cluster_input.hpp"
@@ -26,7 +24,7 @@ struct SceneInputs {
   void define(CLI::App& app);
   // Also reads the trace. `taken`: a configuration is read from standard input. The scene exists
   // until the process ends.
-  std::variant<const Scene*, Failure> read(Semantics semantics, bool taken, bool from_empty);
+  Result<const Scene*, Failure> read(Semantics semantics, bool taken, bool from_empty);
 };
 
 struct PriceOptions {
@@ -35,14 +33,13 @@ struct PriceOptions {
   std::string label;
 
   void define(CLI::App& app);
-  std::variant<Prices, Failure> load() const;
+  Result<Prices, Failure> load() const;
 };
 
 // The configuration of a file ("": kube-scheduler's defaults), to place the pods of the scene.
 // `profile`: the scheduler name of --profile, or "".
-std::variant<Configuration, Failure> load_configuration(const std::string& file,
-                                                        const std::string& profile,
-                                                        Semantics semantics);
+Result<Configuration, Failure> load_configuration(const std::string& file,
+                                                  const std::string& profile, Semantics semantics);
 
 // If no pod uses the only profile, lets it place all pods, and logs this.
 void adopt_pods(const Scene& scene, Configuration& configuration);
@@ -59,8 +56,8 @@ struct FailOn {
   std::vector<std::string> texts;
 
   void define(CLI::App& app);
-  std::variant<std::vector<Condition>, Failure> parse(const std::vector<Measure>& measures,
-                                                      const std::vector<std::string>& names) const;
+  Result<std::vector<Condition>, Failure> parse(const std::vector<Measure>& measures,
+                                                const std::vector<std::string>& names) const;
 };
 
 // Whether one of the conditions is met. Logs which one, and for which configuration.

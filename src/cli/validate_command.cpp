@@ -3,7 +3,6 @@
 #include <optional>
 #include <string>
 #include <utility>
-#include <variant>
 #include <vector>
 
 #include "cli/cluster_input.hpp"
@@ -85,22 +84,21 @@ class ValidateCommand final : public Command {
     const auto inputs = std::count(names.begin(), names.end(), "-") +
                         std::count(snapshots.begin(), snapshots.end(), "-");
     if (inputs > 1) return Failure{ExitCode::kUsage, {"standard input can be read only once"}};
-    if (std::optional<Failure> failure = cluster_.check()) return std::move(*failure);
+    RETURN_IF_FAILED(cluster_.check());
     LintOptions options;
     options.plugins = plugins_;
     options.target.semantics = invocation.semantics;
     if (!target_.empty()) options.target = *parse_target(target_);
     if (cluster_.given()) {
-      const auto snapshot = cluster_.read(options.target.semantics);
-      if (const auto* failure = std::get_if<Failure>(&snapshot)) return *failure;
-      options.cluster = collect_facts(std::get<Snapshot>(snapshot));
+      ASSIGN_OR_RETURN(snapshot, cluster_.read(options.target.semantics));
+      options.cluster = collect_facts(snapshot);
     }
     std::vector<LintedFile> files;
     for (const std::string& name : names) {
       if (fix_ && is_open_file(name)) {
         return Failure{ExitCode::kUsage, {"--fix needs a file, got standard input"}};
       }
-      if (const auto failure = read(name, files)) return *failure;
+      RETURN_IF_FAILED(read(name, files));
     }
     for (LintedFile& file : files) {
       if (const auto problem = check(options, file)) return *problem;
@@ -114,10 +112,9 @@ class ValidateCommand final : public Command {
     if (!configs.empty()) {
       return Failure{ExitCode::kUsage, {"--suggest takes a cluster (-f) and no configuration"}};
     }
-    if (std::optional<Failure> failure = cluster_.check()) return std::move(*failure);
-    const auto snapshot = cluster_.read(invocation.semantics);
-    if (const auto* failure = std::get_if<Failure>(&snapshot)) return *failure;
-    const PolicySuggestion suggestion = suggest_policy(std::get<Snapshot>(snapshot).nodes);
+    RETURN_IF_FAILED(cluster_.check());
+    ASSIGN_OR_RETURN(snapshot, cluster_.read(invocation.semantics));
+    const PolicySuggestion suggestion = suggest_policy(snapshot.nodes);
     std::string text(ready_policy(suggestion.policy));
     replace_all(text, "nvidia.com/gpu", suggestion.device);
     for (const auto& [resource, amount] : suggestion.largest_node) {
