@@ -236,6 +236,17 @@ std::optional<std::int64_t> integer_of(double real) {
   return parse_decimal(digits);
 }
 
+// A key with a fraction or an exponent as kube-scheduler names it in JSON: rounded to 32 bits.
+// Source: YAMLToJSON of sigs.k8s.io/yaml.
+std::string real_key(double real) {
+  const auto rounded = static_cast<float>(real);
+  if (std::isnan(rounded)) return ".nan";
+  if (std::isinf(rounded)) return rounded < 0 ? "-.inf" : ".inf";
+  char buffer[40];
+  return {buffer,
+          std::to_chars(buffer, buffer + sizeof buffer, rounded, std::chars_format::general).ptr};
+}
+
 void set_real(Value& value, double real) {
   value.kind = ValueKind::kNumber;
   value.real = real;
@@ -365,8 +376,7 @@ std::optional<YamlKey> yaml_key(const Value& value) {
       }
       char buffer[40];
       const auto end = std::to_chars(buffer, buffer + sizeof buffer, value.real).ptr;
-      const std::string text(buffer, end);
-      return YamlKey{text, "f" + text};
+      return YamlKey{real_key(value.real), "f" + std::string(buffer, end)};
     }
     default:
       return std::nullopt;

@@ -45,7 +45,8 @@ NodeProperties node_properties(std::string_view text) {
     if (blank > 0) {
       at += blank;
     } else if (text[at] == '!') {
-      properties.tag = skip_until(blank_length);
+      const std::string_view tag = skip_until(blank_length);
+      if (properties.tag.empty()) properties.tag = tag;  // a second one is the next node's
     } else if (text[at] == '&') {
       skip_until(blank_length);
     } else if (text[at] == '#') {
@@ -233,9 +234,9 @@ class Reader {
     if (!tagged || flow_ == 0) return true;
     const std::string_view node = text_.substr(parser_.offset(event.start_mark));
     const std::string_view tag = node_properties(node).tag;
-    const std::size_t comma = tag.find(',');
-    // A tag in <> may contain a comma for both.
-    if (comma == std::string_view::npos || tag.substr(0, 2) == "!<") return true;
+    // Both accept a comma within the <> of a tag.
+    const std::size_t comma = tag.find(',', tag.starts_with("!<") ? tag.find('>') : 0);
+    if (comma == std::string_view::npos) return true;
     return builder_.fail(static_cast<std::size_t>(tag.data() + comma - text_.data()),
                          "not YAML: a tag must be followed by a space");
   }

@@ -2,7 +2,7 @@
 // Reads quantities for plugins/test/differential, which compares them with upstream's parser.
 // usage: quantity_reader SEMANTICS
 // stdin:  texts, each behind its length in 4 bytes, the lowest first.
-// stdout: a line for each: "format", "numeric" or "suffix" for what is no quantity, else
+// stdout: a line for each: "format", "numeric" or "suffix" for what is not a quantity, else
 //         VALUE MILLIVALUE SIGN FORMAT CANONICAL TEXT
 #include <array>
 #include <cstddef>

@@ -6,7 +6,7 @@ usage() {
   cat <<'TEXT'
 usage: bash plugins/test/differential/run.sh [--decisions N] [--scores N] [--loader N]
                                               [--own N] [--otherpods N] [--native N] [--quantities N]
-                                              [--yaml N] [--seed N] [--every-kernel]
+                                              [--seed N] [--every-kernel]
 
 Compares with upstream's code in the same process, on random cases:
   --decisions N   whole decisions of pods with random profiles on random clusters (200000)
@@ -19,8 +19,6 @@ Compares with upstream's code in the same process, on random cases:
                   each node, while nodes and pods change (200000)
   --loader N      configurations made of trees, and as many with bytes changed (200000)
   --quantities N  texts as quantities (1000000)
-  --yaml N        changed configurations, read by libyaml and by yaml-cpp (0); needs the package
-                  libyaml-cpp-dev and the target yaml_reader
   --seed N        seed of them all (1); 0 takes the clock's, which is printed
   --every-kernel  the scores once with each kernel that this machine has: N for each of them
   --help          this text
@@ -46,12 +44,11 @@ otherpods=200000
 native=200000
 loader=200000
 quantities=1000000
-yaml=0
 seed=1
 kernels=()
 while (($# > 0)); do
   case "$1" in
-    --decisions | --scores | --own | --otherpods | --native | --loader | --quantities | --yaml | --seed)
+    --decisions | --scores | --own | --otherpods | --native | --loader | --quantities | --seed)
       [[ "${2-}" =~ ^[0-9]{1,19}$ ]] || wrong "$1 needs a number"
       printf -v "${1#--}" '%s' "$2"
       shift 2
@@ -91,5 +88,4 @@ compare "$otherpods" '^TestOtherPods' ./test/differential/decisions otherpods
 compare "$native" '^TestScoresEqualUpstream$' ./test/differential/native native
 compare "$loader" '^TestLoader' ./test/differential documents
 compare "$quantities" '^TestQuantitiesEqualUpstream$' ./test/differential/quantities quantities
-compare "$yaml" '^TestYAMLLibraries$' ./test/differential/yaml yaml
 exit "$result"

@@ -68,6 +68,16 @@ TEST(Document, BraceMeansJson) {
   EXPECT_FALSE(parse_document("\xEF\xBB\xBF{a: 1}").json);
 }
 
+// The names are those of sigs.k8s.io/yaml.
+TEST(Document, NamesRealKeysAsKubeScheduler) {
+  const Document document =
+      parse_document("a: {-.Inf, 1e39, .NaN, 1e5, 1234567.0, 0.0001, 0.123456789}");
+  ASSERT_NE(document.root, nullptr);
+  std::string keys;
+  for (const Member& member : document.root->find("a")->members) keys += member.key + " ";
+  EXPECT_EQ(keys, "-.inf .inf .nan 100000 1.234567e+06 0.0001 0.12345679 ");
+}
+
 TEST(Document, RepeatedKeysAreKeptAndMarked) {
   for (const char* text : {"a: 1\nb: 2\na: 3\n", "{\"a\":1,\"b\":2,\"a\":3}"}) {
     const Document document = parse_document(text);

@@ -46,6 +46,9 @@ TEST(NodeProperties, DoNotTakePartInWhatIsRefusedOfAValue) {
   EXPECT_EQ(read("- !a # \\/\n \"x\""), "x;");
   // It refuses these, or reads the comma as a part of the tag.
   EXPECT_EQ(read("[!a x?y]"), "not YAML: '?' in an unquoted value within [] or {}");
+  EXPECT_EQ(read("[!a, !b x]"), "not YAML: a tag must be followed by a space");
+  EXPECT_EQ(read("[!a, &c !b x]"), "not YAML: a tag must be followed by a space");
+  EXPECT_EQ(read("[!<a>, x]"), "not YAML: a tag must be followed by a space");
   EXPECT_EQ(read("[!a, x]"), "not YAML: a tag must be followed by a space");
   EXPECT_EQ(read("[!a \"\\/\"]"), "not YAML: unknown escape \\/");
 }

@@ -29,7 +29,7 @@ const refused = "error"
 // differently from kube-scheduler. Only libyaml must never read one differently, because the library uses it.
 func TestYAMLLibraries(t *testing.T) {
 	if *texts == 0 {
-		t.Skip("needs libyaml-cpp-dev; test/differential/run.sh --yaml N runs it")
+		t.Skip("needs libyaml-cpp-dev; tests/differential/yaml.sh runs it")
 	}
 	seed := *seedFlag
 	if seed == 0 {
@@ -63,6 +63,7 @@ func TestYAMLLibraries(t *testing.T) {
 				continue
 			case got == refused:
 				counts[i].refuses++
+				continue // docs/exactness.md lists what the library refuses
 			case want == refused:
 				counts[i].takes++
 			default:
