@@ -42,6 +42,7 @@ type mirror struct {
 	resources resources
 
 	mu          sync.Mutex
+	policy      *capi.Policy // the scorer's; nil once closed
 	table       *capi.Table
 	index       nodeIndex // shared with published batches: replaced, not changed
 	generations []int64   // by slot
@@ -64,9 +65,12 @@ type batchCost struct {
 
 // score scores the nodes in one call. nodeCount is the number of nodes in the snapshot. If it has decreased,
 // the mirror drops all nodes and starts again with these.
-func (m *mirror) score(policy *capi.Policy, podRequest []int64, nodes []fwk.NodeInfo, nodeCount int) (*batch, batchCost, error) {
+func (m *mirror) score(podRequest []int64, nodes []fwk.NodeInfo, nodeCount int) (*batch, batchCost, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
+	if m.policy == nil {
+		return nil, batchCost{}, errClosed
+	}
 	if nodeCount < m.nodeCount {
 		m.forget()
 	}
@@ -78,7 +82,7 @@ func (m *mirror) score(policy *capi.Policy, podRequest []int64, nodes []fwk.Node
 	}
 
 	m.cost = batchCost{scored: len(m.rows)}
-	result, err := m.scoreRows(policy, podRequest)
+	result, err := m.scoreRows(podRequest)
 	if err != nil {
 		m.forget() // the generations may belong to rows that have not been written
 	}
@@ -159,13 +163,13 @@ func (m *mirror) timed(call func() error) error {
 }
 
 // scoreRows updates the table and scores the rows.
-func (m *mirror) scoreRows(policy *capi.Policy, podRequest []int64) (*batch, error) {
+func (m *mirror) scoreRows(podRequest []int64) (*batch, error) {
 	if err := m.refresh(); err != nil {
 		return nil, err
 	}
 	bySlot := make([]uint8, len(m.index.nodes))
 	if m.inOrder() {
-		if err := m.timed(func() error { return policy.ScoreRows(m.table, podRequest, nil, bySlot) }); err != nil {
+		if err := m.timed(func() error { return m.policy.ScoreRows(m.table, podRequest, nil, bySlot) }); err != nil {
 			return nil, err
 		}
 		return &batch{index: m.index, scores: bySlot}, nil
@@ -174,7 +178,7 @@ func (m *mirror) scoreRows(policy *capi.Policy, podRequest []int64) (*batch, err
 		m.scores = make([]uint8, len(m.index.nodes))
 	}
 	m.scores = m.scores[:len(m.rows)]
-	if err := m.timed(func() error { return policy.ScoreRows(m.table, podRequest, m.rows, m.scores) }); err != nil {
+	if err := m.timed(func() error { return m.policy.ScoreRows(m.table, podRequest, m.rows, m.scores) }); err != nil {
 		return nil, err
 	}
 	for slot := range bySlot {
@@ -209,10 +213,11 @@ func (m *mirror) shrink(nodeCount int) {
 	}
 }
 
-// close frees the table; the mirror may be used again.
+// close frees the table once no batch is running. Later batches fail with errClosed.
 func (m *mirror) close() {
 	m.mu.Lock()
 	defer m.mu.Unlock()
+	m.policy = nil
 	m.free()
 }
 

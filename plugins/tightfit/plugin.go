@@ -187,7 +187,7 @@ func (p *Plugin) batch(ctx context.Context, c *cycle) *batch {
 	}
 	c.making.Lock()
 	defer c.making.Unlock()
-	result, cost, err := c.by.scorer.batch(c.podRequest, c.nodes, p.nodeCount())
+	result, cost, err := c.by.scorer.mirror.score(c.podRequest, c.nodes, p.nodeCount())
 	c.nodes = nil
 	if err != nil {
 		p.countFailure(ctx, err)

@@ -20,14 +20,14 @@ var errClosed = errors.New("the plugin is closed")
 type scorer struct {
 	resources resources
 
-	mu     sync.RWMutex // held for reading while the library works, for writing to close
+	mu     sync.RWMutex // held for reading while one node is scored or explained, for writing to close
 	closed bool
 	policy *capi.Policy
-	mirror mirror
+	mirror mirror // scores batches, under a lock of its own
 }
 
 func newScorer(policy *capi.Policy, r resources) *scorer {
-	return &scorer{resources: r, policy: policy, mirror: mirror{resources: r}}
+	return &scorer{resources: r, policy: policy, mirror: mirror{resources: r, policy: policy}}
 }
 
 // node scores one node as it is now.
@@ -48,16 +48,6 @@ func (s *scorer) node(node fwk.NodeInfo, podRequest []int64) (uint8, error) {
 	return s.policy.ScoreNode(allocatable, allocated, podRequest)
 }
 
-// batch scores many nodes in one call.
-func (s *scorer) batch(podRequest []int64, nodes []fwk.NodeInfo, nodeCount int) (*batch, batchCost, error) {
-	s.mu.RLock()
-	defer s.mu.RUnlock()
-	if s.closed {
-		return nil, batchCost{}, errClosed
-	}
-	return s.mirror.score(s.policy, podRequest, nodes, nodeCount)
-}
-
 // explain is the library's explanation of a node's score, as JSON.
 func (s *scorer) explain(allocatable, allocated, podRequest []int64) (string, error) {
 	s.mu.RLock()
@@ -74,6 +64,6 @@ func (s *scorer) close() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.closed = true
+	s.mirror.close() // first: it waits for a batch, which uses the policy
 	s.policy.Close()
-	s.mirror.close()
 }
