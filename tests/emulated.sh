@@ -61,8 +61,8 @@ done
 # The scorer as cgo compiles it. Linked statically, because qemu 7.2 cannot start a dynamic
 # executable with Go and C.
 go_on_arm64() {
-  CGO_ENABLED=1 GOARCH=arm64 CC=aarch64-linux-gnu-gcc CXX=aarch64-linux-gnu-g++ GOFLAGS=-buildvcs=false \
-    go test -c -vet=off -ldflags=-extldflags=-static -o "$root/build/arm64/capi.test" ./plugins/internal/capi &&
+  CGO_ENABLED=1 GOARCH=arm64 CC=aarch64-linux-gnu-gcc CXX=aarch64-linux-gnu-g++ \
+    go test -c -vet=off -ldflags='-w -extldflags=-static' -o "$root/build/arm64/capi.test" ./plugins/internal/capi &&
     cd plugins/internal/capi &&
     timeout --signal=KILL 300 qemu-aarch64 "$root/build/arm64/capi.test" -test.v
 }

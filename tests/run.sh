@@ -229,7 +229,10 @@ free_steps() {
   free_step "go vet" tests/lint.sh --vet
   free_step "Helm chart" chart_tests
   if [[ -n "$all" ]]; then free_step "container image" tests/install/container_test.py; fi
-  until [[ -e "$taken/optimized-build" ]]; do sleep 0.5; done
+  until [[ -e "$taken/optimized-build" ]]; do
+    kill -0 "$$" 2>/dev/null || exit 1 # the first lane was killed
+    sleep 0.5
+  done
   free_step "Go tests" go_unit_tests
   free_step "end to end" end_to_end_tests
   if [[ -n "$all" ]]; then
@@ -280,7 +283,7 @@ count_spent
 printf '\n%-34s %-7s %6s %6s  %7s\n' step result time cpu tests
 cat "$table"
 steps="$(wc -l <"$table")"
-failures="$(grep -c ' FAILED ' "$table" || true)"
+failures="$(grep -cw FAILED "$table" || true)"
 if [[ "$failures" -gt 0 ]]; then
   printf '%d of %d steps failed; logs are in %s\n' "$failures" "$steps" "$logs"
   exit 1

@@ -38,9 +38,9 @@ function(tightfit_flags target)
   if(TIGHTFIT_SANITIZE)
     target_compile_options(${target} PRIVATE -fsanitize=${TIGHTFIT_SANITIZE}
       -fno-sanitize-recover=all -fno-omit-frame-pointer)
-    # These checks of each pointer take a third of a build, and only the scoring library works on raw
-    # memory. Elsewhere the address sanitizer notices most of what they find.
-    if(TIGHTFIT_SANITIZE MATCHES "undefined" AND NOT target STREQUAL "tightfit")
+    # These checks of each pointer take a third of a build, and only the libraries with a C ABI
+    # get raw memory. Elsewhere the address sanitizer notices most of what they find.
+    if(TIGHTFIT_SANITIZE MATCHES "undefined" AND NOT target MATCHES "^tightfit(_hpa|_schedule)?$")
       target_compile_options(${target} PRIVATE -fno-sanitize=null,alignment,vptr,object-size)
     endif()
     target_link_options(${target} PRIVATE -fsanitize=${TIGHTFIT_SANITIZE})
