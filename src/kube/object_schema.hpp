@@ -175,7 +175,10 @@ class ObjectSchema {
     SnapshotPod& pod = object.pod;
     pod.name = fields_.name(name, path.child("name"));
     if (pod.name.empty()) pod.name = fields_.name(generate_name, path.child("generateName"));
-    require(pod.name, name, path.child("name"), "a name");
+    // A generateName of a wrong type is reported already.
+    if (generate_name.kind() == ValueKind::kNull || generate_name.kind() == ValueKind::kString) {
+      require(pod.name, name, path.child("name"), "a name");
+    }
     pod.namespace_name = fields_.name(name_space, path.child("namespace"));
     object.names_namespace = !pod.namespace_name.empty();
     if (!object.names_namespace) pod.namespace_name = "default";

@@ -4,10 +4,13 @@
 #include <gtest/gtest.h>
 
 #include <nlohmann/json.hpp>
+#include <set>
 #include <string>
 #include <vector>
 
+#include "kube/object_kinds.hpp"
 #include "support/cluster_text.hpp"
+#include "support/snapshot_text.hpp"
 
 namespace tightfit::hpa::wrong_types_test {
 namespace {
@@ -40,6 +43,66 @@ constexpr const char* kPodSpec = R"({
       "hostIP":"::"}],"restartPolicyRules":[{"action":"Restart"}],
     "volumeMounts":[{"bindMountOptions":["x"]}],
     "resources":{"requests":{"cpu":"1","memory":"1Gi"},"limits":{"cpu":1}}}]})";
+
+// Kinds and fields that only scheduling needs.
+constexpr const char* kSchedulingObjects = R"([
+  {"apiVersion":"v1","kind":"Pod","metadata":{"generateName":"a-",
+      "deletionTimestamp":"2026-12-01T08:00:00Z"},
+    "spec":{"containers":[{"name":"c"}],"schedulingGroup":{"podGroupName":"g"},
+      "volumes":[{"name":"e","emptyDir":{}},{"name":"f","ephemeral":{}},{"name":"r","rbd":{}}],
+      "affinity":{"podAffinity":{"preferredDuringSchedulingIgnoredDuringExecution":[
+        {"weight":1,"podAffinityTerm":{"labelSelector":{},"topologyKey":"zone"}}]}}},
+    "status":{"initContainerStatuses":[{"name":"i","resources":{"requests":{"cpu":"1"}}}]}},
+  {"apiVersion":"apps/v1","kind":"StatefulSet","metadata":{"name":"a"},
+    "spec":{"volumeClaimTemplates":[{"metadata":{"name":"data"}}],
+      "template":{"metadata":{"annotations":{"x":"y"}},"spec":{"containers":[{"name":"c"}]}}}},
+  {"apiVersion":"batch/v1","kind":"Job","metadata":{"name":"a"},
+    "spec":{"parallelism":2,"completions":3,"template":{"spec":{"containers":[{"name":"c"}]}}}},
+  {"apiVersion":"batch/v1","kind":"CronJob","metadata":{"name":"a"},"spec":{"jobTemplate":
+    {"spec":{"parallelism":2,"template":{"metadata":{"labels":{"app":"web"}},
+      "spec":{"containers":[{"name":"c"}]}}}}}},
+  {"apiVersion":"v1","kind":"Namespace","metadata":{"name":"a","labels":{"team":"x"}}},
+  {"apiVersion":"v1","kind":"Service","metadata":{"name":"a"},"spec":{"selector":{"app":"web"}}},
+  {"apiVersion":"v1","kind":"LimitRange","metadata":{"name":"a"},"spec":{"limits":[
+    {"type":"Container","default":{"cpu":"2"},"defaultRequest":{"cpu":"1"},"max":{"cpu":"4"},
+     "min":{"cpu":"1"}}]}},
+  {"apiVersion":"scheduling.k8s.io/v1","kind":"PriorityClass","metadata":{"name":"a"},"value":1,
+    "globalDefault":true,"preemptionPolicy":"Never"},
+  {"apiVersion":"node.k8s.io/v1","kind":"RuntimeClass","metadata":{"name":"a"},
+    "overhead":{"podFixed":{"cpu":"1"}},"scheduling":{"nodeSelector":{"k":"v"},
+      "tolerations":[{"key":"k","effect":"NoExecute","tolerationSeconds":1}]}},
+  {"apiVersion":"policy/v1","kind":"PodDisruptionBudget","metadata":{"name":"a"},
+    "spec":{"selector":{"matchLabels":{"app":"web"}}},
+    "status":{"disruptionsAllowed":1,"disruptedPods":{"p":"2026-12-01T08:00:00Z"}}},
+  {"apiVersion":"v1","kind":"PersistentVolumeClaim","metadata":{"name":"a","uid":"1",
+      "annotations":{"volume.beta.kubernetes.io/storage-class":"s",
+        "pv.kubernetes.io/bind-completed":"yes","volume.kubernetes.io/selected-node":"n"}},
+    "spec":{"storageClassName":"s","volumeName":"v","resources":{"requests":{"storage":"1Gi"}},
+      "selector":{"matchLabels":{"k":"v"}},"volumeMode":"Block","accessModes":["ReadWriteOnce"],
+      "volumeAttributesClassName":"c"},"status":{"phase":"Bound"}},
+  {"apiVersion":"v1","kind":"PersistentVolume","metadata":{"name":"a",
+      "annotations":{"volume.beta.kubernetes.io/storage-class":"s"}},
+    "spec":{"storageClassName":"s","capacity":{"storage":"1Gi"},"cinder":{},
+      "claimRef":{"namespace":"b","name":"c","uid":"1"},"csi":{"driver":"d","volumeHandle":"h"},
+      "nodeAffinity":{"required":{"nodeSelectorTerms":[
+        {"matchExpressions":[{"key":"k","operator":"Exists"}]}]}},
+      "volumeMode":"Block","accessModes":["ReadWriteOnce"],"volumeAttributesClassName":"c"},
+    "status":{"phase":"Bound"}},
+  {"apiVersion":"storage.k8s.io/v1","kind":"StorageClass","metadata":{"name":"a",
+      "annotations":{"storageclass.kubernetes.io/is-default-class":"true"}},
+    "provisioner":"d","volumeBindingMode":"Immediate",
+    "allowedTopologies":[{"matchLabelExpressions":[{"key":"k","values":["v"]}]}]},
+  {"apiVersion":"storage.k8s.io/v1","kind":"CSINode","metadata":{"name":"a"},
+    "spec":{"drivers":[{"name":"d","allocatable":{"count":1}}]}},
+  {"apiVersion":"storage.k8s.io/v1","kind":"CSIDriver","metadata":{"name":"a"},
+    "spec":{"storageCapacity":true,"preventPodSchedulingIfMissing":true}},
+  {"apiVersion":"storage.k8s.io/v1","kind":"CSIStorageCapacity","metadata":{"name":"a"},
+    "storageClassName":"s","nodeTopology":{"matchLabels":{"k":"v"}},"capacity":"2Gi",
+    "maximumVolumeSize":"1Gi"},
+  {"apiVersion":"storage.k8s.io/v1","kind":"VolumeAttachment","metadata":{"name":"a"},
+    "spec":{"nodeName":"n","attacher":"d","source":{"persistentVolumeName":"v"}}},
+  {"apiVersion":"resource.k8s.io/v1","kind":"DeviceClass","metadata":{"name":"a"},
+    "spec":{"extendedResourceName":"example.com/gpu"}}])";
 
 std::vector<Json> objects() {
   const Json spec = Json::parse(kPodSpec);
@@ -109,21 +172,39 @@ std::string steps(std::string path) {
   return out;
 }
 
+// The same of a JSON pointer, which writes a slash in a key as ~1.
+std::string steps(Json::json_pointer at) {
+  std::string out;
+  for (; !at.empty(); at.pop_back()) out.insert(0, "/" + steps(at.back()));
+  return out.substr(1);
+}
+
+using Reader = std::vector<Finding> (*)(const Json& object);
+
+std::vector<Finding> read_for_autoscaling(const Json& object) {
+  Cluster cluster;
+  return read_cluster(object.dump(), "f", {}, cluster);
+}
+
+std::vector<Finding> read_for_scheduling(const Json& object) {
+  const Snapshot snapshot = tightfit::testing::read_text(object.dump());
+  return snapshot.unreadable.empty() ? snapshot.errors : snapshot.unreadable.front().findings;
+}
+
 struct Tried {
   std::size_t values = 0;
   std::size_t refused = 0;
 };
 
 // Replaces each value below `at` by ones of other types and reads the whole.
-void try_all(const Json& whole, const Json::json_pointer& at, Tried& tried) {
+void try_all(Reader read, const Json& whole, const Json::json_pointer& at, Tried& tried) {
   for (const Json& wrong : {Json(7.5), Json("text"), Json(true), Json::array({1}),
                             Json::object({{"k", "v"}}), Json(nullptr)}) {
     Json changed = whole;
     changed[at] = wrong;
-    Cluster cluster;
-    const auto findings = read_cluster(changed.dump(), "f", {}, cluster);
+    const auto findings = read(changed);
     ++tried.values;
-    const std::string path = at.to_string().substr(1);
+    const std::string path = steps(at);
     for (const Finding& finding : findings) {
       ++tried.refused;
       const std::string text = field_and_message(finding);
@@ -141,24 +222,45 @@ void try_all(const Json& whole, const Json::json_pointer& at, Tried& tried) {
   }
   const Json& value = whole[at];
   if (value.is_object()) {
-    for (const auto& [key, inner] : value.items()) try_all(whole, at / key, tried);
+    for (const auto& [key, inner] : value.items()) try_all(read, whole, at / key, tried);
   } else if (value.is_array()) {
-    for (std::size_t i = 0; i < value.size(); ++i) try_all(whole, at / i, tried);
+    for (std::size_t i = 0; i < value.size(); ++i) try_all(read, whole, at / i, tried);
+  }
+}
+
+void try_object(Reader read, const Json& object, Tried& tried) {
+  SCOPED_TRACE(object["kind"].dump());
+  const auto sound = read(object);
+  ASSERT_TRUE(sound.empty()) << to_string(sound.front());
+  for (const auto& [key, value] : object.items()) {
+    try_all(read, object, Json::json_pointer("/" + key), tried);
   }
 }
 
 TEST(WrongTypes, AreRefusedWithTheirPath) {
   Tried tried;
-  for (const Json& object : objects()) {
-    Cluster cluster;
-    const auto sound = read_cluster(object.dump(), "f", {}, cluster);
-    ASSERT_TRUE(sound.empty()) << object["kind"] << ": " << to_string(sound.front());
-    for (const auto& [key, value] : object.items()) {
-      try_all(object, Json::json_pointer("/" + key), tried);
-    }
-  }
+  for (const Json& object : objects()) try_object(read_for_autoscaling, object, tried);
   EXPECT_GT(tried.values, 1500u);
   EXPECT_GT(tried.refused, tried.values / 3);
+}
+
+TEST(WrongTypes, AreRefusedInEveryKindOfASnapshot) {
+  std::vector<Json> all = objects();
+  for (const Json& object : Json::parse(kSchedulingObjects)) all.push_back(object);
+  std::set<ObjectKind> kinds;
+  for (const Json& object : all) {
+    const auto kind = object_kind("", object["kind"].get<std::string>());
+    if (!kind) continue;
+    kinds.insert(*kind);
+    Tried tried;
+    try_object(read_for_scheduling, object, tried);
+    EXPECT_GT(tried.refused, tried.values / 3) << object["kind"];
+  }
+  // A new kind needs an object here. Values that are not a kind have the name of a list.
+  for (int value = 0; value <= UINT8_MAX; ++value) {
+    const auto kind = static_cast<ObjectKind>(value);
+    EXPECT_TRUE(kinds.contains(kind) || kind_name(kind) == "List") << kind_name(kind);
+  }
 }
 
 }  // namespace
