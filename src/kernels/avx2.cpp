@@ -63,6 +63,8 @@ struct Avx2 {
         _mm256_packs_epi32(percent_of_8<kShare>(cells, 0), percent_of_8<kShare>(cells, 1)),
         _mm256_packs_epi32(percent_of_8<kShare>(cells, 2), percent_of_8<kShare>(cells, 3)));
   }
+  // The free share is the score of LeastAllocated. The used share is that of MostAllocated, and the
+  // index into the shape of RequestedToCapacityRatio.
   template <class At>
   static Bytes percent(const ScoreTerm& term, At at) {
     const Cells<At> cells = {locate(term.value, at), locate(term.reciprocal, at),
