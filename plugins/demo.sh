@@ -48,7 +48,7 @@ while [[ "$#" -gt 0 ]]; do
     --keep) options+=(--keep) ;;
     --config)
       [[ "$#" -gt 1 ]] || wrong "--config needs a file"
-      [[ -f "$2" && -r "$2" ]] || wrong "$2 is no readable file"
+      [[ -f "$2" && -r "$2" ]] || wrong "$2 is not a readable file"
       options+=("--config=$(realpath -- "$2")")
       shift
       ;;

@@ -89,7 +89,7 @@ tightfit_status tightfit_policy_new_from(tightfit_semantics semantics, const cha
       }
     }
     if (!values.names.empty() || !values.points.empty()) {
-      return invalid_argument(error, "names or points are longer than what the resources take");
+      return invalid_argument(error, "names or points have entries that no resource uses");
     }
     *out_policy = new tightfit_policy{
         .policy = tightfit::make_policy(std::move(specs)), .semantics = *release, .live = {}};

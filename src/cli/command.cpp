@@ -112,14 +112,6 @@ CLI::Option* filled(CLI::Option* option) {
       ""));
 }
 
-CLI::Option* once(CLI::Option* option) {
-  return option->check(CLI::Validator(
-      [option](std::string&) {
-        return std::string(option->count() > 1 ? "must be given only once" : "");
-      },
-      ""));
-}
-
 CLI::Option* between(CLI::Option* option, std::int64_t lowest, std::int64_t highest) {
   return option->check(CLI::Validator(
       [lowest, highest](std::string& value) {
@@ -174,16 +166,18 @@ namespace {
 // so that people always get an answer.
 std::string verdict(const std::vector<LintedFile>& files) {
   std::string text;
+  std::size_t total = 0;
   for (const auto& [severity, name] : {std::pair{Severity::kError, " error"},
                                        {Severity::kWarning, " warning"},
                                        {Severity::kNote, " note"}}) {
     std::size_t count = 0;
     for (const LintedFile& file : files) count += file.report.count(severity);
+    total += count;
     if (count == 0 && severity != Severity::kError) continue;
     text += (text.empty() ? "" : ", ") + (count == 0 ? "No" : std::to_string(count)) + name +
             (count > 1 ? "s" : "");
   }
-  return text == "No error" ? "No problem found.\n" : text + ".\n";
+  return total == 0 ? "No problem found.\n" : text + ".\n";
 }
 
 }  // namespace

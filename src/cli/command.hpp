@@ -127,9 +127,6 @@ CLI::Option* only(CLI::Option* option, std::vector<std::string> choices,
 // Makes the option refuse an empty value, which usually comes from an unset variable.
 CLI::Option* filled(CLI::Option* option);
 
-// Makes the option refuse to be repeated. Otherwise the last one would count.
-CLI::Option* once(CLI::Option* option);
-
 // Lets the option accept only a whole number within these bounds.
 CLI::Option* between(CLI::Option* option, std::int64_t lowest, std::int64_t highest);
 

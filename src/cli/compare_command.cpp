@@ -23,7 +23,7 @@ class CompareCommand final : public Command {
             "Places all pods again on the same nodes, once with each configuration, and shows the\n"
             "results side by side: nodes in use, nodes that could be drained, pods that would\n"
             "have no node, and the cost. It changes nothing in the cluster.",
-            "# What would packing bring?\n"
+            "# What would packing save?\n"
             "{tightfit} compare today.yaml packed.yaml -f cluster.json\n"
             "\n"
             "# In money, with the prices of instance types.\n"

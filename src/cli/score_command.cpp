@@ -182,7 +182,7 @@ class ScoreCommand final : public Command {
         if (doubt.kind == DoubtKind::kSampling) {
           sampling = one.profile;
         } else {
-          not_considered.insert(doubt.what);
+          not_considered.insert(doubt.text());
         }
       }
       if (!placement.placed() && format == OutputFormat::kName) {

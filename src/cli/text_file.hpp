@@ -30,7 +30,7 @@ bool is_open_file(const std::string& path);
 std::string replace_file(const std::string& path, const std::string& text);
 
 // "FILE:LINE:COLUMN: ", the beginning of messages about a position in a file.
-inline std::string file_place(const std::string& name, Position position) {
+inline std::string file_place(const std::string& name, TextPosition position) {
   return name + ':' + std::to_string(position.line) + ':' + std::to_string(position.column) + ": ";
 }
 

@@ -89,7 +89,7 @@ std::vector<ResourceProblem> resource_problems(const ResourceSpec& resource) {
   }
   if (resource.strategy == ScoringStrategyType::kBestFit) {
     if (resource.largest_node < 1) {
-      problems.push_back({"largestNode", "BestFit needs what the largest node has, got " +
+      problems.push_back({"largestNode", "BestFit needs the size of the largest node, got " +
                                              std::to_string(resource.largest_node)});
     }
   } else if (resource.largest_node != 0) {

@@ -25,7 +25,7 @@ TextLines::TextLines(std::string_view text, std::size_t max_bytes)
   }
 }
 
-Position TextLines::position(std::size_t offset) const {
+TextPosition TextLines::position(std::size_t offset) const {
   offset = std::max(std::min(offset, size_), starts_.front());
   const auto line = std::upper_bound(starts_.begin(), starts_.end(), offset) - 1;
   return {static_cast<std::uint32_t>(line - starts_.begin() + 1),
@@ -37,7 +37,7 @@ std::size_t TextLines::line_start(std::uint32_t line) const {
 }
 
 void TextLines::locate(Finding& finding) const {
-  const Position at = position(finding.offset);
+  const TextPosition at = position(finding.offset);
   finding.place.line = at.line;
   finding.place.column = at.column;
 }

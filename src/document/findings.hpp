@@ -16,7 +16,7 @@
 
 namespace tightfit {
 
-struct Position {
+struct TextPosition {
   std::uint32_t line = 0;    // 1-based
   std::uint32_t column = 0;  // 1-based, in bytes; a byte order mark does not count
 };
@@ -39,7 +39,7 @@ class TextLines {
   explicit TextLines(std::string_view text, std::size_t max_bytes = kMaxTextBytes);
 
   // An offset past the end is the end.
-  Position position(std::size_t offset) const;
+  TextPosition position(std::size_t offset) const;
   // Where the line begins. Lines past the last one begin at the end.
   std::size_t line_start(std::uint32_t line) const;
   // Gives the finding the line and column of its offset.

@@ -15,6 +15,7 @@ namespace tightfit {
 namespace {
 
 using schedule::Plugin;
+using Needs = schedule::UnmodelledUse::Needs;
 
 bool enables(const schedule::Profile& profile, Plugin plugin) {
   return schedule::has_filter(profile, plugin) ||
@@ -164,7 +165,7 @@ void add_volume_doubts(const schedule::Cluster& cluster, const Placement& placem
     if (!known) doubts.push_back({kind, std::move(what), true});
   };
   const auto add_missing = [&](bool missing, const char* kind) {
-    if (missing) add(DoubtKind::kMissing, std::string(kind) + ", which are not in the input");
+    if (missing) add(DoubtKind::kMissingKind, kind);
   };
   const bool binds = enables(*placement.profile, Plugin::kVolumeBinding);
   for (const schedule::PodClaim& each : pod.claims) {
@@ -196,13 +197,17 @@ void add_volume_doubts(const schedule::Cluster& cluster, const Placement& placem
 
 }  // namespace
 
+std::string Doubt::text() const {
+  return kind == DoubtKind::kMissingKind ? what + ", which are not in the input" : what;
+}
+
 std::vector<Doubt> find_doubts(const SnapshotCluster& cluster, const Placement& placement) {
   std::vector<Doubt> doubts;
   const schedule::Profile& profile = *placement.profile;
   for (const schedule::UnmodelledUse& use : placement.asked.unmodelled) {
     if (use.plugin == "DefaultPreemption") {  // a PriorityClass
       if (placement.placed() || !profile.preemption.enabled) continue;
-      doubts.push_back({DoubtKind::kMissing, use.what, false, true});
+      doubts.push_back({DoubtKind::kMissingObject, use.what, false, true});
       continue;
     }
     const auto plugin = schedule::parse_plugin(use.plugin);
@@ -210,10 +215,10 @@ std::vector<Doubt> find_doubts(const SnapshotCluster& cluster, const Placement& 
     const bool known = std::any_of(doubts.begin(), doubts.end(),
                                    [&](const Doubt& doubt) { return doubt.what == use.what; });
     DoubtKind kind = plugin ? DoubtKind::kVolumes : DoubtKind::kPlugin;
-    if (use.what.starts_with("persistentVolumeClaim ")) kind = DoubtKind::kClaim;
+    if (use.needs == Needs::kClaim) kind = DoubtKind::kClaim;
     if (plugin == Plugin::kDynamicResources) kind = DoubtKind::kDevices;
-    if (plugin == Plugin::kNodeResourcesFit)
-      kind = DoubtKind::kMissing;  // RuntimeClass, LimitRange
+    if (plugin == Plugin::kNodeResourcesFit) kind = DoubtKind::kMissingObject;  // a RuntimeClass
+    if (use.needs == Needs::kKind) kind = DoubtKind::kMissingKind;
     if (!known) doubts.push_back({kind, use.what, true});
   }
   add_device_classes(cluster.snapshot(), placement, doubts);
@@ -226,24 +231,22 @@ std::vector<Doubt> find_doubts(const SnapshotCluster& cluster, const Placement& 
   const std::size_t nodes = cluster.scheduled().node_count();
   const KindsPresent& present = cluster.snapshot().present;
   if (!present.services && placement.account.feasible.size() != 1 && needs_services(placement)) {
-    doubts.push_back(
-        {DoubtKind::kMissing, "Services, which are not in the input", spreads_hard(profile)});
+    doubts.push_back({DoubtKind::kMissingKind, "Services", spreads_hard(profile)});
   }
   // If the input has only nodes and pods, the pods' labels are used instead.
   if (present.services) {
     const std::string kind = missing_controller(cluster.snapshot(), placement);
     if (!kind.empty()) {
-      doubts.push_back(
-          {DoubtKind::kMissing, kind + "s, which are not in the input", spreads_hard(profile)});
+      doubts.push_back({DoubtKind::kMissingKind, kind + "s", spreads_hard(profile)});
     }
   }
   if (!present.replica_sets && placement.pod->workload_kind == "Deployment" &&
       counts_own_template(placement.asked) && has_pods(cluster.snapshot(), *placement.pod)) {
-    doubts.push_back({DoubtKind::kMissing, "ReplicaSets, which are not in the input", true, true});
+    doubts.push_back({DoubtKind::kMissingKind, "ReplicaSets", true, true});
   }
   if (!present.namespaces && needs_namespaces(cluster.scheduled(), placement)) {
     const auto& wanted = placement.asked.pod_affinity.required;
-    doubts.push_back({DoubtKind::kMissing, "labels of Namespaces, which are not in the input", true,
+    doubts.push_back({DoubtKind::kMissingKind, "labels of Namespaces", true,
                       std::any_of(wanted.begin(), wanted.end(),
                                   [](const auto& term) { return chooses_namespaces(term); })});
   }

@@ -15,12 +15,13 @@
 namespace tightfit {
 
 enum class DoubtKind : std::uint8_t {
-  kDevices,   // devices that the pod claims, or gets by a DeviceClass
-  kVolumes,   // volumes of kinds that are not simulated
-  kClaim,     // a PersistentVolumeClaim, if the input has none
-  kPlugin,    // an enabled plugin or an extender that is not known here
-  kMissing,   // objects that are not in the input
-  kSampling,  // the scheduler tries only some nodes, and it is not known which
+  kDevices,        // devices that the pod claims, or gets by a DeviceClass
+  kVolumes,        // volumes of kinds that are not simulated
+  kClaim,          // a PersistentVolumeClaim, if the input has none
+  kPlugin,         // an enabled plugin or an extender that is not known here
+  kMissingObject,  // an object that the pod names is not in the input
+  kMissingKind,    // the input has no objects of a kind
+  kSampling,       // the scheduler tries only some nodes, and it is not known which
 };
 
 // Something that may make kube-scheduler decide differently.
@@ -30,6 +31,9 @@ struct Doubt {
   // What it could change about where the pod fits; neither: only the choice among those nodes.
   bool refuses = false;  // it could keep the pod from a node where it fits here
   bool admits = false;   // it could let the pod on a node that refuses it here
+
+  // As answers name it: "Coscheduling", "Services, which are not in the input".
+  std::string text() const;
 };
 
 std::vector<Doubt> find_doubts(const SnapshotCluster& cluster, const Placement& placement);

@@ -89,7 +89,8 @@ class ResourcesNotes {
   // least the limit of each container. Init containers may have higher limits.
   // Source: validatePodResourceConsistency of the same package.
   void add_containers(const Pod& pod) {
-    const ResourceList sums = pod_requests(pod, of_containers_alone(semantics_));
+    const ResourceList sums =
+        pod_requests(pod, request_options(RequestUse::kContainers, semantics_));
     for (const auto& [name, request] : pod.requests) {
       const Quantity* sum = sums.find(name);
       if (sum == nullptr || sum->compare(request) <= 0) continue;

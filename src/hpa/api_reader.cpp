@@ -89,7 +89,7 @@ ApiQuantity api_quantity(const Value* map, std::string_view name, const FieldPat
     result.value = *quantity;
   } else {
     reading.findings.add(*value, path.child(name), Stage::kDecode, Kind::kDecode,
-                         "must be a quantity such as 500m (" +
+                         "must be a quantity such as 500m (expected " +
                              std::string(tightfit::describe(std::get<QuantityError>(parsed))) +
                              "), got " + describe(*value));
   }

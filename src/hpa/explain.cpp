@@ -200,7 +200,7 @@ std::string usage_text(const MetricOutcome& metric) {
   const Proposal& proposal = metric.proposal;
   const std::string target = measure_text(metric, target_of(metric));
   if (metric.status.average_utilization) {
-    const bool vowel = target.front() == '8' || target == "11 %" || target == "18 %";
+    const bool vowel = target.front() == '8' || target_of(metric) == 11 || target_of(metric) == 18;
     return measure_text(metric, proposal.utilization) + (vowel ? " of an " : " of a ") + target +
            " target";
   }

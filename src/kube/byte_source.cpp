@@ -351,7 +351,7 @@ std::uint32_t count_lines(std::string_view text) {
 
 }  // namespace
 
-Position position_in(std::string_view text, std::size_t offset, Position begin) {
+TextPosition position_in(std::string_view text, std::size_t offset, TextPosition begin) {
   text = text.substr(0, offset);
   const std::uint32_t lines = count_lines(text);
   if (lines == 0) return {begin.line, begin.column + static_cast<std::uint32_t>(text.size())};

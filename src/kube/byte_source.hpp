@@ -117,11 +117,11 @@ class CommandSource : public ByteSource {
 Result<std::vector<std::string>> input_files(const std::string& name, bool recursive);
 
 // The position of `offset` in a text that begins at `begin`.
-Position position_in(std::string_view text, std::size_t offset, Position begin);
+TextPosition position_in(std::string_view text, std::size_t offset, TextPosition begin);
 
 // Turns `within`, a position in a part of a file that begins at `begin`, into a position in the
 // file.
-inline Position behind(Position begin, Position within) {
+inline TextPosition behind(TextPosition begin, TextPosition within) {
   return {begin.line + within.line - 1,
           within.line == 1 ? begin.column + within.column - 1 : within.column};
 }
@@ -147,7 +147,7 @@ class TextWindow {
   // Skips JSON white space and reads more if needed. False at the end of the input.
   bool skip_space();
 
-  Position position() const { return position_; }
+  TextPosition position() const { return position_; }
 
  private:
   ByteSource& source_;
@@ -155,7 +155,7 @@ class TextWindow {
   std::size_t begin_ = 0;
   std::size_t end_ = 0;
   bool at_end_ = false;
-  Position position_{1, 1};
+  TextPosition position_{1, 1};
 };
 
 }  // namespace tightfit

@@ -63,9 +63,12 @@ void leave_out_claims(SnapshotPod& pod, IsLeftOut is_left_out) {
   std::vector<schedule::UnmodelledUse> left_out;
   std::erase_if(pod.claims, [&](const schedule::PodClaim& claim) {
     if (!is_left_out(claim)) return false;
-    left_out.push_back({"VolumeBinding", claim.ephemeral
-                                             ? "ephemeral " + claim.name.substr(pod.name.size() + 1)
-                                             : "persistentVolumeClaim " + claim.name});
+    if (claim.ephemeral) {
+      left_out.push_back({"VolumeBinding", "ephemeral " + claim.name.substr(pod.name.size() + 1)});
+    } else {
+      left_out.push_back({"VolumeBinding", "persistentVolumeClaim " + claim.name,
+                          schedule::UnmodelledUse::Needs::kClaim});
+    }
     return true;
   });
   pod.unmodelled.insert(pod.unmodelled.begin(), left_out.begin(), left_out.end());
@@ -225,7 +228,8 @@ void ObjectReader::complete_pods() {
       leave_out_claims(pod, [](const schedule::PodClaim& claim) { return claim.ephemeral; });
     }
     if (!added.created && !snapshot_.present.limit_ranges && lacks_requests(pod.pod)) {
-      pod.unmodelled.push_back({"NodeResourcesFit", "LimitRanges, which are not in the input"});
+      pod.unmodelled.push_back(
+          {"NodeResourcesFit", "LimitRanges", schedule::UnmodelledUse::Needs::kKind});
     }
     set_requests(pod.pod, semantics_, pod);
   }

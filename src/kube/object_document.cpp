@@ -35,20 +35,6 @@ ReadObject read_document(const Document& document, const Value& object, const Fi
   return read;
 }
 
-Pod read_pod(const Document& document, Semantics semantics, std::vector<Finding>& errors) {
-  ValueReport report(errors, 0);
-  ObjectFields<ValueNode, ValueReport> fields(semantics, report);
-  PodSchema<ValueNode, ValueReport> schema(fields);
-  SnapshotPod pod;
-  AdmissionFields admission;
-  const FieldPath root;
-  const auto [spec, status] =
-      fields.members<2>(ValueNode(document.root, document.json), root, {"spec", "status"});
-  schema.read_spec(spec, root.child("spec"), pod, admission);
-  schema.read_status(status, root.child("status"), pod.pod.status);
-  return std::move(pod.pod);
-}
-
 std::optional<schedule::LabelSelector> read_label_selector(const Value& selector) {
   std::vector<Finding> errors;
   ValueReport report(errors, 0);

@@ -16,9 +16,6 @@ ReadObject read_document(const Document& document, const Value& object, const Fi
                          std::string_view kind, Semantics semantics, std::vector<Finding>& errors,
                          std::optional<ObjectKind> otherwise = std::nullopt);
 
-// These read only a part of an object, without defaults. Null counts as an object without fields.
-Pod read_pod(const Document& document, Semantics semantics, std::vector<Finding>& errors);
-
 // Reads a metav1.LabelSelector. Invalid parts count as absent.
 std::optional<schedule::LabelSelector> read_label_selector(const Value& selector);
 

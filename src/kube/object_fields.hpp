@@ -295,7 +295,7 @@ class ValueReport {
       : errors_(errors), offset_(offset) {}
 
   void wrong(const ValueNode& node, const FieldPath& path, std::string_view expected) {
-    std::string message(expected.starts_with("expected") ? "" : "expected ");
+    std::string message = "expected ";
     message.append(expected).append(", got ");
     const Value* const value = node.value();
     say(node, path, message + (value == nullptr ? "nothing" : describe(*value)));

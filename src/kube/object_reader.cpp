@@ -139,9 +139,8 @@ bool ObjectReader::json(std::string_view text, const ObjectExtent& place) {
 
 bool ObjectReader::yaml(std::string_view text, const ObjectExtent& place) {
   if (!place.is_item && is_for_people(text)) {
-    report(
-        place.position,
-        "expected JSON or YAML, got what kubectl prints for people; kubectl get -o json prints it");
+    report(place.position,
+           "expected JSON or YAML, got kubectl's text output; use kubectl get -o json");
     return false;
   }
   return read_exactly(read_yaml(text.substr(0, kMaxObjectBytes), kObjectLimits), text, place);
@@ -179,14 +178,14 @@ bool ObjectReader::leave_out(const ReadObject& object, std::vector<Finding> find
 }
 
 std::vector<Finding> ObjectReader::located(std::vector<Finding> errors,
-                                           const TextPositions& places) const {
+                                           const PositionFinder& places) const {
   for (Finding& error : errors) error.place = place_of(places.at(error.offset));
   return errors;
 }
 
 bool ObjectReader::read_exactly(const Document& document, std::string_view text,
                                 const ObjectExtent& place) {
-  const auto places = std::make_shared<const TextPositions>(text, place);
+  const auto places = std::make_shared<const PositionFinder>(text, place);
   // An object that is too long is read up to the bound. A mistake before the bound is reported
   // first.
   const bool too_long = text.size() > kMaxObjectBytes &&
@@ -197,7 +196,7 @@ bool ObjectReader::read_exactly(const Document& document, std::string_view text,
     return false;
   }
   if (document.error) {
-    const Position position = places->at(document.error_offset);
+    const TextPosition position = places->at(document.error_offset);
     if (place.whole && (document.beyond_limits || place.is_item)) {
       return leave_out(ReadObject(), {{place_of(position), *document.error}});
     }
@@ -297,7 +296,7 @@ bool ObjectReader::add_custom_workload(const TextObject& object) {
   return add(std::move(read), object.places->at(object.value.offset), false);
 }
 
-bool ObjectReader::add(ReadObject object, Position position, bool listed) {
+bool ObjectReader::add(ReadObject object, TextPosition position, bool listed) {
   ++objects_;
   if (snapshot_.nodes.size() + snapshot_.pods.size() == kMaxObjects) {
     report(position, "more than " + std::to_string(kMaxObjects) + " nodes and pods");
@@ -364,7 +363,7 @@ bool ObjectReader::add(ReadObject object, Position position, bool listed) {
   return true;
 }
 
-void ObjectReader::add_workload(ReadObject object, Position position) {
+void ObjectReader::add_workload(ReadObject object, TextPosition position) {
   add_controller(object);
   Workload* workload = nullptr;
   if (can_be_scaled(*object.kind)) {
@@ -435,7 +434,7 @@ void ObjectReader::add_storage(ReadObject object, bool listed) {
   add(all.attachments, object.storage.attachments);
 }
 
-void ObjectReader::skip(const std::string& kind, Position position) {
+void ObjectReader::skip(const std::string& kind, TextPosition position) {
   const bool one_more = skipped_.size() < kMaxKinds || skipped_.contains(kind);
   Skipped& skipped = skipped_[one_more ? kind : "other than those above"];
   if (skipped.count++ == 0) skipped.first = place_of(position);

@@ -49,7 +49,7 @@ struct TextObject {
   std::string_view kind;
   std::size_t item;       // its index in a list; 0 outside of a list
   std::string_view text;  // of the document
-  const std::shared_ptr<const TextPositions>& places;
+  const std::shared_ptr<const PositionFinder>& places;
 };
 
 // Adds the objects of inputs to a snapshot, and the errors in them.
@@ -73,7 +73,7 @@ class ObjectReader : public ObjectSink {
   std::optional<bool> json_if_whole(std::string_view text, const ObjectExtent& place) override;
   bool json(std::string_view text, const ObjectExtent& place) override;
   bool yaml(std::string_view text, const ObjectExtent& place) override;
-  void fail(Position position, std::string message) override {
+  void fail(TextPosition position, std::string message) override {
     report(position, std::move(message));
   }
 
@@ -93,16 +93,18 @@ class ObjectReader : public ObjectSink {
   // Always returns true: reading can go on.
   bool leave_out(UnreadableObject object);
   // Gives the errors in an object their places in the input.
-  std::vector<Finding> located(std::vector<Finding> errors, const TextPositions& places) const;
+  std::vector<Finding> located(std::vector<Finding> errors, const PositionFinder& places) const;
 
   // Whether there may be more findings.
   bool report(Finding error);
-  bool report(Position position, std::string message) {
+  bool report(TextPosition position, std::string message) {
     return report({place_of(position), std::move(message)});
   }
   // Adds the object as a workload if it has the fields that autoscalers need.
   bool add_custom_workload(const TextObject& object);
-  FilePosition place_of(Position position) const { return {name_, position.line, position.column}; }
+  FilePosition place_of(TextPosition position) const {
+    return {name_, position.line, position.column};
+  }
   Semantics semantics() const { return semantics_; }
   std::string default_namespace() const { return namespace_.empty() ? "default" : namespace_; }
 
@@ -141,25 +143,25 @@ class ObjectReader : public ObjectSink {
   // `items`: the value of the field that should be the list.
   bool read_items(const TextObject& list, std::string_view field, const Value& items,
                   std::string_view kind);
-  bool add(ReadObject object, Position position, bool listed);
+  bool add(ReadObject object, TextPosition position, bool listed);
   void add_controller(const ReadObject& object);
   void add_storage(ReadObject object, bool listed);
   void complete_storage(bool complete);
   // As in the API server, a claim that names no class gets the default class.
   void complete_claims(bool complete);
   void add_pod(ReadObject object, bool listed);
-  void add_workload(ReadObject object, Position position);
+  void add_workload(ReadObject object, TextPosition position);
   // Finds the ReplicaSet that the Deployment's pods belong to.
   void find_replica_set(const NewPod& added);
   void complete_pods();
-  void skip(const std::string& kind, Position position);
+  void skip(const std::string& kind, TextPosition position);
 
   Semantics semantics_;
   Snapshot& snapshot_;
   ObjectDom dom_;
   std::string name_;
   std::string namespace_;    // for manifests that name none; "": default
-  Position end_;             // of this input
+  TextPosition end_;         // of this input
   std::size_t objects_ = 0;  // of all inputs
   std::map<std::string, Skipped> skipped_;
   std::size_t unreadable_ = 0;  // of all inputs, also those that are not kept

@@ -210,7 +210,7 @@ class JsonStream {
   }
 
  private:
-  bool stop(Position position, std::string message) {
+  bool stop(TextPosition position, std::string message) {
     sink_.fail(position, std::move(message));
     return false;
   }
@@ -284,7 +284,7 @@ class JsonStream {
   // like any other object.
   bool read_list(std::size_t head_size) {
     std::string rest(window_.text().substr(0, head_size));
-    const Position begin = window_.position();
+    const TextPosition begin = window_.position();
     window_.advance(head_size);
     const Document head = read_json(rest + "]}", kObjectLimits);
     if (head.error) return stop(position_in(rest, head.error_offset, begin), *head.error);
@@ -293,7 +293,7 @@ class JsonStream {
     const auto tail =
         find_growing(window_, [](std::string_view text) { return find_json_end(text, 2); });
     const std::size_t tail_size = tail.value_or(window_.text().size());
-    const Position tail_begin = window_.position();
+    const TextPosition tail_begin = window_.position();
     rest += window_.text().substr(0, tail_size);
     window_.advance(tail_size);
     const std::size_t size = rest.size();

@@ -22,7 +22,7 @@ inline constexpr DocumentLimits kObjectLimits{kMaxObjectBytes, 500'000};
 
 // Where an object, or a part of one, is in the input.
 struct ObjectExtent {
-  Position position;
+  TextPosition position;
   // For a List that is read item by item: the index of the item, and the kind of items that do not
   // name one, such as "Pod" in a PodList.
   bool is_item = false;
@@ -31,7 +31,7 @@ struct ObjectExtent {
   // For a list without its items: the offset in the text after which the positions in the input
   // continue at resumes_at.
   std::size_t resumes = std::string_view::npos;
-  Position resumes_at;
+  TextPosition resumes_at;
   // The text has the whole object. False: the input ends before, or the object is beyond the bound.
   bool whole = true;
   // The white space was removed from the text, so only the position of the object itself is known.
@@ -39,9 +39,9 @@ struct ObjectExtent {
 };
 
 // Finds the position in the input for offsets in an object's text. Many look-ups are cheap.
-class TextPositions {
+class PositionFinder {
  public:
-  TextPositions(std::string_view text, const ObjectExtent& place)
+  PositionFinder(std::string_view text, const ObjectExtent& place)
       : head_(text.substr(0, place.resumes), kMaxObjectBytes),
         begin_(place.position),
         resumes_(place.resumes),
@@ -51,7 +51,7 @@ class TextPositions {
     tail_.emplace(text.substr(place.resumes), kMaxObjectBytes);
   }
 
-  Position at(std::size_t offset) const {
+  TextPosition at(std::size_t offset) const {
     if (packed_) return begin_;
     if (!tail_ || offset < resumes_) return behind(begin_, head_.position(offset));
     return behind(resumes_at_, tail_->position(offset - resumes_));
@@ -60,9 +60,9 @@ class TextPositions {
  private:
   TextLines head_;
   std::optional<TextLines> tail_;
-  Position begin_;
+  TextPosition begin_;
   std::size_t resumes_;
-  Position resumes_at_;
+  TextPosition resumes_at_;
   bool packed_;
 };
 
@@ -85,7 +85,7 @@ class ObjectSink {
   virtual bool json(std::string_view text, const ObjectExtent& place) = 0;
   virtual bool yaml(std::string_view text, const ObjectExtent& place) = 0;
   // From here on the input is not a sequence of objects. The message says why, in one line.
-  virtual void fail(Position position, std::string message) = 0;
+  virtual void fail(TextPosition position, std::string message) = 0;
 };
 
 // Finds where a JSON value ends. It does not check the value; the parser does. `depth` lists and
@@ -107,7 +107,7 @@ std::optional<JsonFront> find_json_front(std::string_view text);
 
 // Where reading an input ended. `cut` says in one line why it stopped early; empty if it did not.
 struct InputEnd {
-  Position position;
+  TextPosition position;
   std::string cut;
 };
 

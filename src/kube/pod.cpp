@@ -40,7 +40,8 @@ bool is_huge_page(std::string_view name) { return name.starts_with("hugepages-")
 
 // Huge pages cannot be over-committed: the pod's limit is the sum of the containers' limits.
 void set_default_huge_page_limits(Pod& pod, Semantics semantics) {
-  for (const auto& [name, quantity] : pod_limits(pod, of_containers_alone(semantics))) {
+  for (const auto& [name, quantity] :
+       pod_limits(pod, request_options(RequestUse::kContainers, semantics))) {
     const bool open = pod.requests.find(name) == nullptr && pod.limits.find(name) == nullptr;
     if (!is_huge_page(name) || !open) continue;
     pod.limits.set(name, quantity);
@@ -50,7 +51,8 @@ void set_default_huge_page_limits(Pod& pod, Semantics semantics) {
 
 void set_default_pod_requests(Pod& pod, Semantics semantics) {
   ResourceList defaults;
-  for (const auto& [name, quantity] : pod_requests(pod, of_containers_alone(semantics))) {
+  for (const auto& [name, quantity] :
+       pod_requests(pod, request_options(RequestUse::kContainers, semantics))) {
     if (is_pod_level_resource(name) && !is_huge_page(name)) defaults.set(name, quantity);
   }
   for (const auto& [name, quantity] : pod.limits) {

@@ -280,14 +280,6 @@ void set_requests(const Pod& pod, Semantics semantics, schedule::Pod& scheduled)
   scheduled.non_zero_memory = scored.memory;
 }
 
-PodResourcesOptions of_containers_alone(Semantics semantics) {
-  PodResourcesOptions options;
-  options.semantics = semantics;
-  options.skip_pod_level = true;
-  options.exclude_overhead = true;
-  return options;
-}
-
 const ResourceList& default_container_requests() {
   static const ResourceList defaults = [] {
     ResourceList list;

@@ -45,9 +45,6 @@ PodResourcesOptions node_scored_options(const Pod& pod, const ResourceList& requ
 // Fills in the requests of `scheduled`.
 void set_requests(const Pod& pod, Semantics semantics, schedule::Pod& scheduled);
 
-// The options for the sum of the containers, without pod-level resources and overhead.
-PodResourcesOptions of_containers_alone(Semantics semantics);
-
 // cpu 100m and memory 200Mi: what scoring counts for a container that requests none.
 const ResourceList& default_container_requests();
 

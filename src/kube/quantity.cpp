@@ -386,11 +386,11 @@ std::variant<Quantity, QuantityError> parse_big(const Scanned& scanned, const Su
 std::string_view describe(QuantityError error) {
   switch (error) {
     case QuantityError::kFormat:
-      return "expected digits and a suffix, such as 500m, 2, 1.5Gi or 1e3";
+      return "digits and a suffix, such as 500m, 2, 1.5Gi or 1e3";
     case QuantityError::kNumeric:
-      return "expected digits before the suffix";
+      return "digits before the suffix";
     case QuantityError::kSuffix:
-      return "expected one of the suffixes n u m k M G T P E Ki Mi Gi Ti Pi Ei, or e and an "
+      return "one of the suffixes n u m k M G T P E Ki Mi Gi Ti Pi Ei, or e and an "
              "exponent";
   }
   return "";

@@ -165,7 +165,7 @@ enum class QuantityError : std::uint8_t {
   kSuffix,   // an unknown suffix, or an exponent that would take forever to read
 };
 
-// Says what was expected instead, for messages.
+// What was expected instead, to follow "expected" or "must be" in a message.
 std::string_view describe(QuantityError error);
 
 // An amount of a resource (k8s.io/apimachinery's resource.Quantity), exact.
@@ -176,7 +176,6 @@ class Quantity {
   // value * 10^exponent, DecimalSI.
   static Quantity of(std::int64_t value, std::int64_t exponent = 0);
 
-  const Decimal& decimal() const { return value_; }
   QuantityFormat format() const { return format_; }
   bool is_zero() const { return value_.is_zero(); }
   int sign() const { return value_.sign(); }

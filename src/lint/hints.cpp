@@ -169,18 +169,6 @@ void lint_verdict(const RuleInput& input, std::vector<Finding> findings) {
   }
 }
 
-// The place nearest to `path` where a field of this name exists, such as
-// "profiles[].pluginConfig[].args.scoringStrategy", or "". `args_of`: the plugin whose arguments
-// `path` leads into, or "".
-std::string find_field_place(std::string_view field, std::string_view path,
-                             std::string_view args_of);
-
-// Whether one of the paths leads to the other, or both begin alike.
-bool are_related(std::string_view place, std::string_view path);
-
-// What replaces a field of older API versions; "" for other names.
-std::string_view retired_field(std::string_view field);
-
 namespace {
 
 constexpr std::string_view kArgs = "profiles[].pluginConfig[].args";
@@ -197,7 +185,7 @@ constexpr std::pair<std::string_view, std::string_view> kRetiredFields[] = {
 };
 
 struct FieldPlace {
-  std::string path;
+  std::string path;    // "profiles[].pluginConfig[].args.scoringStrategy"; "" at the top
   std::string plugin;  // whose arguments they are, or ""
 };
 
@@ -244,10 +232,10 @@ std::string without_indices(std::string_view path) {
   return out;
 }
 
-}  // namespace
-
-std::string find_field_place(std::string_view field, std::string_view path,
-                             std::string_view args_of) {
+// The place nearest to `path` where a field of this name exists. `args_of`: the plugin whose
+// arguments `path` leads into, or "".
+std::optional<FieldPlace> find_field_place(std::string_view field, std::string_view path,
+                                           std::string_view args_of) {
   Search search(field);
   search.walk(kConfigurationType, "", "");
   const bool bare = !args_of.empty() && path.find("pluginConfig[") == path.npos;
@@ -264,17 +252,23 @@ std::string find_field_place(std::string_view field, std::string_view path,
     };
     if (best == nullptr || rank(place) > rank(*best)) best = &place;
   }
-  if (best == nullptr) return "";
-  if (best->path.empty()) return "the top";
-  if (best->plugin.empty() || best->plugin == args_of) return best->path;
-  return best->path + " of " + best->plugin;
+  if (best == nullptr) return std::nullopt;
+  return *best;
 }
 
+std::string field_place_text(const FieldPlace& place, std::string_view args_of) {
+  if (place.path.empty()) return "the top";
+  if (place.plugin.empty() || place.plugin == args_of) return place.path;
+  return place.path + " of " + place.plugin;
+}
+
+// Whether one of the paths leads to the other, or both begin alike.
 bool are_related(std::string_view place, std::string_view path) {
   const std::string here = without_indices(path);
-  return place == "the top" || here.empty() || common(place, here) > 0;
+  return place.empty() || here.empty() || common(place, here) > 0;
 }
 
+// What replaces a field of older API versions; "" for other names.
 std::string_view retired_field(std::string_view field) {
   const auto* found = std::find_if(std::begin(kRetiredFields), std::end(kRetiredFields),
                                    [field](const auto& entry) { return entry.first == field; });
@@ -282,8 +276,6 @@ std::string_view retired_field(std::string_view field) {
 }
 
 // Hints for values of a wrong type and for unknown fields.
-
-namespace {
 
 const Field* find_field(const Type& type, std::string_view name) {
   for (std::size_t i = 0; i < type.field_count; ++i) {
@@ -440,16 +432,15 @@ class Collector {
         names.push_back(type.fields[i].name);
     }
     const std::string_view nearest = nearest_name(entry.key, names);
-    const std::string place = find_field_place(entry.key, path.str(), args_of);
+    const auto place = find_field_place(entry.key, path.str(), args_of);
     std::string_view contained = related_name(entry.key, names);
     if (contained.empty()) contained = only_missing(map, entry, type);
     // A known name is probably in the wrong place, unless the right one is unrelated. "name" is
     // known everywhere.
-    const bool misplaced =
-        !place.empty() &&
-        (contained.empty() || (entry.key != "name" && are_related(place, path.str())));
+    const bool misplaced = place && (contained.empty() ||
+                                     (entry.key != "name" && are_related(place->path, path.str())));
     if (misplaced && (nearest.empty() || !is_misspelling(entry.key, nearest))) {
-      return {"it belongs under " + place, {}};
+      return {"it belongs under " + field_place_text(*place, args_of), {}};
     }
     if (nearest.empty() && !contained.empty()) {
       return {"did you mean " + quoted(contained) + "?", {}};
@@ -536,8 +527,8 @@ Hint missing(const RuleInput& input, std::string_view key, std::string_view valu
   if (foreign && !entries.empty()) {
     if (key != "kind") return {};  // once is enough
     return {
-        "no field of a scheduler configuration is in the file; of a Helm chart check what "
-        "`helm template` prints",
+        "no field of a scheduler configuration is in the file; for a Helm chart, check the "
+        "output of `helm template`",
         {}};
   }
   return {"write \"" + std::string(key) + ": " + std::string(value) + "\"",

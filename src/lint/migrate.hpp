@@ -12,7 +12,7 @@ namespace tightfit {
 
 // A change to a file, or something its author has to change by hand.
 struct ChangeNote {
-  Position position;  // in the old text
+  TextPosition position;  // in the old text
   std::string message;
 };
 

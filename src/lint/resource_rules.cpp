@@ -166,7 +166,7 @@ class ResourceChecker {
     const auto type = string_field(&at.owner, "type", common, input_.findings()).value_or("");
     const auto [first, fresh] = seen_.try_emplace({type, name.text}, &name);
     if (fresh) return;
-    const Position before = input_.problems.lines().position(first->second->offset);
+    const TextPosition before = input_.problems.lines().position(first->second->offset);
     input_.problems.add(rules::kDuplicateResource, name, at.path.child(at.field),
                         quoted(name.text) + " is listed at " + std::to_string(before.line) + ":" +
                             std::to_string(before.column) + "; both entries count");

@@ -139,7 +139,7 @@ struct Picture {
 };
 
 // What differs between the pages of commands.
-struct PageWords {
+struct PageText {
   std::string title;
   std::vector<std::string> verdicts;  // the first one is the heading
   std::string context;
@@ -162,7 +162,7 @@ class Page {
     }
   }
 
-  std::string text(const PageWords& words) {
+  std::string text(const PageText& words) {
     out_ =
         "<!doctype html>\n<html lang=en>\n<meta charset=utf-8>\n"
         "<meta name=viewport content=\"width=device-width, initial-scale=1\">\n" +
@@ -403,7 +403,7 @@ std::string comparison_page(const Measurer& measurer, const Comparison& comparis
   for (const ComparedConfiguration& compared : comparison.configurations) {
     names += (names.empty() ? "" : ", ") + compared.name;
   }
-  PageWords words{"tightfit compare: " + names, comparison_verdicts(measurer, comparison), ""};
+  PageText words{"tightfit compare: " + names, comparison_verdicts(measurer, comparison), ""};
   if (words.verdicts.empty()) words.verdicts = {"The cluster under " + names};
   const Scene& scene = measurer.scene();
   words.context = counted(static_cast<std::int64_t>(scene.asked_count()), "pod") +

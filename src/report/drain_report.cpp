@@ -12,12 +12,12 @@
 namespace tightfit {
 namespace {
 
-struct Words {
+struct HoldLabel {
   const char* name;  // in documents
   const char* text;  // in tables, followed by the detail and the pods
 };
 
-Words words_of(HoldReason reason) {
+HoldLabel hold_label(HoldReason reason) {
   switch (reason) {
     case HoldReason::kNoController:
       return {"NoController", "no controller (--force)"};
@@ -55,7 +55,7 @@ std::string holds_text(const DrainedNode& drained) {
   for (const auto& [key, held] : groups) {
     const auto& [reason, detail] = key;
     text += text.empty() ? "" : "; ";
-    text += words_of(reason).text;
+    text += hold_label(reason).text;
     if (reason != HoldReason::kNoNode && !detail.empty()) text += " " + detail;
     text += ": " + pod_title(*held.first);
     if (held.pods > 1) text += " and " + std::to_string(held.pods - 1) + " more";
@@ -112,7 +112,7 @@ std::string drain_document(const Scene& scene, const std::vector<DrainedNode>& d
     item["holds"] = Json::array();
     for (const Hold& hold : one.holds) {
       item["holds"].push_back(Json{{"pod", pod_title(*hold.pod)},
-                                   {"reason", words_of(hold.reason).name},
+                                   {"reason", hold_label(hold.reason).name},
                                    {"detail", hold.detail}});
     }
     document["nodes"].push_back(std::move(item));
@@ -130,7 +130,7 @@ std::string drain_csv(const Scene& scene, const std::vector<DrainedNode>& draine
     }
     for (const Hold& hold : one.holds) {
       table.add(
-          {{node}, {pod_title(*hold.pod)}, {""}, {words_of(hold.reason).name}, {hold.detail}});
+          {{node}, {pod_title(*hold.pod)}, {""}, {hold_label(hold.reason).name}, {hold.detail}});
     }
   }
   return table.text(style);

@@ -318,7 +318,8 @@ class TextAnswer {
     const auto& doubts = answer_.doubts;
     if (!answer_.placement.placed() ||
         std::none_of(doubts.begin(), doubts.end(), [](const Doubt& doubt) {
-          return doubt.kind == DoubtKind::kMissing || doubt.kind == DoubtKind::kClaim;
+          return doubt.kind == DoubtKind::kMissingObject || doubt.kind == DoubtKind::kMissingKind ||
+                 doubt.kind == DoubtKind::kClaim;
         })) {
       return;
     }
@@ -443,7 +444,7 @@ std::string explain_document(const SnapshotCluster& cluster, const PodAnswer& an
   document["certain"] = answer.doubts.empty();
   document["notConsidered"] = Json::array();
   for (const Doubt& doubt : answer.doubts) {
-    if (doubt.kind != DoubtKind::kSampling) document["notConsidered"].push_back(doubt.what);
+    if (doubt.kind != DoubtKind::kSampling) document["notConsidered"].push_back(doubt.text());
   }
   const std::string message = failure_message(cluster, placement);
   document["message"] = message.empty() ? Json() : Json(message);

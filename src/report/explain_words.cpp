@@ -292,15 +292,13 @@ std::string without_long_end(const std::string& message) {
 }
 
 std::string doubts_text(const std::vector<Doubt>& doubts) {
-  constexpr std::string_view kLacking = ", which are not in the input";
+  std::vector<Doubt> named = doubts;
+  std::erase_if(named, [](const Doubt& doubt) { return doubt.kind == DoubtKind::kSampling; });
   std::string text;
-  for (const Doubt& doubt : doubts) {
-    if (doubt.kind == DoubtKind::kSampling) continue;
-    // Of several in a row it is said once.
-    if (doubt.what.ends_with(kLacking) && text.ends_with(kLacking)) {
-      text.resize(text.size() - kLacking.size());
-    }
-    text += (text.empty() ? "" : ", ") + doubt.what;
+  for (std::size_t i = 0; i < named.size(); ++i) {
+    // If several kinds in a row are missing, only the last one says so.
+    const bool kind_follows = i + 1 < named.size() && named[i + 1].kind == DoubtKind::kMissingKind;
+    text += (i == 0 ? "" : ", ") + (kind_follows ? named[i].what : named[i].text());
   }
   return text;
 }

@@ -292,7 +292,7 @@ std::string capacity_document(const Capacity& capacity, const CapacityListing& l
   document["shortOf"] = capacity.short_of.empty() ? Json() : Json(capacity.short_of);
   document["message"] = capacity.complete ? Json(capacity.message) : Json();
   document["notConsidered"] = Json::array();
-  for (const Doubt& doubt : listing.doubts) document["notConsidered"].push_back(doubt.what);
+  for (const Doubt& doubt : listing.doubts) document["notConsidered"].push_back(doubt.text());
   document["label"] = listing.pool_label.empty() ? Json() : Json(listing.pool_label);
   document["items"] = Json::array();
   for (const Row& row : rows) {

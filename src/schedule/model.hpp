@@ -164,6 +164,8 @@ struct ControllerReference {
 struct UnmodelledUse {
   std::string plugin;  // "VolumeBinding"
   std::string what;    // "persistentVolumeClaim data-0"
+  // What the input would need: the claim that `what` names, or objects of the kind that it names.
+  enum class Needs : std::uint8_t { kOther, kClaim, kKind } needs = Needs::kOther;
   bool operator==(const UnmodelledUse&) const = default;
 };
 

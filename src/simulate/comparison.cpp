@@ -152,7 +152,7 @@ Status add_shard(std::string_view text, const Measurer& measurer,
                  KnownRuns& known) {
   const Document document = read_json(text);
   const auto fail = [&](std::size_t offset, std::string message) {
-    const Position position = TextLines(text).position(offset);
+    const TextPosition position = TextLines(text).position(offset);
     return Status{StatusCode::kInvalidArgument, position.line, position.column, std::move(message)};
   };
   if (document.error) return fail(document.error_offset, *document.error);
@@ -275,7 +275,7 @@ Result<Condition> parse_condition(std::string_view text, const std::vector<Measu
   for (const Measure& measure : measures) known.push_back(measure.name);
   const auto found = std::find(known.begin(), known.end(), name);
   if (found == known.end() && name == "monthlyPrice") {
-    return error("monthlyPrice takes what nodes cost: --price, --prices or --price-label");
+    return error("monthlyPrice needs node prices: --price, --prices or --price-label");
   }
   if (found == known.end()) {
     const std::string_view near = nearest_name(name, known);

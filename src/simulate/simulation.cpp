@@ -212,8 +212,8 @@ std::vector<std::string> not_considered(const SnapshotCluster& cluster,
         has_devices = true;
       } else if (doubt.kind == DoubtKind::kVolumes || doubt.kind == DoubtKind::kClaim) {
         has_volumes = true;
-      } else if (std::find(reasons.begin(), reasons.end(), doubt.what) == reasons.end()) {
-        reasons.push_back(doubt.what);
+      } else if (std::find(reasons.begin(), reasons.end(), doubt.text()) == reasons.end()) {
+        reasons.push_back(doubt.text());
       }
     }
     if (has_devices) ++with_devices;

@@ -29,7 +29,7 @@ def names(text):
 
 
 def of_message(line):
-    """A line of stderr; what is no message of ours stays as it is."""
+    """A line of stderr; a line that is not our message stays as it is."""
     message = MESSAGE.fullmatch(line)
     return f"{message[1]}: {names(message[2])}".rstrip() if message else line
 

@@ -44,7 +44,7 @@ for file in bin/tightfit bin/kubectl-tightfit bin/kubectl_complete-tightfit \
   [[ -s "$prefix/$file" ]] || fail "no $file"
 done
 [[ -x "$prefix/bin/kubectl_complete-tightfit" ]] || fail "kubectl_complete-tightfit cannot be run"
-[[ "$(readlink "$prefix/bin/kubectl-tightfit")" == tightfit ]] || fail "kubectl-tightfit is no link to tightfit"
+[[ "$(readlink "$prefix/bin/kubectl-tightfit")" == tightfit ]] || fail "kubectl-tightfit is not a link to tightfit"
 diff -r "$repo/configs/schema" "$prefix/share/tightfit/schema" || fail "other schemas"
 
 # Both programs print their own name, and the folder can move.

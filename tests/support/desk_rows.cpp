@@ -13,6 +13,7 @@
 #include "kube/pod_request.hpp"
 #include "schedule/plugins/plugins.hpp"
 #include "schedule/plugins/resource_columns.hpp"
+#include "support/bare_pod.hpp"
 
 namespace tightfit::testing {
 namespace {

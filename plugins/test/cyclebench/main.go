@@ -130,7 +130,7 @@ func run() error {
 	for text := range strings.SplitSeq(*list, ",") {
 		count, err := strconv.Atoi(text)
 		if err != nil || count < 0 {
-			return fmt.Errorf("-pods: %q is no number of pods", text)
+			return fmt.Errorf("-pods: %q is not a number of pods", text)
 		}
 		counts = append(counts, count)
 	}

@@ -121,7 +121,7 @@ func shrinkTo(cpu string) func(context.Context, *v1.Node) error {
 // awaitUnschedulable waits until this many pods are unschedulable.
 func awaitUnschedulable(t *testing.T, pods int) {
 	t.Helper()
-	eventually(t, "pods were tried in vain", func(ctx context.Context) (bool, error) {
+	eventually(t, "pods failed to schedule", func(ctx context.Context) (bool, error) {
 		list, err := client.CoreV1().Pods(namespace).List(ctx, metav1.ListOptions{FieldSelector: "spec.nodeName="})
 		if err != nil {
 			return false, err

@@ -90,7 +90,7 @@ func run() error {
 	for i, text := range strings.Split(*pods, ",") {
 		var count int
 		if _, err := fmt.Sscan(text, &count); err != nil || count < 0 {
-			return fmt.Errorf("-pods: %q is no number of pods", text)
+			return fmt.Errorf("-pods: %q is not a number of pods", text)
 		}
 		s := benchcluster.New(*nodes, *templates, count+*more)
 		s.Config = benchcluster.Configuration(0)

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // What plugins/internal/engine calls. Both sides are always compiled from the same sources, so this
-// is no part of the C ABI and may change at any time.
+// is not part of the C ABI and may change at any time.
 #ifndef TIGHTFIT_CAPI_CYCLE_H
 #define TIGHTFIT_CAPI_CYCLE_H
 

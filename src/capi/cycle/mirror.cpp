@@ -117,7 +117,7 @@ std::string_view Mirror::change(FlatReader& changes) {
     }
   }
   if (!changes.ok()) return kBroken;
-  return is_full() ? "too much is remembered of what is gone" : "";
+  return is_full() ? "too many entries of deleted objects" : "";
 }
 
 schedule::Decision Mirror::choose(const schedule::Pod& pod) {

@@ -37,7 +37,7 @@ struct AutoscalerObject {
   std::string namespace_name{};
   std::string name{};
   std::string file{};
-  std::shared_ptr<const TextPositions> places{};  // of the object's text
+  std::shared_ptr<const PositionFinder> places{};  // of the object's text
   LoadedAutoscaler loaded{};
   // From its status, if it has one.
   std::optional<std::int32_t> current_replicas{};
@@ -51,7 +51,7 @@ struct AutoscalerObject {
 
   // The position of a field with that offset.
   FilePosition place(std::size_t offset) const {
-    const Position position = places->at(offset);
+    const TextPosition position = places->at(offset);
     return {file, position.line, position.column};
   }
 };
@@ -138,7 +138,7 @@ class ClusterReader : public ObjectReader {
   const LoadOptions& options_;
   Cluster& cluster_;
   // For the text that was read last, which may have many autoscalers.
-  std::shared_ptr<const TextPositions> places_;
+  std::shared_ptr<const PositionFinder> places_;
   std::optional<Findings> findings_;
   std::deque<KedaAutoscaler> made_;  // findings_ knows values by their address
   // The autoscalers that KEDA creates for ScaledObjects, and the notes to report if they are used.

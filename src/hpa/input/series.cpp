@@ -76,7 +76,7 @@ std::optional<std::int64_t> short_decimal(std::string_view text) {
 MilliText milli_of(std::string_view text, Semantics semantics) {
   const auto parsed = parse_quantity(trimmed(text, " "), semantics);
   if (const auto* error = std::get_if<QuantityError>(&parsed)) {
-    return {{}, "a quantity (" + std::string(describe(*error)) + ")"};
+    return {{}, "a quantity (expected " + std::string(describe(*error)) + ")"};
   }
   const auto& quantity = std::get<Quantity>(parsed);
   if (!quantity.milli_fits()) return {{}, "a quantity whose thousandths fit in 64 bits"};

@@ -357,7 +357,7 @@ void ClusterViews::take_scale(const AutoscalerObject& autoscaler, const Workload
     const bool fresh = target != nullptr && view.pods.empty();
     replicas = fresh ? 1 : count_of(view.pods);
     view.replicas_known = false;
-    view.notes.push_back("neither the target nor status.currentReplicas tells the replicas: " +
+    view.notes.push_back("neither the target nor status.currentReplicas has a replica count: " +
                          std::to_string(*replicas) +
                          (fresh ? ", the API server's default" : " for as many pods"));
   }

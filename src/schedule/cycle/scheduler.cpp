@@ -74,10 +74,6 @@ Scheduler::Scheduler(Cluster& cluster, Profile profile, MostKnown most)
       scale_(profile_),
       amounts_(cluster, profile_) {}
 
-Decision Scheduler::decide(const Pod& pod, Account& account) {
-  return schedule::decide(cluster_, profile_, pod, memory_, &account);
-}
-
 Decision Scheduler::decide(const Pod& pod) {
   if (can_remember(pod)) {
     amounts_.catch_up();

@@ -40,8 +40,6 @@ class Scheduler {
   Scheduler& operator=(const Scheduler&) = delete;
 
   Decision decide(const Pod& pod);
-  // With an account it always runs a full cycle.
-  Decision decide(const Pod& pod, Account& account);
 
   const Profile& profile() const { return profile_; }
   Memory& memory() { return memory_; }

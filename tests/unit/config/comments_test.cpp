@@ -58,7 +58,7 @@ TEST(TextLines, GivesPlaces) {
       "\xEF\xBB\xBF"
       "ab\n\ncd");
   const auto at = [&](std::size_t offset) {
-    const Position position = lines.position(offset);
+    const TextPosition position = lines.position(offset);
     return std::to_string(position.line) + ':' + std::to_string(position.column);
   };
   EXPECT_EQ(at(0), "1:1");

@@ -198,9 +198,7 @@ TEST_F(PodAnswerTest, SaysWhatItDoesNotConsider) {
 }
 
 TEST(DoubtsText, SaysOnceWhatTheInputLacks) {
-  const auto missing = [](const std::string& kind) {
-    return Doubt{DoubtKind::kMissing, kind + ", which are not in the input"};
-  };
+  const auto missing = [](const std::string& kind) { return Doubt{DoubtKind::kMissingKind, kind}; };
   EXPECT_EQ(doubts_text({missing("Services"), missing("CSINodes"), {DoubtKind::kPlugin, "Mine"}}),
             "Services, CSINodes, which are not in the input, Mine");
 }

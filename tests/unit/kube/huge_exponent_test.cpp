@@ -14,6 +14,7 @@
 #include "kube/object_stream.hpp"
 #include "kube/pod_request.hpp"
 #include "kube/quantity.hpp"
+#include "support/bare_pod.hpp"
 
 namespace tightfit::huge_exponent_test {
 namespace {

@@ -5,6 +5,7 @@
 
 #include "kube/object_reader.hpp"
 #include "kube/object_stream.hpp"
+#include "support/bare_pod.hpp"
 
 namespace tightfit::object_document_test {
 namespace {

@@ -183,11 +183,12 @@ TEST(ScheduledObjects, ReadsContainers) {
   EXPECT_EQ(pod.required_features, (std::vector<std::string>{"RestartAllContainersOnContainerExits",
                                                              "VolumeBindMountOptions",
                                                              "UserNamespacesHostNetworkSupport"}));
+  using Needs = schedule::UnmodelledUse::Needs;
   EXPECT_EQ(pod.unmodelled, (std::vector<schedule::UnmodelledUse>{
-                                {"VolumeBinding", "persistentVolumeClaim data"},
+                                {"VolumeBinding", "persistentVolumeClaim data", Needs::kClaim},
                                 {"VolumeRestrictions", "iscsi w"},
                                 {"DynamicResources", "resourceClaim gpu"},
-                                {"NodeResourcesFit", "LimitRanges, which are not in the input"}}));
+                                {"NodeResourcesFit", "LimitRanges", Needs::kKind}}));
 }
 
 TEST(ScheduledObjects, ReadsStorage) {
