@@ -25,6 +25,25 @@ void add_holders(SnapshotCluster& cluster, schedule::NodeId node, PodAnswer& ans
   }
 }
 
+// For each feasible node, in their order.
+std::vector<FitArithmetic> fit_arithmetic(schedule::Cluster& cluster, const Placement& placement) {
+  std::vector<FitArithmetic> all;
+  if (placement.account.feasible.empty()) return all;
+  const Policy& policy = schedule::fit_policy(*placement.profile, placement.asked);
+  const schedule::ResourceColumns amounts(policy, placement.asked.score_request, cluster.facts());
+  for (const schedule::NodeId node : placement.account.feasible) {
+    const schedule::ResourceColumns::Row row = amounts.row(cluster, node);
+    FitArithmetic& arithmetic = all.emplace_back();
+    arithmetic.node = explain_node(policy, row.allocatable, row.allocated, row.pod_request);
+    for (const auto& column : amounts.columns()) {
+      arithmetic.requested.push_back(
+          schedule::allocated_amount(cluster, node, column, /*non_zero=*/false));
+      arithmetic.allocatable.push_back(schedule::allocatable_amount(cluster, node, column));
+    }
+  }
+  return all;
+}
+
 bool has_scores(const Placement& placement, schedule::Plugin plugin) {
   const auto& scores = placement.account.scores;
   return std::any_of(scores.begin(), scores.end(),
@@ -105,9 +124,7 @@ PodAnswer explain_pod(SnapshotCluster& cluster, const SnapshotPod& pod,
   }
   if (answer.rival) answer.duels = compare(placement, 0, *answer.rival);
   if (schedule::score_weight(profile, schedule::Plugin::kNodeResourcesFit)) {
-    for (const schedule::NodeId node : placement.account.feasible) {
-      answer.fit.push_back(fit_arithmetic(cluster, placement, node));
-    }
+    answer.fit = fit_arithmetic(cluster.scheduled(), placement);
   }
   if (answer.rival && has_scores(placement, schedule::Plugin::kNodeResourcesBalancedAllocation)) {
     for (const std::size_t rank : {std::size_t{0}, *answer.rival}) {
@@ -133,23 +150,6 @@ PodAnswer explain_pod(SnapshotCluster& cluster, const SnapshotPod& pod,
 std::int64_t FitArithmetic::defaults(std::size_t resource) const {
   const ResourceExplanation& part = node.resources[resource];
   return part.scored() ? saturating_subtract(part.allocated, requested[resource]) : 0;
-}
-
-FitArithmetic fit_arithmetic(SnapshotCluster& cluster, const Placement& placement,
-                             schedule::NodeId node) {
-  const Policy& policy = schedule::fit_policy(*placement.profile, placement.asked);
-  schedule::PodFacts& facts = cluster.scheduled().facts();
-  const schedule::ResourceColumns columns(policy, placement.asked.score_request, facts);
-  const schedule::ResourceColumns::Row row = columns.row(cluster.scheduled(), node);
-  FitArithmetic arithmetic;
-  arithmetic.node = explain_node(policy, row.allocatable, row.allocated, row.pod_request);
-  for (const auto& column : schedule::columns_of(policy, placement.asked.score_request, facts)) {
-    arithmetic.requested.push_back(
-        schedule::allocated_amount(cluster.scheduled(), node, column, /*non_zero=*/false));
-    arithmetic.allocatable.push_back(
-        schedule::allocatable_amount(cluster.scheduled(), node, column));
-  }
-  return arithmetic;
 }
 
 std::vector<DefaultedPod> defaulted_pods(const SnapshotCluster& cluster, const Placement& placement,

@@ -76,8 +76,6 @@ struct BalanceArithmetic {
 // For both functions the pod must not be on a node.
 BalanceArithmetic balance_arithmetic(SnapshotCluster& cluster, const Placement& placement,
                                      schedule::NodeId node);
-FitArithmetic fit_arithmetic(SnapshotCluster& cluster, const Placement& placement,
-                             schedule::NodeId node);
 
 // Why a pod does not fit on nodes, and which pods use them.
 

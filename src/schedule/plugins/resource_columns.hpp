@@ -53,6 +53,7 @@ class ResourceColumns {
   };
   Row row(const Cluster& cluster, NodeId node) const;
   std::size_t size() const { return columns_.size(); }
+  const Columns& columns() const { return columns_; }
 
  private:
   ResourceColumns(Columns columns, const Resources& request, bool non_zero, PodFacts& facts);
