@@ -38,8 +38,9 @@ function(tightfit_flags target)
   if(TIGHTFIT_SANITIZE)
     target_compile_options(${target} PRIVATE -fsanitize=${TIGHTFIT_SANITIZE}
       -fno-sanitize-recover=all -fno-omit-frame-pointer)
-    # These checks of each pointer take a third of a build, and only the libraries with a C ABI
-    # get raw memory. Elsewhere the address sanitizer notices most of what they find.
+    # These checks of each pointer take a third of a build, and only the targets with entry
+    # points of a C ABI get raw memory. Elsewhere, also in tightfit_hpa_inside, the address sanitizer
+    # notices most of what they find.
     if(TIGHTFIT_SANITIZE MATCHES "undefined" AND NOT target MATCHES "^tightfit(_hpa|_schedule)?$")
       target_compile_options(${target} PRIVATE -fno-sanitize=null,alignment,vptr,object-size)
     endif()
