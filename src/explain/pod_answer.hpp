@@ -73,7 +73,7 @@ struct BalanceArithmetic {
   std::int64_t score = 0;
 };
 
-// For both functions the pod must not be on a node.
+// The pod must not be on a node.
 BalanceArithmetic balance_arithmetic(SnapshotCluster& cluster, const Placement& placement,
                                      schedule::NodeId node);
 
