@@ -10,7 +10,6 @@ namespace {
 // 32 rows at once.
 struct Avx2 {
   static constexpr std::size_t kRows = 32;
-  static constexpr std::size_t kPickPercent = 20;
   using Bytes = __m256i;
   using Half = __m256i;
   using Quarter = __m256i;
@@ -149,6 +148,9 @@ struct Avx2 {
 
 }  // namespace
 
-const PlanScorer kAvx2Scorer = PlanScorerOf<Avx2>::kScorer;
+void score_avx2(const ScorePlan& plan, const std::uint32_t* rows, std::size_t count,
+                std::uint8_t* scores) noexcept {
+  score_plan<Avx2>(plan, rows, count, scores);
+}
 
 }  // namespace tightfit

@@ -31,6 +31,9 @@ struct Avx512Bw : Avx512 {
 
 }  // namespace
 
-const PlanScorer kAvx512Scorer = PlanScorerOf<Avx512Bw>::kScorer;
+void score_avx512(const ScorePlan& plan, const std::uint32_t* rows, std::size_t count,
+                  std::uint8_t* scores) noexcept {
+  score_plan<Avx512Bw>(plan, rows, count, scores);
+}
 
 }  // namespace tightfit

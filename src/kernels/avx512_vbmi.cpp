@@ -17,6 +17,9 @@ struct Avx512Vbmi : Avx512 {
 
 }  // namespace
 
-const PlanScorer kAvx512VbmiScorer = PlanScorerOf<Avx512Vbmi>::kScorer;
+void score_avx512_vbmi(const ScorePlan& plan, const std::uint32_t* rows, std::size_t count,
+                       std::uint8_t* scores) noexcept {
+  score_plan<Avx512Vbmi>(plan, rows, count, scores);
+}
 
 }  // namespace tightfit

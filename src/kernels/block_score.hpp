@@ -5,7 +5,7 @@
 //
 // V::kRows rows are scored at once. V::Bytes holds one byte per row, in an order that V chooses;
 // V::Half holds half of the rows as 16 bits, V::Quarter a quarter as 32 bits. V::store puts the
-// rows in order. V::kPickPercent becomes PlanScorer::pick_percent.
+// rows in order.
 #pragma once
 
 #include "kernels/score_plan.hpp"
@@ -174,47 +174,58 @@ void score_blocks(const ScorePlan& plan, At at, std::size_t count, std::uint8_t*
 template <class At>
 using BlockScorer = void (*)(const ScorePlan& plan, At at, std::size_t count, std::uint8_t* scores);
 
+template <class V, class At>
+BlockScorer<At> block_scorer(const ScorePlan& plan) {
+  if (plan.own_kinds) return score_blocks<V, OwnKinds<V>, true, true, At>;
+  if (plan.own_weights) {
+    return plan.wide ? score_blocks<V, UpstreamKinds<V>, true, true, At>
+                     : score_blocks<V, UpstreamKinds<V>, true, false, At>;
+  }
+  return plan.wide ? score_blocks<V, UpstreamKinds<V>, false, true, At>
+                   : score_blocks<V, UpstreamKinds<V>, false, false, At>;
+}
+
 template <class V>
-struct PlanScorerOf {
-  template <class At>
-  static BlockScorer<At> block_scorer(const ScorePlan& plan) {
-    if (plan.own_kinds) return score_blocks<V, OwnKinds<V>, true, true, At>;
-    if (plan.own_weights) {
-      return plan.wide ? score_blocks<V, UpstreamKinds<V>, true, true, At>
-                       : score_blocks<V, UpstreamKinds<V>, true, false, At>;
-    }
-    return plan.wide ? score_blocks<V, UpstreamKinds<V>, false, true, At>
-                     : score_blocks<V, UpstreamKinds<V>, false, false, At>;
-  }
+void score_first_rows(const ScorePlan& plan, std::size_t count, std::uint8_t* scores) {
+  const auto score = block_scorer<V, Adjacent>(plan);
+  const std::size_t rest = count % V::kRows;
+  const std::size_t whole = count - rest;
+  score(plan, Adjacent{0}, whole, scores);
+  if (rest == 0) return;
+  std::uint8_t block[V::kRows];
+  score(plan, Adjacent{whole}, V::kRows, block);
+  for (std::size_t i = 0; i < rest; ++i) scores[whole + i] = block[i];
+}
 
-  static void rows(const ScorePlan& plan, std::size_t first, std::size_t count,
-                   std::uint8_t* scores) {
-    const BlockScorer<Adjacent> score = block_scorer<Adjacent>(plan);
+template <class V>
+void score_listed_rows(const ScorePlan& plan, const std::uint32_t* rows, std::size_t count,
+                       std::uint8_t* scores) {
+  const auto score = block_scorer<V, Named>(plan);
+  if (count >= V::kRows) {
     const std::size_t rest = count % V::kRows;
-    const std::size_t whole = count - rest;
-    score(plan, Adjacent{first}, whole, scores);
-    if (rest == 0) return;
-    std::uint8_t block[V::kRows];
-    score(plan, Adjacent{first + whole}, V::kRows, block);
-    for (std::size_t i = 0; i < rest; ++i) scores[whole + i] = block[i];
-  }
-
-  static void list(const ScorePlan& plan, const std::uint32_t* rows, std::size_t count,
-                   std::uint8_t* scores) {
-    const BlockScorer<Named> score = block_scorer<Named>(plan);
-    const std::size_t rest = count % V::kRows;
-    const std::size_t whole = count - rest;
-    score(plan, Named{rows}, whole, scores);
-    if (rest == 0) return;
+    score(plan, Named{rows}, count - rest, scores);
+    // The last block overlaps the one before it, so nothing has to be copied.
+    const std::size_t last = count - V::kRows;
+    if (rest != 0) score(plan, Named{rows + last}, V::kRows, scores + last);
+  } else if (count > 0) {
     std::uint32_t named[V::kRows] = {};  // row 0 exists where any row is named
-    for (std::size_t i = 0; i < rest; ++i) named[i] = rows[whole + i];
+    for (std::size_t i = 0; i < count; ++i) named[i] = rows[i];
     std::uint8_t block[V::kRows];
     score(plan, Named{named}, V::kRows, block);
-    for (std::size_t i = 0; i < rest; ++i) scores[whole + i] = block[i];
+    for (std::size_t i = 0; i < count; ++i) scores[i] = block[i];
   }
+}
 
-  static constexpr PlanScorer kScorer = {V::kPickPercent, rows, list};
-};
+// See ScoreVectors.
+template <class V>
+void score_plan(const ScorePlan& plan, const std::uint32_t* rows, std::size_t count,
+                std::uint8_t* scores) {
+  if (rows == nullptr) {
+    score_first_rows<V>(plan, count, scores);
+  } else {
+    score_listed_rows<V>(plan, rows, count, scores);
+  }
+}
 
 }  // namespace
 }  // namespace tightfit

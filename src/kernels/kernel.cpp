@@ -15,12 +15,6 @@ namespace tightfit {
 
 bool runs_everywhere() noexcept { return true; }
 
-void score_scalar(const ScoreBatch& batch) noexcept {
-  for (std::size_t i = 0; i < batch.row_count; ++i) {
-    batch.scores[i] = score_row(batch, batch.rows != nullptr ? batch.rows[i] : i);
-  }
-}
-
 std::uint8_t score_row(const ScoreBatch& batch, std::size_t row) noexcept {
   return score_node_by(*batch.policy, [&](std::size_t r) {
     return ResourceAmounts{batch.table->allocatable(r)[row], batch.table->allocated(r)[row],
@@ -29,6 +23,12 @@ std::uint8_t score_row(const ScoreBatch& batch, std::size_t row) noexcept {
 }
 
 namespace {
+
+void score_scalar(const ScoreBatch& batch) noexcept {
+  for (std::size_t i = 0; i < batch.row_count; ++i) {
+    batch.scores[i] = score_row(batch, batch.rows != nullptr ? batch.rows[i] : i);
+  }
+}
 
 float reciprocal_not_below(float weight) noexcept {
   const float nearest = 1.0F / weight;
@@ -121,56 +121,32 @@ bool make_plan(const ScoreBatch& batch, ScorePlan& plan) noexcept {
 // From longer tables rows are gathered, because the scores of all rows must fit on the stack.
 constexpr std::size_t kMaxPickedTable = 32768;
 
-// Rows first to last - 1; `first` starts a block, `scores` is row 0's.
-void score_rows(const PlanScorer& scorer, const ScorePlan& plan, const ScoreBatch& batch,
-                std::size_t first, std::size_t last, std::uint8_t* scores) noexcept {
-  scorer.rows(plan, first, last - first, scores + first);
+// Scores the first `count` rows of the table.
+void score_rows(const Kernel& kernel, const ScorePlan& plan, const ScoreBatch& batch,
+                std::size_t count, std::uint8_t* scores) noexcept {
+  kernel.vectors(plan, nullptr, count, scores);
   if (batch.table->slow_count() == 0) return;
-  for (; first < last; first += kRowBlock) {
+  for (std::size_t first = 0; first < count; first += kRowBlock) {
     for (std::uint64_t slow = batch.table->slow_rows(first / kRowBlock); slow != 0;
          slow &= slow - 1) {
       const std::size_t row = first + static_cast<std::size_t>(std::countr_zero(slow));
-      if (row < last) scores[row] = score_row(batch, row);
+      if (row < count) scores[row] = score_row(batch, row);
     }
   }
 }
 
-void pick_rows(const PlanScorer& scorer, const ScorePlan& plan, const ScoreBatch& batch) noexcept {
+void pick_rows(const Kernel& kernel, const ScorePlan& plan, const ScoreBatch& batch) noexcept {
   alignas(kRowBlock) std::uint8_t scores[kMaxPickedTable];
-  score_rows(scorer, plan, batch, 0, batch.table->row_count(), scores);
+  score_rows(kernel, plan, batch, batch.table->row_count(), scores);
   for (std::size_t i = 0; i < batch.row_count; ++i) batch.scores[i] = scores[batch.rows[i]];
 }
 
-void gather_rows(const PlanScorer& scorer, const ScorePlan& plan,
-                 const ScoreBatch& batch) noexcept {
-  scorer.list(plan, batch.rows, batch.row_count, batch.scores);
+void gather_rows(const Kernel& kernel, const ScorePlan& plan, const ScoreBatch& batch) noexcept {
+  kernel.vectors(plan, batch.rows, batch.row_count, batch.scores);
   if (batch.table->slow_count() == 0) return;
   for (std::size_t i = 0; i < batch.row_count; ++i) {
     if (batch.table->slow(batch.rows[i])) batch.scores[i] = score_row(batch, batch.rows[i]);
   }
-}
-
-// Scores a batch with one instruction set, and in integers the rows that doubles cannot score
-// exactly.
-void score_by_plan(const PlanScorer& scorer, const ScoreBatch& batch) noexcept {
-  ScorePlan plan;
-  if (!make_plan(batch, plan)) {
-    kScalarKernel.score(batch);
-  } else if (plan.term_count == 0) {
-    std::fill_n(batch.scores, batch.row_count, std::uint8_t{0});
-  } else if (batch.rows == nullptr) {
-    score_rows(scorer, plan, batch, 0, batch.row_count, batch.scores);
-  } else if (batch.table->row_count() <= kMaxPickedTable &&
-             batch.row_count * 100 >= batch.table->row_count() * scorer.pick_percent) {
-    pick_rows(scorer, plan, batch);
-  } else {
-    gather_rows(scorer, plan, batch);
-  }
-}
-
-template <const PlanScorer& kScorer>
-void score_with(const ScoreBatch& batch) noexcept {
-  score_by_plan(kScorer, batch);
 }
 
 #if defined(__x86_64__)
@@ -186,19 +162,39 @@ bool has_avx512_vbmi() noexcept {
 
 constexpr Kernel kKernels[] = {
 #if defined(__x86_64__)
-    {"avx512vbmi", has_avx512_vbmi, score_with<kAvx512VbmiScorer>},
-    {"avx512", has_avx512, score_with<kAvx512Scorer>},
-    {"avx2", has_avx2, score_with<kAvx2Scorer>},
+    {"avx512vbmi", has_avx512_vbmi, score_avx512_vbmi, 20},
+    {"avx512", has_avx512, score_avx512, 20},
+    {"avx2", has_avx2, score_avx2, 20},
 #elif defined(__aarch64__)
-    {"neon", runs_everywhere, score_with<kNeonScorer>},
+    {"neon", runs_everywhere, score_neon, 20},
 #endif
-    {"portable", runs_everywhere, score_with<kPortableScorer>},
+#ifdef __clang__  // its blocks are longer: see portable.cpp
+    {"portable", runs_everywhere, score_portable, 70},
+#else
+    {"portable", runs_everywhere, score_portable, 100},
+#endif
     kScalarKernel,
 };
 
 std::atomic<const Kernel*> active{nullptr};
 
 }  // namespace
+
+void Kernel::score(const ScoreBatch& batch) const noexcept {
+  ScorePlan plan;
+  if (vectors == nullptr || !make_plan(batch, plan)) {
+    score_scalar(batch);
+  } else if (plan.term_count == 0) {
+    std::fill_n(batch.scores, batch.row_count, std::uint8_t{0});
+  } else if (batch.rows == nullptr) {
+    score_rows(*this, plan, batch, batch.row_count, batch.scores);
+  } else if (batch.table->row_count() <= kMaxPickedTable &&
+             batch.row_count * 100 >= batch.table->row_count() * pick_percent) {
+    pick_rows(*this, plan, batch);
+  } else {
+    gather_rows(*this, plan, batch);
+  }
+}
 
 std::span<const Kernel> all_kernels() noexcept { return kKernels; }
 

@@ -7,6 +7,7 @@
 #include <string_view>
 
 #include "core/policy.hpp"
+#include "kernels/score_plan.hpp"
 #include "table/node_table.hpp"
 
 namespace tightfit {
@@ -25,7 +26,13 @@ struct ScoreBatch {
 struct Kernel {
   const char* name;
   bool (*supported)() noexcept;  // by this CPU and operating system
-  void (*score)(const ScoreBatch& batch) noexcept;
+  ScoreVectors* vectors;         // null for the scalar kernel
+  // If a batch has at least this percentage of the table's rows, scoring all rows and picking those
+  // listed is faster than gathering them. Measured with bench/ at 5,000 rows.
+  std::size_t pick_percent;
+
+  // Scores with `vectors`, and in integers the rows that doubles cannot score exactly.
+  void score(const ScoreBatch& batch) const noexcept;
 };
 
 // All kernels of this build, the best first; the last one runs everywhere.
@@ -42,10 +49,9 @@ const Kernel& active_kernel() noexcept;
 void force_kernel(const Kernel& kernel) noexcept;
 
 bool runs_everywhere() noexcept;  // true: it needs no special instructions
-void score_scalar(const ScoreBatch& batch) noexcept;
 
 // Integer arithmetic, node by node: the reference for all other kernels, on every machine.
-inline constexpr Kernel kScalarKernel = {"scalar", runs_everywhere, score_scalar};
+inline constexpr Kernel kScalarKernel = {"scalar", runs_everywhere, nullptr, 0};
 
 // The score of one row of the batch's table.
 std::uint8_t score_row(const ScoreBatch& batch, std::size_t row) noexcept;

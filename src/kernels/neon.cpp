@@ -10,7 +10,6 @@ namespace {
 // 16 rows at once, in order throughout.
 struct Neon {
   static constexpr std::size_t kRows = 16;
-  static constexpr std::size_t kPickPercent = 20;
   using Bytes = uint8x16_t;
   using Half = uint16x8_t;
   using Quarter = int32x4_t;
@@ -126,6 +125,9 @@ struct Neon {
 
 }  // namespace
 
-const PlanScorer kNeonScorer = PlanScorerOf<Neon>::kScorer;
+void score_neon(const ScorePlan& plan, const std::uint32_t* rows, std::size_t count,
+                std::uint8_t* scores) noexcept {
+  score_plan<Neon>(plan, rows, count, scores);
+}
 
 }  // namespace tightfit

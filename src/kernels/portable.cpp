@@ -18,10 +18,8 @@ struct Lanes {
 struct Portable {
 #ifdef __clang__
   static constexpr std::size_t kRows = 64;
-  static constexpr std::size_t kPickPercent = 70;
 #else
   static constexpr std::size_t kRows = 8;
-  static constexpr std::size_t kPickPercent = 100;
 #endif
   static constexpr std::size_t kHalf = kRows / 2;
   static constexpr std::size_t kQuarter = kRows / 4;
@@ -176,6 +174,9 @@ struct Portable {
 
 }  // namespace
 
-const PlanScorer kPortableScorer = PlanScorerOf<Portable>::kScorer;
+void score_portable(const ScorePlan& plan, const std::uint32_t* rows, std::size_t count,
+                    std::uint8_t* scores) noexcept {
+  score_plan<Portable>(plan, rows, count, scores);
+}
 
 }  // namespace tightfit

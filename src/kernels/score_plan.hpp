@@ -54,26 +54,21 @@ struct ScorePlan {
   float per_weight;
 };
 
-// The batch functions of one instruction set. `rows` scores rows first to first + count - 1, first
-// being a multiple of kRowBlock; `list` scores the listed rows, in that order.
-struct PlanScorer {
-  // If a batch has at least this percentage of the table's rows, scoring all rows and picking those
-  // listed is faster than gathering them. Measured with bench/ at 5,000 rows.
-  std::size_t pick_percent;
-  void (*rows)(const ScorePlan& plan, std::size_t first, std::size_t count, std::uint8_t* scores);
-  void (*list)(const ScorePlan& plan, const std::uint32_t* rows, std::size_t count,
-               std::uint8_t* scores);
-};
+// Writes `count` scores: of the listed rows in their order, or of the table's first rows if `rows`
+// is null. The plan must have a term.
+using ScoreVectors = void(const ScorePlan& plan, const std::uint32_t* rows, std::size_t count,
+                          std::uint8_t* scores) noexcept;
 
-// One for the file of each instruction set. kernel.cpp knows which of them the machine can run.
+// One function for the file of each instruction set. kernel.cpp knows which of them the machine can
+// run.
 
-extern const PlanScorer kPortableScorer;
+ScoreVectors score_portable;
 #if defined(__x86_64__)
-extern const PlanScorer kAvx2Scorer;        // AVX2
-extern const PlanScorer kAvx512Scorer;      // AVX-512 F and BW
-extern const PlanScorer kAvx512VbmiScorer;  // and VBMI
+ScoreVectors score_avx2;         // AVX2
+ScoreVectors score_avx512;       // AVX-512 F and BW
+ScoreVectors score_avx512_vbmi;  // and VBMI
 #elif defined(__aarch64__)
-extern const PlanScorer kNeonScorer;  // Advanced SIMD, which every such machine has
+ScoreVectors score_neon;  // Advanced SIMD, which every such machine has
 #endif
 
 }  // namespace tightfit

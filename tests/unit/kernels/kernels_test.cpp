@@ -65,7 +65,7 @@ INSTANTIATE_TEST_SUITE_P(All, Kernels, ::testing::ValuesIn(supported_kernels()),
                          [](const auto& test) { return std::string(test.param->name); });
 
 TEST(Kernel, LastOneRunsEverywhere) {
-  EXPECT_EQ(all_kernels().back().score, kScalarKernel.score);
+  EXPECT_EQ(all_kernels().back().vectors, kScalarKernel.vectors);
   EXPECT_TRUE(all_kernels().back().supported());
 }
 
