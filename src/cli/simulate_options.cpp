@@ -9,6 +9,7 @@
 #include "cli/log.hpp"
 #include "cli/text_file.hpp"
 #include "report/cluster_report.hpp"
+#include "simulate/price_table.hpp"
 
 namespace tightfit::cli {
 namespace {

@@ -7,8 +7,6 @@
 #include <utility>
 
 #include "base/text.hpp"
-#include "document/scalar_parsers.hpp"
-#include "document/table_text.hpp"
 
 namespace tightfit {
 
@@ -238,129 +236,6 @@ std::vector<NodeId> nodes_now(const Scene& scene) {
   std::vector<NodeId> nodes;
   for (const ScenePod& pod : scene.pods()) nodes.push_back(pod.before);
   return nodes;
-}
-
-namespace {
-
-constexpr Money kUnit = 1'000'000;
-constexpr std::size_t kDecimals = 6;
-constexpr std::size_t kMostDigits = 9;  // before the point
-
-constexpr std::string_view kInstanceTypes[] = {"node.kubernetes.io/instance-type",
-                                               "beta.kubernetes.io/instance-type"};
-
-const std::string* label_of(const SnapshotNode& node, std::string_view key) {
-  for (const schedule::Label& label : node.labels) {
-    if (label.key == key) return &label.value;
-  }
-  return nullptr;
-}
-
-bool is_digit(char c) { return c >= '0' && c <= '9'; }
-
-}  // namespace
-
-std::optional<Money> parse_money(std::string_view text) {
-  const std::size_t point = text.find('.');
-  const std::string_view whole = text.substr(0, point);
-  const std::string_view part = point == text.npos ? "" : text.substr(point + 1);
-  if (whole.size() > kMostDigits || whole.size() + part.size() == 0 ||
-      !std::all_of(whole.begin(), whole.end(), is_digit) ||
-      !std::all_of(part.begin(), part.end(), is_digit)) {
-    return std::nullopt;
-  }
-  Money money = 0;
-  for (const char c : whole) money = money * 10 + (c - '0');
-  for (std::size_t i = 0; i < kDecimals; ++i) {
-    money = money * 10 + (i < part.size() ? part[i] - '0' : 0);
-  }
-  return money;
-}
-
-std::string money_text(Money money) {
-  const Money cents = (std::max(money, -money) + kUnit / 200) / (kUnit / 100);
-  const std::string part = std::to_string(cents % 100);
-  return (money < 0 && cents > 0 ? "-" : "") + std::to_string(cents / 100) +
-         (part.size() < 2 ? ".0" : ".") + part;
-}
-
-std::optional<Money> Prices::of(const SnapshotNode& node) const {
-  if (const auto own = by_name.find(node.name); own != by_name.end()) return own->second;
-  if (!label.empty()) {
-    if (const std::string* value = label_of(node, label)) {
-      if (const auto price = parse_money(*value)) return price;
-    }
-  }
-  for (const std::string_view key : kInstanceTypes) {
-    const std::string* type = label_of(node, key);
-    if (type == nullptr) continue;
-    if (const auto price = by_name.find(*type); price != by_name.end()) return price->second;
-  }
-  return otherwise;
-}
-
-namespace {
-
-// The amount in a cell, perhaps with its currency.
-std::optional<Money> price_in(const TableText& table, const TableCell& cell) {
-  const std::string text = table.number_text(cell);
-  std::string_view number = text;
-  for (const std::string_view currency : {"$", "\u20ac", "\u00a3"}) {
-    if (number.starts_with(currency)) number.remove_prefix(currency.size());
-    if (number.ends_with(currency)) number.remove_suffix(currency.size());
-  }
-  number = trimmed(number, " ");
-  if (number.find_first_of("eE") == number.npos) return parse_money(number);
-  // 4.28E-01, as spreadsheets write small numbers.
-  const std::optional<double> real = parse_real(number);
-  return real ? parse_money(decimal_text(*real, 6)) : std::nullopt;
-}
-
-// The first column whose title has the word, or the width of the row.
-std::size_t price_column(const TableRow& row) {
-  std::size_t column = 0;
-  while (column < row.size() && lower_case(row[column].text).find("price") == std::string::npos) {
-    ++column;
-  }
-  return column;
-}
-
-}  // namespace
-
-std::vector<Finding> read_prices(std::string_view text, const std::string& file,
-                                 PricesByName& prices) {
-  std::vector<Finding> findings;
-  const auto refuse = [&](const TableCell& cell, const std::string& got) {
-    findings.push_back({{file, cell.line, cell.column},
-                        "expected NAME,PRICE with a price an hour such as 0.192, got " + got});
-  };
-  TableText table(text);
-  std::size_t name = 0;
-  std::size_t price = 1;
-  std::size_t width = 0;  // of the first row; 0 before it
-  while (findings.size() < kMostTableFindings) {
-    const TableRow row = table.next();
-    if (table.broken()) refuse(*table.broken(), "a quoted cell that does not end");
-    if (table.broken() || row.empty()) break;
-    if (row.front().text.starts_with('#')) continue;
-    const bool may_be_heading = width == 0;
-    if (may_be_heading) width = row.size();
-    const std::size_t titled = may_be_heading ? price_column(row) : row.size();
-    if (titled < row.size()) {
-      price = titled;
-      name = price == 0 ? 1 : 0;
-    } else if (row.size() <= std::max(name, price) || row.size() > width) {
-      // The latter can be a price with a decimal comma.
-      refuse(row.front(),
-             quoted(row.front().text) + " and " + std::to_string(row.size() - 1) + " more cells");
-    } else if (const auto money = price_in(table, row[price])) {
-      prices[row[name].text] = *money;
-    } else if (!may_be_heading || row.size() > 2) {
-      refuse(row[price], quoted(row[price].text));
-    }
-  }
-  if (findings.empty() && prices.empty()) refuse({{}, 1, 1}, "no price");
-  return findings;
 }
 
 }  // namespace tightfit

@@ -4,6 +4,7 @@
 #include "base/time.hpp"
 #include "config/scheduler_config.hpp"
 #include "simulate/comparison.hpp"
+#include "simulate/price_table.hpp"
 #include "simulate/timeline.hpp"
 #include "support/snapshot_text.hpp"
 
