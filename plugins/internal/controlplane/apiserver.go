@@ -15,10 +15,10 @@ import (
 	utilerrors "k8s.io/apimachinery/pkg/util/errors"
 	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/apiserver/pkg/util/compatibility"
-	utilfeature "k8s.io/apiserver/pkg/util/feature"
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/rest"
 	basecompatibility "k8s.io/component-base/compatibility"
+	"k8s.io/component-base/featuregate"
 	"k8s.io/kubernetes/cmd/kube-apiserver/app"
 	"k8s.io/kubernetes/cmd/kube-apiserver/app/options"
 )
@@ -39,10 +39,10 @@ type apiServer struct {
 
 // startAPIServer starts a kube-apiserver with these flags behind a listener of 127.0.0.1, which it
 // closes at its end.
-func startAPIServer(ctx context.Context, flags []string, listener *breakable) (*apiServer, error) {
+func startAPIServer(ctx context.Context, flags []string, gates featuregate.MutableVersionedFeatureGate, listener *breakable) (*apiServer, error) {
 	// The server outlives ctx until stop is called, so that etcd is closed after it.
 	ctx, cancel := context.WithCancel(context.WithoutCancel(ctx))
-	run, err := prepareAPIServer(ctx, flags, listener)
+	run, err := prepareAPIServer(ctx, flags, gates, listener)
 	if err != nil {
 		cancel()
 		return nil, fmt.Errorf("kube-apiserver: %w", errors.Join(err, listener.Close()))
@@ -61,12 +61,11 @@ func startAPIServer(ctx context.Context, flags []string, listener *breakable) (*
 	return s, nil
 }
 
-func prepareAPIServer(ctx context.Context, args []string, listener net.Listener) (func(context.Context) error, error) {
+func prepareAPIServer(ctx context.Context, args []string, gates featuregate.MutableVersionedFeatureGate, listener net.Listener) (func(context.Context) error, error) {
 	// Its own registry: the process-wide one belongs to a scheduler that may run here too.
 	registry := basecompatibility.NewComponentGlobalsRegistry()
 	if err := registry.Register(basecompatibility.DefaultKubeComponent,
-		compatibility.DefaultBuildEffectiveVersion(),
-		utilfeature.DefaultMutableFeatureGate.DeepCopy()); err != nil {
+		compatibility.DefaultBuildEffectiveVersion(), gates); err != nil {
 		return nil, err
 	}
 	o := options.NewServerRunOptions()
@@ -113,9 +112,9 @@ func prepareAPIServer(ctx context.Context, args []string, listener net.Listener)
 
 // apiServerFlags are those of a kube-apiserver on the etcd behind the given socket, with the
 // credentials that are in dir.
-func apiServerFlags(dir, etcdSocket string) []string {
+func apiServerFlags(dir, etcdSocket string, wanted Options) []string {
 	file := func(name string) string { return filepath.Join(dir, name) }
-	return []string{
+	flags := []string{
 		"--etcd-servers=unix://" + etcdSocket,
 		"--client-ca-file=" + file(caFile),
 		"--tls-cert-file=" + file(servingCertFile),
@@ -129,11 +128,18 @@ func apiServerFlags(dir, etcdSocket string) []string {
 		"--service-cluster-ip-range=10.0.0.0/16",
 		"--endpoint-reconciler-type=none",
 		"--delete-collection-workers=16",
-		// No controllers run here. ServiceAccount would wait for tokens, TaintNodesByCondition
-		// taints every new node until a controller clears it, Priority wants its classes, and
+		// Their controllers do not run here. ServiceAccount would wait for tokens, TaintNodesByCondition
+		// taints every new node until a controller clears it, and
 		// StorageObjectInUseProtection sets a finalizer that nobody would remove.
-		"--disable-admission-plugins=ServiceAccount,TaintNodesByCondition,Priority,StorageObjectInUseProtection",
+		"--disable-admission-plugins=ServiceAccount,TaintNodesByCondition,StorageObjectInUseProtection",
 	}
+	if !wanted.Priorities {
+		flags = append(flags, "--disable-admission-plugins=Priority")
+	}
+	if wanted.EmulatedVersion != "" {
+		flags = append(flags, "--emulated-version="+wanted.EmulatedVersion)
+	}
+	return flags
 }
 
 // waitReady returns when the server is ready and has made the namespace "default".

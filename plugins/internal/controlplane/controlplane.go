@@ -4,9 +4,9 @@
 // end-to-end tests.
 //
 // The API server listens on a random port of 127.0.0.1 and accepts only client certificates; etcd listens on
-// a Unix socket that other users cannot reach. There are no controllers and no kubelets: clients create the
-// nodes, and a bound pod stays Pending. All files are in one temporary folder, which Stop removes. If a
-// process is killed, the next Start removes its folder.
+// a Unix socket that other users cannot reach. Clients create the nodes, and a bound pod stays Pending, unless
+// package controllers runs the workload controllers and a stand-in kubelet. All files are in one temporary folder,
+// which Stop removes. If a process is killed, the next Start removes its folder.
 //
 // The API server's etcd client logs to stderr by itself, for example about calls that are interrupted at the
 // end. To avoid this, set the environment variable ETCD_CLIENT_DEBUG=error before the process starts.
@@ -38,6 +38,12 @@ type Options struct {
 	// Bindings is a file to which the API server appends one audit event, a line of JSON, for each
 	// request to bind a pod that it has answered; "" for none.
 	Bindings string
+	// Priorities turns the admission plugin Priority on: pods get their priority from their PriorityClass, and
+	// must not set another one.
+	Priorities bool
+	// EmulatedVersion, such as "1.34", makes the API server behave as that older minor. It changes the feature
+	// gates of the whole process for good, so such a control plane needs a process of its own.
+	EmulatedVersion string
 }
 
 // ControlPlane is a running etcd and API server. Its methods may be called from any goroutine.

@@ -8,11 +8,13 @@ import (
 	"fmt"
 	"net"
 	"strings"
+
+	utilfeature "k8s.io/apiserver/pkg/util/feature"
 )
 
 // serve starts the API server on an address of loopback and waits until it answers.
 func (c *ControlPlane) serve(ctx context.Context, address string) error {
-	flags := apiServerFlags(c.dir.Path, c.etcd.Clients[0].Addr().String())
+	flags := apiServerFlags(c.dir.Path, c.etcd.Clients[0].Addr().String(), c.options)
 	if c.options.Bindings != "" {
 		audit, err := auditFlags(c.dir.Path, c.options.Bindings)
 		if err != nil {
@@ -27,7 +29,11 @@ func (c *ControlPlane) serve(ctx context.Context, address string) error {
 	if c.url == "" {
 		c.url = "https://" + listener.Addr().String()
 	}
-	server, err := startAPIServer(ctx, flags, &breakable{Listener: listener, open: map[net.Conn]bool{}})
+	gates := utilfeature.DefaultMutableFeatureGate
+	if c.options.EmulatedVersion == "" {
+		gates = gates.DeepCopy()
+	}
+	server, err := startAPIServer(ctx, flags, gates, &breakable{Listener: listener, open: map[net.Conn]bool{}})
 	if err != nil {
 		return err
 	}
