@@ -14,7 +14,6 @@
 #include "report/document_text.hpp"
 #include "report/table.hpp"
 #include "simulate/comparison.hpp"
-#include "simulate/drain.hpp"
 #include "simulate/measures.hpp"
 #include "simulate/simulation.hpp"
 #include "simulate/timeline.hpp"
@@ -100,18 +99,6 @@ std::string timeline_report(const Measurer& measurer, const Timeline& timeline,
 
 // Only the curves.
 std::vector<Chart> timeline_charts(const Measurer& measurer, const Timeline& timeline);
-
-struct DrainListing {
-  OutputStyle style;
-  Semantics semantics = kDefaultSemantics;
-  std::vector<std::string> not_considered;
-  Prices prices;
-};
-
-// Which nodes can be drained, in one line, and where their pods would go. Then why the others
-// cannot be drained.
-std::string drain_report(const Scene& scene, const std::vector<DrainedNode>& drained,
-                         const DrainListing& listing);
 
 // Measures of placements, for people and for programs.
 

@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "report/drain_report.hpp"
+
 #include <algorithm>
 #include <map>
 #include <utility>
