@@ -50,17 +50,16 @@ class Drain {
     std::sort(leaving.begin(), leaving.end());
     std::vector<const SnapshotPod*> pods;
     for (const PodId pod : leaving) pods.push_back(source_[pod]);
+    schedule::Trial trial(cluster_);
+    const std::vector<const SnapshotPod*> before = source_;
     for (const PodId pod : leaving) cluster_.remove_pod(pod);
-    const std::int64_t allowed = cluster_.resources(node).allowed_pods;
-    cluster_.set_allowed_pods(node, 0);
-    closed_[node] = true;
+    cluster_.cordon(node);
     place(pods, drained);
-    if (drained.holds.empty()) return drained;
-
-    for (const PodId pod : placed_) cluster_.remove_pod(pod);
-    cluster_.set_allowed_pods(node, allowed);
-    closed_[node] = false;
-    for (const SnapshotPod* pod : pods) put(*pod, node);
+    if (drained.holds.empty()) {
+      trial.commit();
+      return drained;
+    }
+    source_ = before;
     drained.moved.clear();
     return drained;
   }

@@ -75,6 +75,8 @@ class PodRun {
 
   // kNoNode for a pod that waits or is gone.
   NodeId node(std::size_t pod) const { return pods_[pod].node; }
+  // Its id in the cluster, while it has a node.
+  PodId id(std::size_t pod) const { return pods_[pod].id; }
   // How many nodes shared the highest score when the pod got its node; 0 if it did not get one.
   std::size_t ties(std::size_t pod) const { return pods_[pod].ties; }
   // Whether the pod was preempted and has no controller that creates it again.

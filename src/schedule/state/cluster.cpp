@@ -16,18 +16,85 @@ bool is_same_pod(const Pod& a, const Pod& b) {
 Cluster::Cluster(const Surroundings& surroundings)
     : objects_(surroundings, facts_.texts()), volumes_(surroundings.storage) {}
 
+void Cluster::checkpoint() { checkpoints_.push_back({undo_.size(), volumes_.reservation_count()}); }
+
+void Cluster::rollback() {
+  const Checkpoint last = checkpoints_.back();
+  checkpoints_.pop_back();
+  rolls_back_ = true;
+  for (; undo_.size() > last.undo_steps; undo_.pop_back()) undo_.back()(*this);
+  rolls_back_ = false;
+  volumes_.release_after(last.reservations);
+}
+
+void Cluster::commit() {
+  checkpoints_.pop_back();
+  if (checkpoints_.empty()) undo_.clear();
+}
+
+template <typename Map>
+void Cluster::record_entry(Map Cluster::*map, TextId key) {
+  if (!is_recording()) return;
+  const auto found = (this->*map).find(key);
+  if (found == (this->*map).end()) {
+    undo_.emplace_back([map, key](Cluster& cluster) { (cluster.*map).erase(key); });
+  } else {
+    undo_.emplace_back(
+        [map, key, value = found->second](Cluster& cluster) { (cluster.*map)[key] = value; });
+  }
+}
+
+void Cluster::record_pod(PodId pod) {
+  if (!is_recording()) return;
+  undo_.emplace_back([pod, state = pods_[pod]](Cluster& cluster) { cluster.pods_[pod] = state; });
+}
+
+void Cluster::record_node(TextId name, const std::vector<NodeImage>& images) {
+  if (!is_recording()) return;
+  undo_.emplace_back(
+      [count = nodes_.size(), order = order_, unused = free_nodes_](Cluster& cluster) {
+        cluster.resize_nodes(count);
+        cluster.order_ = order;
+        cluster.free_nodes_ = unused;
+        ++cluster.image_version_;
+        cluster.change_nodes();
+      });
+  record_entry(&Cluster::node_ids_, name);
+  for (const NodeImage& image : images) {
+    for (const std::string& text : image.names) {
+      record_entry(&Cluster::images_, facts_.texts().insert(text));
+    }
+  }
+  const auto known = node_ids_.find(name);
+  if (known == node_ids_.end() && free_nodes_.empty()) return;  // it gets a new id
+  const NodeId id = known != node_ids_.end() ? known->second : free_nodes_.back();
+  for (const TextId image : nodes_[id].images) record_entry(&Cluster::images_, image);
+  undo_.emplace_back(
+      [id, state = nodes_[id], amounts = resources_[id], scalars = scalars_[id]](Cluster& cluster) {
+        cluster.nodes_[id] = state;
+        cluster.resources_[id] = amounts;
+        cluster.scalars_[id] = scalars;
+        cluster.measure_room(id);
+      });
+}
+
+void Cluster::resize_nodes(std::size_t count) {
+  nodes_.resize(count);
+  resources_.resize(count);
+  rooms_.resize(count);
+  scalars_.resize(count);
+}
+
 NodeId Cluster::set_node(const Node& node) {
   Texts& texts = facts_.texts();
   const TextId name = texts.insert(node.name);
+  record_node(name, node.images);
   const auto known = node_ids_.find(name);
   const bool is_new = known == node_ids_.end();
   NodeId id = is_new ? kNoNode : known->second;
   if (is_new && free_nodes_.empty()) {
     id = static_cast<NodeId>(nodes_.size());
-    nodes_.emplace_back();
-    resources_.emplace_back();
-    rooms_.emplace_back();
-    scalars_.emplace_back();
+    resize_nodes(nodes_.size() + 1);
   } else if (is_new) {
     id = free_nodes_.back();
     free_nodes_.pop_back();
@@ -72,6 +139,7 @@ NodeId Cluster::set_node(const Node& node) {
   node_ids_[name] = id;
   if (const auto waiting = waiting_.find(name); waiting != waiting_.end()) {
     for (const PodId pod : waiting->second) put_on_node(pod, id);
+    record_entry(&Cluster::waiting_, name);
     waiting_.erase(waiting);
   }
   return id;
@@ -79,10 +147,12 @@ NodeId Cluster::set_node(const Node& node) {
 
 void Cluster::remove_node(NodeId node) {
   NodeState& state = nodes_[node];
+  record_entry(&Cluster::waiting_, state.name);
   while (!state.pods.empty()) {
     waiting_[state.name].push_back(state.pods.back());
     take_off_node(state.pods.back());
   }
+  record_node(state.name, {});
   remove_images(state);
   order_.remove(node, zone_of(state.labels, facts_.texts()));
   node_ids_.erase(state.name);
@@ -139,10 +209,22 @@ PodCounters::CounterId Cluster::counter(const CountedPods& counted) {
   return counters_.counter(counted, facts_, pods_, nodes_.size());
 }
 
-void Cluster::set_allowed_pods(NodeId node, std::int64_t pods) {
-  resources_[node].allowed_pods = pods;
-  measure_room(node);
-  changes_.add(node);
+void Cluster::cordon(NodeId node) {
+  NodeState& state = nodes_[node];
+  const Taint taint{"node.kubernetes.io/unschedulable", "", TaintEffect::kNoSchedule};
+  const bool tainted =
+      std::find(state.taints.begin(), state.taints.end(), taint) != state.taints.end();
+  if (state.unschedulable && tainted) return;
+  if (is_recording()) {
+    undo_.emplace_back([node, tainted, before = state.unschedulable](Cluster& cluster) {
+      cluster.nodes_[node].unschedulable = before;
+      if (!tainted) cluster.nodes_[node].taints.pop_back();
+      cluster.change_nodes();
+    });
+  }
+  state.unschedulable = true;
+  if (!tainted) state.taints.push_back(taint);
+  change_nodes();
 }
 
 std::optional<NodeId> Cluster::find_node(std::string_view name) const {
@@ -158,6 +240,7 @@ PodId Cluster::add_pod(const Pod& pod, std::string_view node_name) {
   if (const auto node = node_ids_.find(name); node != node_ids_.end()) {
     put_on_node(id, node->second);
   } else {
+    record_entry(&Cluster::waiting_, name);
     waiting_[name].push_back(id);
   }
   return id;
@@ -174,9 +257,16 @@ PodId Cluster::make_pod(const Pod& pod, TextId node_name) {
   PodId id = static_cast<PodId>(pods_.size());
   if (free_pods_.empty()) {
     pods_.emplace_back();
+    if (is_recording()) undo_.emplace_back([](Cluster& cluster) { cluster.pods_.pop_back(); });
   } else {
     id = free_pods_.back();
     free_pods_.pop_back();
+    if (is_recording()) {
+      undo_.emplace_back([id](Cluster& cluster) {
+        cluster.pods_[id] = PodState{};
+        cluster.free_pods_.push_back(id);
+      });
+    }
   }
   PodState& state = pods_[id];
   state.labels = facts_.labels_of(pod);
@@ -196,10 +286,21 @@ void Cluster::remove_pod(PodId pod) {
   if (pods_[pod].node != kNoNode) {
     take_off_node(pod);
   } else {
+    record_entry(&Cluster::waiting_, pods_[pod].node_name);
     std::erase(waiting_[pods_[pod].node_name], pod);
   }
+  record_pod(pod);
   pods_[pod] = PodState{};
   free_pods_.push_back(pod);
+  if (is_recording()) undo_.emplace_back([](Cluster& cluster) { cluster.free_pods_.pop_back(); });
+}
+
+void Cluster::set_terminating(PodId pod) {
+  const NodeId node = pods_[pod].node;
+  take_off_node(pod);
+  record_pod(pod);
+  pods_[pod].terminating = true;
+  put_on_node(pod, node);
 }
 
 void Cluster::put_on_node(PodId pod, NodeId node) {
@@ -211,10 +312,19 @@ void Cluster::put_on_node(PodId pod, NodeId node) {
   count_load(node, facts_.load(state.load), 1);
   counters_.count(state, facts_, 1);
   changes_.add(node);
+  if (is_recording()) undo_.emplace_back([pod](Cluster& cluster) { cluster.take_off_node(pod); });
 }
 
 void Cluster::take_off_node(PodId pod) {
   PodState& state = pods_[pod];
+  if (is_recording()) {
+    undo_.emplace_back([pod, node = state.node, position = state.position](Cluster& cluster) {
+      cluster.put_on_node(pod, node);
+      std::vector<PodId>& pods = cluster.nodes_[node].pods;
+      std::swap(cluster.pods_[pods[position]].position, cluster.pods_[pod].position);
+      std::swap(pods[position], pods.back());
+    });
+  }
   NodeState& source = nodes_[state.node];
   count_load(state.node, facts_.load(state.load), -1);
   counters_.count(state, facts_, -1);
@@ -228,12 +338,15 @@ void Cluster::take_off_node(PodId pod) {
 
 void Cluster::nominate(const Pod& pod) {
   if (pod.nominated_node_name.empty()) return;
-  nominated_[facts_.texts().insert(pod.nominated_node_name)].push_back(pod);
+  const TextId name = facts_.texts().insert(pod.nominated_node_name);
+  record_entry(&Cluster::nominated_, name);
+  nominated_[name].push_back(pod);
 }
 
 void Cluster::end_nomination(const Pod& pod) {
   const auto place = nominated_.find(facts_.texts().find(pod.nominated_node_name));
   if (place == nominated_.end()) return;
+  record_entry(&Cluster::nominated_, place->first);
   std::erase_if(place->second, [&](const Pod& other) { return is_same_pod(other, pod); });
   if (place->second.empty()) nominated_.erase(place);
 }

@@ -4,11 +4,14 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <exception>
+#include <functional>
 #include <limits>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <unordered_map>
+#include <utility>
 #include <vector>
 
 #include "schedule/model.hpp"
@@ -47,8 +50,9 @@ class Cluster {
   // Its pods stay, and count again if a node with that name is added.
   void remove_node(NodeId node);
   std::optional<NodeId> find_node(std::string_view name) const;
-  // Sets how many pods the node accepts. 0 is a cheap way to close it.
-  void set_allowed_pods(NodeId node, std::int64_t pods);
+  // As `kubectl cordon`: the node becomes unschedulable, and gets the taint that the node
+  // lifecycle controller adds then.
+  void cordon(NodeId node);
 
   // Adds or replaces a namespace. A Scheduler for this cluster must be made anew.
   void set_namespace(const Namespace& object) { objects_.set_namespace(object, facts_.texts()); }
@@ -58,6 +62,18 @@ class Cluster {
   PodId add_pod(const Pod& pod, std::string_view node_name);
   PodId add_pod(const Pod& pod, NodeId node);
   void remove_pod(PodId pod);
+  // Gives a pod on a node a deletionTimestamp. It keeps its room until it is removed.
+  void set_terminating(PodId pod);
+
+  // Checkpoints nest, and each ends with one call of rollback() or commit(); see Trial. While one
+  // is open, memory grows with the number of changes.
+  void checkpoint();
+  // Restores pods, nodes, cordons, nominations and reserved volumes, with their ids and their
+  // order. Namespaces are not restored. Schedulers stay valid; a PodRun that has changed the
+  // cluster since the checkpoint does not.
+  void rollback();
+  // Keeps the changes. An outer checkpoint can still roll them back.
+  void commit();
 
   // Takes a pod off its node for a while. It does not count until it is put back.
   void set_aside(PodId pod) { take_off_node(pod); }
@@ -112,6 +128,19 @@ class Cluster {
   const Volumes& volumes() const { return volumes_; }
 
  private:
+  struct Checkpoint {
+    std::size_t undo_steps = 0;
+    std::size_t reservations = 0;
+  };
+
+  bool is_recording() const { return !checkpoints_.empty() && !rolls_back_; }
+  // These record how to restore what is about to change. `images`: those that the node will have.
+  void record_node(TextId name, const std::vector<NodeImage>& images);
+  template <typename Map>
+  void record_entry(Map Cluster::*map, TextId key);
+  void record_pod(PodId pod);
+
+  void resize_nodes(std::size_t count);
   PodId make_pod(const Pod& pod, TextId node_name);
   void put_on_node(PodId pod, NodeId node);
   void take_off_node(PodId pod);
@@ -146,6 +175,30 @@ class Cluster {
   std::vector<PodId> free_pods_;
   std::unordered_map<TextId, std::vector<PodId>> waiting_;  // by the name of the missing node
   std::unordered_map<TextId, std::vector<Pod>> nominated_;  // by the node's name
+
+  std::vector<Checkpoint> checkpoints_;
+  // The steps take the cluster as an argument, so that a copy can roll back on its own.
+  std::vector<std::function<void(Cluster&)>> undo_;
+  bool rolls_back_ = false;
+};
+
+// A checkpoint that is rolled back at the end of its scope, unless it is committed.
+class Trial {
+ public:
+  explicit Trial(Cluster& cluster) : cluster_(&cluster) { cluster.checkpoint(); }
+  Trial(const Trial&) = delete;
+  Trial& operator=(const Trial&) = delete;
+  // Rolling back allocates. If that fails, or the stack unwinds, discard the cluster.
+  ~Trial() noexcept(false) {
+    if (cluster_ != nullptr && std::uncaught_exceptions() == exceptions_) cluster_->rollback();
+  }
+
+  // Call it at most once.
+  void commit() { std::exchange(cluster_, nullptr)->commit(); }
+
+ private:
+  Cluster* cluster_;
+  int exceptions_ = std::uncaught_exceptions();
 };
 
 }  // namespace tightfit::schedule

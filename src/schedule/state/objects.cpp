@@ -158,6 +158,25 @@ bool Volumes::is_for(const PersistentVolume& volume, const PersistentVolumeClaim
          (volume.claim_uid.empty() || volume.claim_uid == claim.uid);
 }
 
+void Volumes::bind(const PersistentVolume& volume, const PersistentVolumeClaim& claim) {
+  if (bound_.try_emplace(&volume, &claim).second) reservations_.push_back({&volume, &claim});
+}
+
+void Volumes::select_node(const PersistentVolumeClaim& claim, std::string_view node_name) {
+  if (selected_.try_emplace(&claim, node_name).second) reservations_.push_back({nullptr, &claim});
+}
+
+void Volumes::release_after(std::size_t count) {
+  for (; reservations_.size() > count; reservations_.pop_back()) {
+    const Reservation& last = reservations_.back();
+    if (last.volume != nullptr) {
+      bound_.erase(last.volume);
+    } else {
+      selected_.erase(last.claim);
+    }
+  }
+}
+
 std::string_view Volumes::selected_node(const PersistentVolumeClaim& claim) const {
   const auto place = selected_.find(&claim);
   return place != selected_.end() ? place->second : claim.selected_node;

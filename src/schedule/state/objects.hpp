@@ -2,6 +2,7 @@
 #pragma once
 
 #include <compare>
+#include <cstddef>
 #include <map>
 #include <memory>
 #include <set>
@@ -92,14 +93,18 @@ class Volumes {
   // The node where the claim's volume will be created, or "".
   std::string_view selected_node(const PersistentVolumeClaim& claim) const;
 
-  void bind(const PersistentVolume& volume, const PersistentVolumeClaim& claim) {
-    bound_[&volume] = &claim;
-  }
-  void select_node(const PersistentVolumeClaim& claim, std::string_view node_name) {
-    selected_[&claim] = node_name;
-  }
+  // A reservation is final: a second one for the same volume, or claim, changes nothing.
+  void bind(const PersistentVolume& volume, const PersistentVolumeClaim& claim);
+  void select_node(const PersistentVolumeClaim& claim, std::string_view node_name);
+  std::size_t reservation_count() const { return reservations_.size(); }
+  // Releases all reservations but the first `count`.
+  void release_after(std::size_t count);
 
  private:
+  struct Reservation {
+    const PersistentVolume* volume = nullptr;  // null: a node was selected for the claim
+    const PersistentVolumeClaim* claim = nullptr;
+  };
   // The keys point to the names in the objects.
   template <typename Value>
   using ByName = std::unordered_map<std::string_view, Value>;
@@ -118,6 +123,7 @@ class Volumes {
   std::shared_ptr<const Index> index_;
   std::unordered_map<const PersistentVolume*, const PersistentVolumeClaim*> bound_;
   std::unordered_map<const PersistentVolumeClaim*, std::string> selected_;
+  std::vector<Reservation> reservations_;
 };
 
 }  // namespace tightfit::schedule
