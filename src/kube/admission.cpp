@@ -61,6 +61,12 @@ void Admission::add(PriorityClass added) {
   priority_classes_[added.name] = std::move(added);
 }
 
+void Admission::add(LimitRange added) {
+  std::vector<LimitRange>& ranges = limit_ranges_[added.namespace_name];
+  std::erase_if(ranges, [&](const LimitRange& range) { return range.name == added.name; });
+  ranges.push_back(std::move(added));
+}
+
 void Admission::set_priority(const AdmissionFields& fields, bool created, SnapshotPod& pod) const {
   // Every cluster has these priority classes.
   const std::string& name = fields.priority_class;
@@ -76,6 +82,7 @@ void Admission::set_priority(const AdmissionFields& fields, bool created, Snapsh
   }
   if (own == nullptr) return;
   pod.priority = own->value;
+  pod.priority_class = own->name;
   if (!fields.has_preemption_policy) pod.never_preempts = own->never_preempts;
 }
 

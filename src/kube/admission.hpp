@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/semantics.hpp"
+#include "kube/namespace_limits.hpp"
 #include "kube/resource_list.hpp"
 #include "kube/snapshot.hpp"
 #include "schedule/model.hpp"
@@ -37,13 +38,6 @@ struct RuntimeClass {
   std::vector<schedule::Toleration> tolerations;
 };
 
-// The defaults for containers of a namespace that set no requests or limits.
-struct LimitRange {
-  std::string namespace_name;
-  ResourceList requests;
-  ResourceList limits;
-};
-
 // Adds to a pod what the API server adds when it creates the pod: priority, overhead, requests and
 // tolerations, by the classes and LimitRanges of the input. Covers only the admission plugins that
 // are on by default.
@@ -52,7 +46,7 @@ class Admission {
  public:
   void add(PriorityClass added);
   void add(RuntimeClass added) { runtime_classes_[added.name] = std::move(added); }
-  void add(LimitRange added) { limit_ranges_[added.namespace_name].push_back(std::move(added)); }
+  void add(LimitRange added);  // replaces one of the same name
 
   // `created`: the pod comes from an API server, so only its priority may be missing.
   void admit(const AdmissionFields& fields, bool created, Semantics semantics,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the API server and its controllers would add to the objects of an input.
 #include <algorithm>
+#include <array>
 #include <map>
 #include <set>
 #include <string>
@@ -108,6 +109,31 @@ bool lacks_requests(const Pod& pod) {
   });
 }
 
+// Marks the pods of workloads whose template names a node.
+void mark_pinned_pods(Snapshot& snapshot) {
+  std::set<std::array<std::string_view, 3>> pinning;  // namespace, kind and name
+  for (const Workload& workload : snapshot.workloads) {
+    if (workload.template_node_name.empty()) continue;
+    pinning.insert({workload.namespace_name, workload.kind, workload.name});
+  }
+  for (const SnapshotPod& pod : snapshot.pods) {
+    if (pod.state != PodState::kTemplate || !pod.pinned) continue;
+    pinning.insert({pod.namespace_name, pod.workload_kind, pod.name});
+  }
+  if (pinning.empty()) return;
+  for (SnapshotPod& pod : snapshot.pods) {
+    if (pod.state != PodState::kBound || !pod.controller) continue;
+    const std::string_view kind = pod.controller->kind;
+    const std::string_view name = pod.controller->name;
+    // The input may lack the ReplicaSet or Job, which is named after its own controller.
+    const std::string_view stem = name.substr(0, name.rfind('-'));
+    pod.pinned =
+        pod.pinned || pinning.contains({pod.namespace_name, kind, name}) ||
+        (kind == "ReplicaSet" && pinning.contains({pod.namespace_name, "Deployment", stem})) ||
+        (kind == "Job" && pinning.contains({pod.namespace_name, "CronJob", stem}));
+  }
+}
+
 }  // namespace
 
 void ObjectReader::complete_claims(bool complete) {
@@ -183,6 +209,7 @@ void ObjectReader::add_pod(ReadObject object, bool listed) {
   const bool is_template = object.pod.state == PodState::kTemplate;
   const bool created = !is_template && (object.created || listed || !object.pod.node_name.empty());
   SnapshotPod& pod = snapshot_.pods.emplace_back(std::move(object.pod));
+  pod.is_new = !created;
   if (created) pod.pod.refused_fields.clear();  // a newer API server knows them
   const bool complete = object.admission.has_priority || object.admission.priority_class.empty();
   if (created && complete) {
@@ -234,6 +261,7 @@ void ObjectReader::complete_pods() {
     set_requests(pod.pod, semantics_, pod);
   }
   new_pods_.clear();
+  mark_pinned_pods(snapshot_);
 }
 
 }  // namespace tightfit

@@ -82,6 +82,19 @@ class ObjectFields {
     list.each_item([&](const Node& item) { f(item, path.index(index++)); });
   }
 
+  // The same for a list of which few items matter: f returns whether this one does. A snapshot
+  // keeps only those.
+  template <typename F>
+  void some_items(const Node& list, const FieldPath& path, F f) {
+    std::size_t index = 0;
+    const auto each = [&](const Node& item) { return f(item, path.index(index++)); };
+    if constexpr (requires { list.each_item_that_matters(each); }) {
+      list.each_item_that_matters(each);
+    } else if (list.kind() == ValueKind::kList) {
+      list.each_item(each);
+    }
+  }
+
   std::string_view text(const Node& node, const FieldPath& path) {
     return is(node, ValueKind::kString, path, "a string") ? node.string() : std::string_view();
   }

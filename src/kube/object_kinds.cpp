@@ -38,6 +38,8 @@ constexpr Known kKnown[] = {
     {"CSIStorageCapacity", "storage.k8s.io", ObjectKind::kStorageCapacity},
     {"VolumeAttachment", "storage.k8s.io", ObjectKind::kVolumeAttachment},
     {"DeviceClass", "resource.k8s.io", ObjectKind::kDeviceClass},
+    {"ResourceQuota", "", ObjectKind::kResourceQuota},
+    {"NodePool", "karpenter.sh", ObjectKind::kNodePool},
 };
 
 const Known* find(std::string_view kind) {
@@ -71,9 +73,9 @@ std::string_view kind_name(ObjectKind kind) {
 }
 
 void put_in_namespace(const std::string& name, ReadObject& object) {
-  for (std::string* each :
-       {&object.pod.namespace_name, &object.service.namespace_name,
-        &object.disruption_budget.namespace_name, &object.limit_range.namespace_name}) {
+  for (std::string* each : {&object.pod.namespace_name, &object.service.namespace_name,
+                            &object.disruption_budget.namespace_name,
+                            &object.limit_range.namespace_name, &object.quota.namespace_name}) {
     *each = name;
   }
   for (schedule::PersistentVolumeClaim& claim : object.storage.claims) claim.namespace_name = name;

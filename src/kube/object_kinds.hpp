@@ -38,6 +38,8 @@ enum class ObjectKind : std::uint8_t {
   kStorageCapacity,
   kVolumeAttachment,
   kDeviceClass,
+  kResourceQuota,
+  kNodePool,
 };
 
 // The kind of an object, if it is one that is read here. A kind of the same name in another API
@@ -76,6 +78,8 @@ struct ReadObject {
   RuntimeClass runtime_class;
   DeviceClass device_class;
   LimitRange limit_range;
+  ResourceQuota quota;
+  NodePool node_pool;
   schedule::Storage storage;     // with the one object, if it is of a storage kind
   bool names_its_class = false;  // a PersistentVolumeClaim, maybe ""
   bool is_default_class = false;

@@ -46,6 +46,15 @@ class SeenNode {
       f(SeenNode(item, *seen_));
     });
   }
+  // What is read of an item counts only if f returns true.
+  template <typename F>
+  void each_item_that_matters(F f) const {
+    if (node_.kind() != ValueKind::kList) return;
+    node_.each_item([&](const ValueNode& item) {
+      Seen of_item = {node_.value(), item.value()};
+      if (f(SeenNode(item, of_item))) seen_->merge(of_item);
+    });
+  }
   std::string_view string() const { return node_.string(); }
   bool boolean() const { return node_.boolean(); }
   std::optional<std::int64_t> integer() const { return node_.integer(); }

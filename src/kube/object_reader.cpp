@@ -341,7 +341,14 @@ bool ObjectReader::add(ReadObject object, TextPosition position, bool listed) {
       break;
     case ObjectKind::kLimitRange:
       snapshot_.present.limit_ranges = true;
+      snapshot_.limit_ranges.push_back(object.limit_range);
       admission_.add(std::move(object.limit_range));
+      break;
+    case ObjectKind::kResourceQuota:
+      snapshot_.quotas.push_back(std::move(object.quota));
+      break;
+    case ObjectKind::kNodePool:
+      snapshot_.node_pools.push_back(std::move(object.node_pool));
       break;
     case ObjectKind::kVolumeClaim:
     case ObjectKind::kVolume:

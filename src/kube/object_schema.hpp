@@ -11,6 +11,8 @@
 
 #include "document/document.hpp"
 #include "kube/admission.hpp"
+#include "kube/disruption_schema.hpp"
+#include "kube/limits_schema.hpp"
 #include "kube/object_fields.hpp"
 #include "kube/object_kinds.hpp"
 #include "kube/pod_schema.hpp"
@@ -29,7 +31,12 @@ class ObjectSchema {
   using Fields = ObjectFields<Node, Report>;
 
   explicit ObjectSchema(Fields& fields)
-      : fields_(fields), pods_(fields), scheduling_(fields), storage_(fields) {}
+      : fields_(fields),
+        pods_(fields),
+        scheduling_(fields),
+        storage_(fields),
+        limits_(fields),
+        disruption_(fields) {}
 
   // `kind` is for an object that does not have one, and may be "". An object of an unknown kind is
   // read as `otherwise`.
@@ -89,10 +96,21 @@ class ObjectSchema {
         read_device_class(spec, spec_path, result);
         break;
       case ObjectKind::kLimitRange:
-        read_limit_range(spec, spec_path, result);
+        result.limit_range = limits_.limit_range(spec, spec_path);
+        result.limit_range.namespace_name = result.pod.namespace_name;
+        result.limit_range.name = result.pod.name;
+        break;
+      case ObjectKind::kResourceQuota:
+        result.quota = limits_.quota(spec, status, spec_path, status_path);
+        result.quota.namespace_name = result.pod.namespace_name;
+        result.quota.name = result.pod.name;
+        break;
+      case ObjectKind::kNodePool:
+        result.node_pool = disruption_.node_pool(spec, spec_path);
+        result.node_pool.name = result.pod.name;
         break;
       case ObjectKind::kDisruptionBudget:
-        read_disruption_budget(spec, status, spec_path, status_path, result);
+        read_disruption_budget(metadata, spec, status, path, result);
         break;
       case ObjectKind::kVolumeClaim:
       case ObjectKind::kVolume:
@@ -139,16 +157,24 @@ class ObjectSchema {
 
   void read_node(const Node& metadata, const Node& spec, const Node& status, const FieldPath& meta,
                  const FieldPath& spec_path, const FieldPath& status_path, SnapshotNode& node) {
-    const auto [name, labels] = fields_.template members<2>(metadata, meta, {"name", "labels"});
+    const auto [name, labels, annotations, deletion] = fields_.template members<4>(
+        metadata, meta, {"name", "labels", "annotations", "deletionTimestamp"});
     node.name = fields_.name(name, meta.child("name"));
     require(node.name, name, meta.child("name"), "a name");
     node.labels = fields_.labels(labels, meta.child("labels"));
+    node.annotations = disruption_.annotations(annotations, meta.child("annotations"));
+    node.terminating = deletion.kind() == ValueKind::kString;
     const auto [cordoned, taints] =
         fields_.template members<2>(spec, spec_path, {"unschedulable", "taints"});
     node.unschedulable = fields_.flag(cordoned, spec_path.child("unschedulable"));
     node.taints = scheduling_.taints(taints, spec_path.child("taints"));
-    const auto [allocatable, capacity, images, features] = fields_.template members<4>(
-        status, status_path, {"allocatable", "capacity", "images", "declaredFeatures"});
+    const auto [allocatable, capacity, images, features, conditions] = fields_.template members<5>(
+        status, status_path,
+        {"allocatable", "capacity", "images", "declaredFeatures", "conditions"});
+    const Node info = disruption_.member(status, status_path, "nodeInfo");
+    node.kubelet_version =
+        disruption_.word(disruption_.member(info, status_path.child("nodeInfo"), "kubeletVersion"));
+    disruption_.read_ready(conditions, status_path.child("conditions"), node);
     // Without allocatable amounts the API server uses the capacity.
     auto amounts = fields_.amounts(allocatable, status_path.child("allocatable"));
     if (!amounts) amounts = fields_.amounts(capacity, status_path.child("capacity"));
@@ -167,11 +193,11 @@ class ObjectSchema {
 
   void read_metadata(const Node& metadata, const FieldPath& path, ReadObject& object) {
     const auto [name, generate_name, name_space, labels, owners, uid, creation, deletion,
-                annotations] =
-        fields_.template members<9>(
+                annotations, managed] =
+        fields_.template members<10>(
             metadata, path,
             {"name", "generateName", "namespace", "labels", "ownerReferences", "uid",
-             "creationTimestamp", "deletionTimestamp", "annotations"});
+             "creationTimestamp", "deletionTimestamp", "annotations", "managedFields"});
     SnapshotPod& pod = object.pod;
     pod.name = fields_.name(name, path.child("name"));
     if (pod.name.empty()) pod.name = fields_.name(generate_name, path.child("generateName"));
@@ -195,7 +221,15 @@ class ObjectSchema {
                           std::string(fields_.text(owner, at.child("name")))};
         });
     const FieldPath notes = path.child("annotations");
-    if (object.kind == ObjectKind::kPod) pod.strategy = strategy_of(annotations, notes);
+    if (object.kind == ObjectKind::kPod) {
+      read_pod_annotations(annotations, notes, pod);
+      pod.creation_time = disruption_.seconds(creation);
+      pod.deletion_time = disruption_.seconds(deletion);
+      pod.pinned = disruption_.manages_node_name(managed, path.child("managedFields"));
+      // Old kubelets do not make the node the owner of a static pod's mirror.
+      const Node mirror = disruption_.member(annotations, notes, "kubernetes.io/config.mirror");
+      if (!object.owner && mirror.kind() != ValueKind::kNull) object.owner = {"v1", "Node", ""};
+    }
     if (object.kind != ObjectKind::kReplicaSet) return;
     constexpr std::string_view kRevision = "deployment.kubernetes.io/revision";
     const auto [revision] = fields_.template members<1>(annotations, notes, {kRevision});
@@ -203,10 +237,20 @@ class ObjectSchema {
     std::from_chars(digits.data(), digits.data() + digits.size(), object.revision);
   }
 
-  std::string strategy_of(const Node& annotations, const FieldPath& path) {
+  // The pod's labels must be set already.
+  void read_pod_annotations(const Node& annotations, const FieldPath& path, SnapshotPod& pod) {
     constexpr std::string_view kKey = schedule::kStrategyAnnotation;
-    const auto [strategy] = fields_.template members<1>(annotations, path, {kKey});
-    return std::string(fields_.text(strategy, path.key(kKey)));
+    // The others are how Volcano, the KAI scheduler and Coscheduling name a pod's group.
+    const auto [strategy, volcano, kai] = fields_.template members<3>(
+        annotations, path, {kKey, "scheduling.k8s.io/group-name", "pod-group-name"});
+    pod.strategy = fields_.text(strategy, path.key(kKey));
+    pod.annotations = disruption_.annotations(annotations, path);
+    pod.in_pod_group =
+        volcano.kind() != ValueKind::kNull || kai.kind() != ValueKind::kNull ||
+        std::any_of(pod.labels.begin(), pod.labels.end(), [](const schedule::Label& label) {
+          return label.key == "scheduling.x-k8s.io/pod-group" ||
+                 label.key == "pod-group.scheduling.sigs.k8s.io";
+        });
   }
 
   void read_pod(const Node& spec, const Node& status, const FieldPath& spec_path,
@@ -214,6 +258,11 @@ class ObjectSchema {
     SnapshotPod& pod = object.pod;
     pod.controller = object.owner;
     pods_.read_spec(spec, spec_path, pod, object.admission);
+    if (pod.controller && pod.controller->kind == "Node") pod.controller->name = pod.node_name;
+    if (pod.terminating) {
+      const Node grace = disruption_.member(spec, spec_path, "terminationGracePeriodSeconds");
+      if (grace.kind() == ValueKind::kNumber) pod.grace_seconds = grace.integer().value_or(0);
+    }
     const auto [nominated, start] = pods_.read_status(status, status_path, pod.pod.status);
     for (const PodCondition& condition : pod.pod.status.conditions) {
       pod.preempted = pod.preempted || condition.type == kDisruptionTarget;
@@ -244,16 +293,29 @@ class ObjectSchema {
     object.service.selector = fields_.labels(selector, path.child("selector"));
   }
 
-  void read_disruption_budget(const Node& spec, const Node& status, const FieldPath& spec_path,
-                              const FieldPath& status_path, ReadObject& object) {
-    const auto [selector] = fields_.template members<1>(spec, spec_path, {"selector"});
-    const auto [allowed, disrupted] =
-        fields_.template members<2>(status, status_path, {"disruptionsAllowed", "disruptedPods"});
+  void read_disruption_budget(const Node& metadata, const Node& spec, const Node& status,
+                              const FieldPath& path, ReadObject& object) {
+    const FieldPath meta = path.child("metadata");
+    const FieldPath spec_path = path.child("spec");
+    const FieldPath status_path = path.child("status");
+    const auto [generation] = fields_.template members<1>(metadata, meta, {"generation"});
+    const auto [selector, policy] =
+        fields_.template members<2>(spec, spec_path, {"selector", "unhealthyPodEvictionPolicy"});
+    const auto [allowed, disrupted, current, desired, observed] =
+        fields_.template members<5>(status, status_path,
+                                    {"disruptionsAllowed", "disruptedPods", "currentHealthy",
+                                     "desiredHealthy", "observedGeneration"});
     schedule::DisruptionBudget& budget = object.disruption_budget;
     budget.namespace_name = std::move(object.pod.namespace_name);
     budget.name = std::move(object.pod.name);
     budget.selector = scheduling_.label_selector(selector, spec_path.child("selector"));
     budget.disruptions_allowed = int32(allowed, status_path.child("disruptionsAllowed"));
+    budget.current_healthy = int32(current, status_path.child("currentHealthy"));
+    budget.desired_healthy = int32(desired, status_path.child("desiredHealthy"));
+    budget.always_allow_unhealthy =
+        fields_.text(policy, spec_path.child("unhealthyPodEvictionPolicy")) == "AlwaysAllow";
+    const std::int64_t written = fields_.bytes(generation, meta.child("generation"));
+    budget.stale = fields_.bytes(observed, status_path.child("observedGeneration")) < written;
     // A map from the names of pods to times.
     for (schedule::Label& pod : fields_.labels(disrupted, status_path.child("disruptedPods"))) {
       budget.disrupted_pods.push_back(std::move(pod.key));
@@ -329,28 +391,6 @@ class ObjectSchema {
     object.device_class.resource = fields_.name(resource, path.child("extendedResourceName"));
   }
 
-  void read_limit_range(const Node& spec, const FieldPath& path, ReadObject& object) {
-    LimitRange& range = object.limit_range;
-    range.namespace_name = std::move(object.pod.namespace_name);
-    const auto [limits] = fields_.template members<1>(spec, path, {"limits"});
-    fields_.items(limits, path.child("limits"), [&](const Node& item, const FieldPath& at) {
-      const auto [type, limit, request, max, min] = fields_.template members<5>(
-          item, at, {"type", "default", "defaultRequest", "max", "min"});
-      if (fields_.text(type, at.child("type")) != "Container") return;
-      const auto amounts = [&](const Node& node, std::string_view name) {
-        return fields_.amounts(node, at.child(name)).value_or(ResourceList());
-      };
-      // The API server fills in the defaults of the LimitRange like this.
-      ResourceList own_limits = amounts(limit, "default");
-      own_limits.fill_in(amounts(max, "max"));
-      ResourceList own_requests = amounts(request, "defaultRequest");
-      own_requests.fill_in(own_limits);
-      own_requests.fill_in(amounts(min, "min"));
-      range.limits.set_all(own_limits);
-      range.requests.set_all(own_requests);
-    });
-  }
-
   void read_workload(ObjectKind kind, const Node& spec, const Node& status,
                      const FieldPath& spec_path, const FieldPath& status_path, ReadObject& object) {
     const auto [replicas, parallelism, completions, pod_template, job_template, selector, claims,
@@ -358,6 +398,10 @@ class ObjectSchema {
                                                         {"replicas", "parallelism", "completions",
                                                          "template", "jobTemplate", "selector",
                                                          "volumeClaimTemplates", "strategy"});
+    if (kind == ObjectKind::kJob || kind == ObjectKind::kCronJob) {
+      const auto [suspend] = fields_.template members<1>(spec, spec_path, {"suspend"});
+      if (fields_.flag(suspend, spec_path.child("suspend"))) object.pod.suspended = true;
+    }
     if (kind == ObjectKind::kCronJob) {
       const FieldPath within = spec_path.child("jobTemplate");
       const auto [job_spec] = fields_.template members<1>(job_template, within, {"spec"});
@@ -441,7 +485,7 @@ class ObjectSchema {
     const auto [labels, annotations] =
         fields_.template members<2>(metadata, meta, {"labels", "annotations"});
     pod.labels = fields_.labels(labels, meta.child("labels"));
-    pod.strategy = strategy_of(annotations, meta.child("annotations"));
+    read_pod_annotations(annotations, meta.child("annotations"), pod);
     if (kind == ObjectKind::kDeployment) {
       std::erase_if(pod.labels, [](const auto& label) { return label.key == kTemplateHash; });
       const auto place =
@@ -450,6 +494,8 @@ class ObjectSchema {
       pod.labels.insert(place, {std::string(kTemplateHash), std::string(kNewTemplate)});
     }
     pods_.read_spec(spec, path.child("spec"), pod, object.admission);
+    pod.pinned = !pod.node_name.empty();
+    object.workload.template_node_name = pod.node_name;
     pod.terminating = false;
     pod.state = PodState::kTemplate;
   }
@@ -458,6 +504,8 @@ class ObjectSchema {
   PodSchema<Node, Report> pods_;
   SchedulingSchema<Node, Report> scheduling_;
   StorageSchema<Node, Report> storage_;
+  LimitsSchema<Node, Report> limits_;
+  DisruptionSchema<Node, Report> disruption_;
 };
 
 }  // namespace tightfit

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "kube/admission.hpp"
+#include "kube/disruption_schema.hpp"
 #include "kube/object_fields.hpp"
 #include "kube/pod.hpp"
 #include "kube/scheduling_schema.hpp"
@@ -26,15 +27,16 @@ class PodSchema {
  public:
   using Fields = ObjectFields<Node, Report>;
 
-  explicit PodSchema(Fields& fields) : fields_(fields), scheduling_(fields) {}
+  explicit PodSchema(Fields& fields) : fields_(fields), scheduling_(fields), disruption_(fields) {}
 
   // The pod's labels must be set already.
   void read_spec(const Node& node, const FieldPath& path, SnapshotPod& pod,
                  AdmissionFields& admission) {
     const auto [containers, init_containers, overhead, resources, node_name, scheduler, priority,
                 priority_class, preemption, gates, tolerations, node_selector, affinity, spreading,
-                host_network, host_users, volumes, runtime_class, claims, group, workload] =
-        fields_.template members<21>(node, path, {"containers",       "initContainers",
+                host_network, host_users, volumes, runtime_class, claims, group, workload,
+                deadline] =
+        fields_.template members<22>(node, path, {"containers",       "initContainers",
                                                   "overhead",         "resources",
                                                   "nodeName",         "schedulerName",
                                                   "priority",         "priorityClassName",
@@ -44,7 +46,7 @@ class PodSchema {
                                                   "hostNetwork",      "hostUsers",
                                                   "volumes",          "runtimeClassName",
                                                   "resourceClaims",   "schedulingGroup",
-                                                  "workloadRef"},
+                                                  "workloadRef",      "activeDeadlineSeconds"},
                                      [&](std::string_view other) {
                                        if (is_other_field(other)) return;
                                        fields_.refuse(path.child(other));
@@ -63,6 +65,8 @@ class PodSchema {
     pod.scheduler_name = fields_.text(scheduler, path.child("schedulerName"));
     if (pod.scheduler_name.empty()) pod.scheduler_name = "default-scheduler";
     admission.priority_class = fields_.text(priority_class, path.child("priorityClassName"));
+    pod.priority_class = admission.priority_class;
+    pod.has_deadline = deadline.kind() == ValueKind::kNumber;
     const std::optional<std::int64_t> own_priority =
         fields_.count(priority, path.child("priority"));
     admission.has_priority = own_priority.has_value();
@@ -70,8 +74,11 @@ class PodSchema {
     const std::string_view policy = fields_.text(preemption, path.child("preemptionPolicy"));
     pod.never_preempts = policy == "Never";
     admission.has_preemption_policy = !policy.empty();
-    fields_.items(gates, path.child("schedulingGates"),
-                  [&](const Node& /*gate*/, const FieldPath& /*at*/) { pod.gated = true; });
+    fields_.items(gates, path.child("schedulingGates"), [&](const Node& gate, const FieldPath& at) {
+      pod.gated = true;
+      const std::string_view name = disruption_.word(disruption_.member(gate, at, "name"));
+      if (!name.empty()) pod.gates.emplace_back(name);
+    });
 
     pod.tolerations = scheduling_.tolerations(tolerations, path.child("tolerations"));
     pod.node_selector = fields_.labels(node_selector, path.child("nodeSelector"));
@@ -91,8 +98,9 @@ class PodSchema {
     // Without gang scheduling the API server drops these fields; the second is that of 1.35
     // and 1.36.
     if (group.kind() == ValueKind::kMap || workload.kind() == ValueKind::kMap) {
-      add_unmodelled(pod, "GangScheduling", "the other pods of its group", "");
+      pod.in_pod_group = true;
     }
+    if (pod.in_pod_group) add_unmodelled(pod, "GangScheduling", "the other pods of its group", "");
     pod.pod.refused_fields = fields_.take_refused();
   }
 
@@ -166,7 +174,6 @@ class PodSchema {
                                             "enableServiceLinks",
                                             "automountServiceAccountToken",
                                             "imagePullSecrets",
-                                            "activeDeadlineSeconds",
                                             "hostPID",
                                             "hostIPC",
                                             "shareProcessNamespace",
@@ -222,7 +229,7 @@ class PodSchema {
   }
 
   void read_containers(const Node& list, const FieldPath& path, bool host_network, bool init,
-                       std::vector<Container>& containers, schedule::Pod& pod) {
+                       std::vector<Container>& containers, SnapshotPod& pod) {
     fields_.items(list, path, [&](const Node& item, const FieldPath& at) {
       const auto [name, restart, resources, image, ports, rules, mounts] =
           fields_.template members<7>(item, at,
@@ -241,6 +248,7 @@ class PodSchema {
       container.requests = amounts(requests, within.child("requests"));
       container.limits = amounts(limits, within.child("limits"));
       pod.images.emplace_back(fields_.text(image, at.child("image")));
+      if (!init) disruption_.read_autoscaler(item, at, container.name, pod.images.back(), pod);
       // An init container that ends frees its ports.
       if (!init || container.restartable) {
         read_ports(ports, at.child("ports"), host_network, pod.host_ports);
@@ -310,8 +318,8 @@ class PodSchema {
   void read_volumes(const Node& list, const FieldPath& path, SnapshotPod& pod) {
     fields_.items(list, path, [&](const Node& item, const FieldPath& at) {
       std::string_view other;
-      const auto [name, claim, ephemeral, image, empty] = fields_.template members<5>(
-          item, at, {"name", "persistentVolumeClaim", "ephemeral", "image", "emptyDir"},
+      const auto [name, claim, ephemeral, image, empty, host] = fields_.template members<6>(
+          item, at, {"name", "persistentVolumeClaim", "ephemeral", "image", "emptyDir", "hostPath"},
           [&](std::string_view field) {
             if (!volume_plugin(field).empty()) other = field;
           });
@@ -322,6 +330,10 @@ class PodSchema {
         pod.volume_images.emplace_back(fields_.text(reference, within.child("reference")));
       }
       if (empty.kind() == ValueKind::kMap) pod.empty_dirs.emplace_back(own_name);
+      if (disruption_.word(disruption_.member(empty, at, "medium")) == "Memory") {
+        pod.memory_dirs.emplace_back(own_name);
+      }
+      if (host.kind() == ValueKind::kMap) pod.host_paths.emplace_back(own_name);
       if (claim.kind() == ValueKind::kMap) {
         const FieldPath within = at.child("persistentVolumeClaim");
         const auto [claim_name] = fields_.template members<1>(claim, within, {"claimName"});
@@ -357,6 +369,7 @@ class PodSchema {
 
   Fields& fields_;
   SchedulingSchema<Node, Report> scheduling_;
+  DisruptionSchema<Node, Report> disruption_;
 };
 
 }  // namespace tightfit

@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "base/names.hpp"
+#include "kube/autoscaler_names.hpp"
 #include "kube/byte_source.hpp"
 #include "kube/object_reader.hpp"
 #include "kube/object_stream.hpp"
@@ -64,6 +65,13 @@ bool request_devices(const std::deque<SnapshotPod>& pods) {
   });
 }
 
+bool has_karpenter_nodes(const std::deque<SnapshotNode>& nodes) {
+  return std::any_of(nodes.begin(), nodes.end(), [](const SnapshotNode& node) {
+    return std::any_of(node.labels.begin(), node.labels.end(),
+                       [](const schedule::Label& label) { return label.key == kNodePoolLabel; });
+  });
+}
+
 }  // namespace
 
 Snapshot read_snapshot(const SnapshotInputs& inputs, Semantics semantics, Progress* progress) {
@@ -99,6 +107,11 @@ Snapshot read_snapshot(const SnapshotInputs& inputs, Semantics semantics, Progre
       snapshot.warnings.push_back(
           {FilePosition{"kubectl", 0, 0}, problem + ": DeviceClasses are not considered"});
     }
+  }
+  if (inputs.files.empty() && snapshot.errors.empty() && has_karpenter_nodes(snapshot.nodes)) {
+    // If this fails, the answers that need a NodePool say that it is missing.
+    read_kubectl(inputs, {"get", "nodepools.karpenter.sh", "--output=json"}, reader, progress);
+    snapshot.errors.clear();
   }
   const bool complete = inputs.files.empty() && failure.empty();
   reader.finish(complete);
@@ -214,11 +227,15 @@ void drop_repeated(Snapshot& snapshot) {
   const auto old_pods = replaced(snapshot.pods, snapshot.warnings);
   if (!old_pods.empty()) drop_pods(snapshot, old_pods);
   // Repeated objects of these kinds would count twice, too.
-  keep_last(snapshot.surroundings.disruption_budgets, [](const auto& budget) {
-    return std::pair(std::string_view(budget.namespace_name), std::string_view(budget.name));
-  });
-  keep_last(snapshot.surroundings.storage.volumes,
-            [](const auto& volume) { return std::string_view(volume.name); });
+  const auto full_name = [](const auto& object) {
+    return std::pair(std::string_view(object.namespace_name), std::string_view(object.name));
+  };
+  const auto name = [](const auto& object) { return std::string_view(object.name); };
+  keep_last(snapshot.surroundings.disruption_budgets, full_name);
+  keep_last(snapshot.limit_ranges, full_name);
+  keep_last(snapshot.quotas, full_name);
+  keep_last(snapshot.surroundings.storage.volumes, name);
+  keep_last(snapshot.node_pools, name);
 }
 
 Finding repeated_finding(const std::string& title, const FilePosition& last,

@@ -12,6 +12,8 @@
 #include "base/status.hpp"
 #include "core/semantics.hpp"
 #include "document/findings.hpp"
+#include "kube/input_record.hpp"
+#include "kube/namespace_limits.hpp"
 #include "kube/pod.hpp"
 #include "schedule/model.hpp"
 
@@ -21,6 +23,11 @@ namespace tightfit {
 
 struct SnapshotNode : schedule::Node {
   FilePosition place;
+  schedule::Labels annotations{};   // those of kAutoscalerAnnotations
+  bool not_ready = false;           // it has a Ready condition that is not True
+  bool terminating = false;         // it has a deletionTimestamp
+  std::int64_t heartbeat_time = 0;  // of the Ready condition, in seconds since 1970; 0: none
+  std::string kubelet_version{};
 };
 
 enum class PodState : std::uint8_t {
@@ -40,6 +47,28 @@ struct SnapshotPod : schedule::Pod {  // of a template: with the workload's name
   // Requests are filled in from limits, as the API server does it.
   tightfit::Pod pod;
   FilePosition place;
+
+  // What evictions and node autoscalers depend on.
+  schedule::Labels annotations{};          // those of kAutoscalerAnnotations
+  std::vector<std::string> host_paths{};   // names of volumes
+  std::vector<std::string> memory_dirs{};  // those of empty_dirs with medium Memory
+  std::int64_t creation_time = 0;          // seconds since 1970; 0: none
+  std::int64_t deletion_time = 0;          // the same
+  std::int64_t grace_seconds = 30;         // terminationGracePeriodSeconds, if it is terminating
+  // Its template or its creator sets spec.nodeName, so a replacement returns to the same node.
+  bool pinned = false;
+  bool in_pod_group = false;         // it is scheduled together with others, or not at all
+  std::vector<std::string> gates{};  // the names of its schedulingGates
+
+  // What decides whether the pod is created.
+  bool is_new = false;        // a template or manifest: the API server has yet to admit it
+  bool suspended = false;     // of a Job or CronJob with spec.suspend
+  bool has_deadline = false;  // activeDeadlineSeconds
+  std::string priority_class{};
+
+  // If it runs cluster-autoscaler: the image, and those of kAutoscalerFlags as "name=value".
+  std::string autoscaler_image{};
+  std::vector<std::string> autoscaler_flags{};
 };
 
 // What an autoscaler may scale: a Deployment, StatefulSet, ReplicaSet, ReplicationController, or a
@@ -55,6 +84,21 @@ struct Workload {
   bool surges = false;  // a rollout runs more pods than replicas
   // Its template. Null if another workload controls this one.
   const SnapshotPod* pod = nullptr;
+  std::string template_node_name{};  // spec.template.spec.nodeName
+};
+
+// A NodePool of Karpenter. Texts are as written; "" stands for the default.
+struct NodePool {
+  struct Budget {
+    std::string nodes;                 // "10%", "0"
+    std::vector<std::string> reasons;  // none: all
+    bool scheduled = false;            // it holds only at some times
+  };
+  std::string name;
+  std::string consolidation_policy;
+  std::string consolidate_after;
+  std::vector<Budget> budgets;
+  bool is_static = false;  // spec.replicas is set
 };
 
 // A DeviceClass: of requests for its resource DynamicResources makes claims for devices.
@@ -99,6 +143,10 @@ struct Snapshot {
   std::vector<Workload> workloads;
   schedule::Surroundings surroundings;
   std::vector<DeviceClass> device_classes;
+  std::vector<LimitRange> limit_ranges;
+  std::vector<ResourceQuota> quotas;
+  std::vector<NodePool> node_pools;
+  InputRecord record;
   KindsPresent present;
   std::vector<UnreadableObject> unreadable;  // each one also has a warning
   std::vector<Finding> warnings;
@@ -110,7 +158,7 @@ struct Snapshot {
 // are not among them, and are read on their own from a live cluster.
 #define TIGHTFIT_CLUSTER_KINDS                \
   "nodes,pods,svc,rs,sts,rc,ns,"              \
-  "pdb,limits,pc,pvc,pv,sc,"                  \
+  "pdb,limits,quota,pc,pvc,pv,sc,"            \
   "csinodes,csidrivers,csistoragecapacities," \
   "volumeattachments,runtimeclasses"
 inline constexpr std::string_view kClusterKinds = TIGHTFIT_CLUSTER_KINDS;
@@ -130,6 +178,7 @@ struct SnapshotInputs {
   std::string kubeconfig;
   std::string request_timeout;   // "30s": how long kubectl may wait for an answer
   ObjectParts* parts = nullptr;  // if set, receives the parts of the objects that are read
+  bool own_release = false;  // apply the rules of the release that the cluster runs, if it is known
 };
 
 class ObjectReader;

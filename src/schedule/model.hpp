@@ -271,6 +271,11 @@ struct DisruptionBudget {
   std::optional<LabelSelector> selector;
   std::int32_t disruptions_allowed = 0;
   std::vector<std::string> disrupted_pods;  // pods that are being removed and are counted already
+  // Only the eviction API and node autoscalers read the rest.
+  std::int32_t current_healthy = 0;
+  std::int32_t desired_healthy = 0;
+  bool always_allow_unhealthy = false;  // unhealthyPodEvictionPolicy: AlwaysAllow
+  bool stale = false;                   // status.observedGeneration is behind metadata.generation
 };
 
 struct PersistentVolumeClaim {
