@@ -59,7 +59,7 @@ void append_json_string(std::string& out, std::string_view text) {
   out += '"';
 }
 
-std::string quoted(std::string_view text) {
+std::string Quoted::operator()(std::string_view text) const {
   const std::size_t kept = utf8_prefix(text, kMaxQuoted);
   std::string out;
   append_json_string(out, to_valid_utf8(text.substr(0, kept)));

@@ -28,8 +28,12 @@ void append_json_string(std::string& out, std::string_view text);
 // How many bytes of a text a message repeats.
 inline constexpr std::size_t kMaxQuoted = 60;
 
-// `text` in double quotes on one line of UTF-8, cut when long.
-std::string quoted(std::string_view text);
+// `text` in double quotes on one line of UTF-8, cut when long. It is an object because
+// argument-dependent lookup would prefer std::quoted to a function when given a std::string.
+struct Quoted {
+  std::string operator()(std::string_view text) const;
+};
+inline constexpr Quoted quoted;
 
 // `text` without the characters of `blanks` at its ends.
 inline std::string_view trimmed(std::string_view text, std::string_view blanks = " \t\r") {

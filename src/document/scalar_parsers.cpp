@@ -3,16 +3,34 @@
 
 #include <algorithm>
 #include <charconv>
+#include <clocale>
 #include <cmath>
+#include <cstdlib>
 #include <limits>
 #include <system_error>
 #include <utility>
 
 #include "base/text.hpp"
 
+#ifdef __APPLE__
+#include <xlocale.h>
+#endif
+
 namespace tightfit {
 
 namespace {
+
+// Reads a well-formed decimal number, in any locale. False if a double cannot hold it.
+bool read_double(std::string_view text, double& value) {
+#ifdef __cpp_lib_to_chars
+  return std::from_chars(text.data(), text.data() + text.size(), value).ec == std::errc{};
+#else
+  // libc++ has no from_chars for doubles before version 20.
+  static const locale_t kPlain = newlocale(LC_ALL_MASK, "C", nullptr);
+  value = strtod_l(std::string(text).c_str(), nullptr, kPlain);
+  return std::isfinite(value);
+#endif
+}
 
 bool is_digit(char c) { return c >= '0' && c <= '9'; }
 
@@ -114,7 +132,7 @@ std::optional<double> parse_real(std::string_view text) {
   }
   if (!rest.empty()) return std::nullopt;
   double value = 0;
-  if (std::from_chars(text.begin(), text.end(), value).ec == std::errc::result_out_of_range) {
+  if (!read_double(text, value)) {
     if (is_huge(text)) return std::nullopt;
     value = 0;
   }
