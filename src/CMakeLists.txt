@@ -2,8 +2,23 @@
 include(GNUInstallDirs)
 include(CMakePackageConfigHelpers)
 find_package(nlohmann_json 3.11 REQUIRED)
-find_library(TIGHTFIT_YAML yaml REQUIRED)  # libyaml, which is linked by name
 find_path(TIGHTFIT_YAML_INCLUDE yaml.h REQUIRED)
+if(TIGHTFIT_SIMDJSON)
+  find_library(TIGHTFIT_YAML_ARCHIVE libyaml.a REQUIRED)
+  set(TIGHTFIT_YAML ${TIGHTFIT_YAML_ARCHIVE})
+else()
+  find_library(TIGHTFIT_YAML yaml REQUIRED)
+endif()
+add_library(tightfit::yaml UNKNOWN IMPORTED GLOBAL)
+set_target_properties(tightfit::yaml PROPERTIES IMPORTED_LOCATION ${TIGHTFIT_YAML}
+  INTERFACE_INCLUDE_DIRECTORIES ${TIGHTFIT_YAML_INCLUDE})
+# Installed files may be used on another machine, so they have no path of this one.
+set(YAML $<BUILD_INTERFACE:tightfit::yaml> $<INSTALL_INTERFACE:yaml>)
+
+# What the C++ compiler links and the C compiler does not: libstdc++ or libc++, and libm.
+set(TIGHTFIT_CXX_RUNTIME ${CMAKE_CXX_IMPLICIT_LINK_LIBRARIES})
+list(REMOVE_ITEM TIGHTFIT_CXX_RUNTIME ${CMAKE_C_IMPLICIT_LINK_LIBRARIES})
+list(REMOVE_DUPLICATES TIGHTFIT_CXX_RUNTIME)
 
 # A new file belongs to the layer of its folder.
 file(GLOB TIGHTFIT_SOURCES CONFIGURE_DEPENDS base/*.cpp core/*.cpp table/*.cpp kernels/*.cpp
@@ -49,7 +64,13 @@ tightfit_precompile(tightfit)
 target_include_directories(tightfit
   PUBLIC $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}/include> $<INSTALL_INTERFACE:include>
   PRIVATE ${CMAKE_CURRENT_SOURCE_DIR})
-target_link_libraries(tightfit PRIVATE yaml $<BUILD_INTERFACE:nlohmann_json::nlohmann_json>)
+target_link_libraries(tightfit PRIVATE ${YAML} $<BUILD_INTERFACE:nlohmann_json::nlohmann_json>)
+if(NOT BUILD_SHARED_LIBS AND NOT PROJECT_IS_TOP_LEVEL)
+  # A parent without C++ links with the C compiler.
+  foreach(library ${TIGHTFIT_CXX_RUNTIME})
+    target_link_libraries(tightfit INTERFACE $<BUILD_INTERFACE:$<$<LINK_LANGUAGE:C>:${library}>>)
+  endforeach()
+endif()
 set_target_properties(tightfit PROPERTIES VERSION ${PROJECT_VERSION} SOVERSION ${PROJECT_VERSION_MAJOR}
   # A fixed path per preset: the Go module links build/release/libtightfit.a.
   ARCHIVE_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR} LIBRARY_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
@@ -57,9 +78,13 @@ set_target_properties(tightfit PROPERTIES VERSION ${PROJECT_VERSION} SOVERSION $
 # tightfit_export(LIBRARY NAMES): a shared library with only these symbols. The version script keeps
 # templates of the standard library out of the symbol table; hidden visibility alone is not enough.
 function(tightfit_export library names)
+  target_compile_definitions(${library} PRIVATE TIGHTFIT_BUILDING_SHARED)
+  if(APPLE)
+    target_link_options(${library} PRIVATE LINKER:-exported_symbol,_${names} LINKER:-dead_strip_dylibs)
+    return()
+  endif()
   set(script ${CMAKE_CURRENT_BINARY_DIR}/${library}.map)
   file(CONFIGURE OUTPUT ${script} CONTENT "{ global: ${names}; local: *; };\n")
-  target_compile_definitions(${library} PRIVATE TIGHTFIT_BUILDING_SHARED)
   target_link_options(${library} PRIVATE -Wl,--version-script=${script}
     -Wl,--exclude-libs,ALL -Wl,-z,defs -Wl,-z,relro -Wl,-z,now)
   set_target_properties(${library} PROPERTIES LINK_DEPENDS ${script})
@@ -98,6 +123,11 @@ if((TIGHTFIT_SIMDJSON OR NOT CMAKE_CROSSCOMPILING) AND (TIGHTFIT_HPA OR (NOT BUI
     find_package(simdjson 3.0 REQUIRED)
   endif()
   find_package(ZLIB REQUIRED)
+  # Only the headers, which also serve another architecture; fmt's CMake package would not.
+  find_path(TIGHTFIT_FMT_INCLUDE fmt/format.h REQUIRED)
+  add_library(tightfit::fmt INTERFACE IMPORTED GLOBAL)
+  target_include_directories(tightfit::fmt INTERFACE ${TIGHTFIT_FMT_INCLUDE})
+  target_compile_definitions(tightfit::fmt INTERFACE FMT_HEADER_ONLY)
 endif()
 
 # Reading objects and autoscaling, with a C ABI of its own (hpa.h). Both forms of the library compile
@@ -111,8 +141,8 @@ if(DESK)
   tightfit_precompile(tightfit_hpa_inside)
   target_include_directories(tightfit_hpa_inside PUBLIC ${CMAKE_CURRENT_SOURCE_DIR}
     ${PROJECT_SOURCE_DIR}/include)
-  target_link_libraries(tightfit_hpa_inside PRIVATE yaml nlohmann_json::nlohmann_json
-    simdjson::simdjson Threads::Threads ZLIB::ZLIB)
+  target_link_libraries(tightfit_hpa_inside PRIVATE ${YAML} nlohmann_json::nlohmann_json
+    tightfit::fmt simdjson::simdjson Threads::Threads ZLIB::ZLIB)
   if(BUILD_SHARED_LIBS)
     # The shared scoring library hides its inside, so this one holds the parts that it uses itself. From
     # an archive the linker takes no others, and so neither simdjson nor zlib.
@@ -120,13 +150,14 @@ if(DESK)
     add_library(tightfit_hpa SHARED ${HPA_CAPI})
     target_include_directories(tightfit_hpa
       PUBLIC $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}/include> $<INSTALL_INTERFACE:include>)
-    target_link_libraries(tightfit_hpa PRIVATE -Wl,--as-needed tightfit_hpa_inside)
+    target_link_libraries(tightfit_hpa PRIVATE $<$<NOT:$<PLATFORM_ID:Darwin>>:-Wl,--as-needed>
+      tightfit_hpa_inside)
     tightfit_export(tightfit_hpa tightfit_hpa_*)
   else()
     add_library(tightfit_hpa STATIC ${HPA_CAPI} $<TARGET_OBJECTS:tightfit_hpa_inside>)
     target_include_directories(tightfit_hpa
       PUBLIC $<BUILD_INTERFACE:${CMAKE_CURRENT_SOURCE_DIR}> $<INSTALL_INTERFACE:include>)
-    target_link_libraries(tightfit_hpa PUBLIC tightfit PRIVATE yaml
+    target_link_libraries(tightfit_hpa PUBLIC tightfit PRIVATE ${YAML}
       $<BUILD_INTERFACE:nlohmann_json::nlohmann_json> $<BUILD_INTERFACE:simdjson::simdjson>
       $<BUILD_INTERFACE:ZLIB::ZLIB> $<BUILD_INTERFACE:Threads::Threads>)
   endif()
@@ -152,7 +183,8 @@ if(DESK AND NOT BUILD_SHARED_LIBS)
   tightfit_flags(tightfit_desk)
   tightfit_precompile(tightfit_desk)
   tightfit_small(tightfit_desk)
-  target_link_libraries(tightfit_desk PUBLIC tightfit_hpa tightfit_schedule PRIVATE nlohmann_json::nlohmann_json)
+  target_link_libraries(tightfit_desk PUBLIC tightfit_hpa tightfit_schedule tightfit::fmt
+    PRIVATE nlohmann_json::nlohmann_json)
 endif()
 
 # The command line, and kubectl's plugin: the same file by another name.
@@ -171,10 +203,11 @@ if(NOT BUILD_SHARED_LIBS AND TIGHTFIT_CLI)
   add_executable(tightfit_cli ${CLI_SOURCES} ${CMAKE_CURRENT_BINARY_DIR}/ready_policies.cpp)
   tightfit_flags(tightfit_cli)
   tightfit_precompile(tightfit_cli)
-  target_compile_definitions(tightfit_cli PRIVATE SPDLOG_FMT_EXTERNAL FMT_HEADER_ONLY)
+  target_compile_definitions(tightfit_cli PRIVATE SPDLOG_FMT_EXTERNAL)
+  target_include_directories(tightfit_cli SYSTEM PRIVATE ${TIGHTFIT_SPDLOG})
   tightfit_small(tightfit_cli)
-  target_link_libraries(tightfit_cli PRIVATE tightfit_desk CLI11::CLI11)
-  if(TIGHTFIT_SIMDJSON)
+  target_link_libraries(tightfit_cli PRIVATE tightfit_desk CLI11::CLI11 nlohmann_json::nlohmann_json)
+  if(TIGHTFIT_SIMDJSON AND NOT APPLE)
     target_link_options(tightfit_cli PRIVATE -static-pie -s)
   endif()
   set_target_properties(tightfit_cli PROPERTIES OUTPUT_NAME tightfit
@@ -208,7 +241,8 @@ set(TIGHTFIT_CMAKE_DIR ${CMAKE_INSTALL_LIBDIR}/cmake/tightfit)
 # compiler. Paths are relative, so that the installed folder can move.
 set(TIGHTFIT_PC_LIBS "-ltightfit")
 if(NOT BUILD_SHARED_LIBS)
-  string(APPEND TIGHTFIT_PC_LIBS " -lyaml -lstdc++ -lm")
+  list(JOIN TIGHTFIT_CXX_RUNTIME " -l" runtime)
+  string(APPEND TIGHTFIT_PC_LIBS " -lyaml -l${runtime}")
 endif()
 file(RELATIVE_PATH TIGHTFIT_PC_PREFIX /${CMAKE_INSTALL_LIBDIR}/pkgconfig /)
 

@@ -12,10 +12,6 @@ set(CMAKE_POSITION_INDEPENDENT_CODE ON)
 set(CMAKE_CXX_VISIBILITY_PRESET hidden)
 set(CMAKE_VISIBILITY_INLINES_HIDDEN ON)
 
-if(NOT CMAKE_BUILD_TYPE)
-  set(CMAKE_BUILD_TYPE Release CACHE STRING "" FORCE)
-endif()
-
 function(tightfit_flags target)
   tightfit_unity(${target})
   # In a unity build a file's own constants look like shadowed globals of its neighbours.
@@ -26,6 +22,8 @@ function(tightfit_flags target)
   target_compile_options(${target} PRIVATE -Wall -Wextra -Wpedantic ${shadow} -Wconversion
     -Wno-sign-conversion $<$<COMPILE_LANGUAGE:CXX>:-Wnon-virtual-dtor>
     -ffp-contract=off -fno-fast-math -fstack-protector-strong)
+  # A parent project without a build type still gets a fast scorer.
+  target_compile_options(${target} PRIVATE $<$<CONFIG:>:-O2>)
   # With -Og and with sanitizers GCC gives false warnings about uninitialized std::optional payloads.
   target_compile_options(${target} PRIVATE
     $<$<AND:$<CONFIG:Debug>,$<COMPILE_LANG_AND_ID:CXX,GNU>>:-Wno-maybe-uninitialized>)
