@@ -9,33 +9,24 @@ foreach(case ${CASES})
   set_tests_properties(cli.${name} PROPERTIES TIMEOUT 300)
 endforeach()
 
-# The completions in the shells that are installed.
+# The completions, each in its real shell.
 foreach(shell bash zsh fish)
   add_test(NAME cli.completion.${shell} COMMAND ${Python3_EXECUTABLE}
     ${CMAKE_CURRENT_SOURCE_DIR}/completion_test.py ${PROJECT_BINARY_DIR}/bin ${shell})
-  set_tests_properties(cli.completion.${shell} PROPERTIES TIMEOUT 300 SKIP_RETURN_CODE 77)
+  set_tests_properties(cli.completion.${shell} PROPERTIES TIMEOUT 300)
 endforeach()
 
 add_test(NAME cli.install COMMAND ${PROJECT_SOURCE_DIR}/tests/install/cli_test.sh
   ${PROJECT_BINARY_DIR})
 set_tests_properties(cli.install PROPERTIES TIMEOUT 300)
 
-add_test(NAME cli.validate_tables COMMAND ${Python3_EXECUTABLE}
-  ${CMAKE_CURRENT_SOURCE_DIR}/validate_tables_test.py ${PROJECT_BINARY_DIR}/bin)
-set_tests_properties(cli.validate_tables PROPERTIES TIMEOUT 300)
-
-add_test(NAME cli.progress COMMAND ${Python3_EXECUTABLE}
-  ${CMAKE_CURRENT_SOURCE_DIR}/progress_test.py ${PROJECT_BINARY_DIR}/bin)
-set_tests_properties(cli.progress PROPERTIES TIMEOUT 300)
-
-add_test(NAME cli.hostile COMMAND ${Python3_EXECUTABLE}
-  ${CMAKE_CURRENT_SOURCE_DIR}/hostile_test.py ${PROJECT_BINARY_DIR}/bin)
-set_tests_properties(cli.hostile PROPERTIES TIMEOUT 600)
-
-add_test(NAME cli.memory COMMAND ${Python3_EXECUTABLE}
-  ${CMAKE_CURRENT_SOURCE_DIR}/memory_test.py ${PROJECT_BINARY_DIR}/bin)
-set_tests_properties(cli.memory PROPERTIES TIMEOUT 600 SKIP_RETURN_CODE 77)
-
-add_test(NAME cli.bounds COMMAND ${Python3_EXECUTABLE}
-  ${CMAKE_CURRENT_SOURCE_DIR}/bounds_test.py ${PROJECT_BINARY_DIR}/bin)
-set_tests_properties(cli.bounds PROPERTIES TIMEOUT 900)
+# Every other NAME_test.py takes the folder of the executables.
+file(GLOB SCRIPTS CONFIGURE_DEPENDS *_test.py)
+list(FILTER SCRIPTS EXCLUDE REGEX "/completion_test.py$")
+foreach(script ${SCRIPTS})
+  cmake_path(GET script STEM name)
+  string(REGEX REPLACE "_test$" "" name ${name})
+  add_test(NAME cli.${name} COMMAND ${Python3_EXECUTABLE} ${script} ${PROJECT_BINARY_DIR}/bin)
+  set_tests_properties(cli.${name} PROPERTIES TIMEOUT 900)
+endforeach()
+set_tests_properties(cli.memory PROPERTIES SKIP_RETURN_CODE 77)  # under sanitizers

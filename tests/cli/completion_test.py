@@ -3,8 +3,6 @@
 """Completes command lines in a real shell, with the script that tightfit prints for it.
 
 usage: completion_test.py BIN_FOLDER bash|zsh|fish
-
-Exits with 77 if the shell is not installed.
 """
 import os
 import pathlib
@@ -16,7 +14,6 @@ import sys
 import tempfile
 import time
 
-SKIPPED = 77
 TIMEOUT = 60  # s, for a busy machine; only failures take that long
 
 # A cluster with one pod.
@@ -117,8 +114,8 @@ def main():
         return 2
     binaries, name = pathlib.Path(sys.argv[1]).resolve(), sys.argv[2]
     if shutil.which(name) is None:
-        print(f"skipped: {name} is not installed")
-        return SKIPPED
+        print(f"error: {name} is not installed")
+        return 1
     failures = []
     with tempfile.TemporaryDirectory() as scratch:
         folder = pathlib.Path(scratch)

@@ -55,7 +55,10 @@ const std::set<std::string> kSelfContained = {"base"};
 // Where a third-party header may be included: folders, or single files.
 const std::vector<std::pair<std::regex, std::vector<std::string>>> kThirdParty = {
     {std::regex("yaml[.]h"), {"document/", "config/", "kube/", "report/"}},
-    {std::regex("nlohmann/.*"), {"document/", "config/", "kube/", "report/"}},
+    {std::regex("nlohmann/.*"),
+     {"document/", "config/", "kube/", "hpa/", "lint/", "explain/", "simulate/", "report/",
+      "cli/"}},
+    {std::regex("fmt/.*"), {"kube/", "hpa/", "lint/", "explain/", "simulate/", "report/", "cli/"}},
     {std::regex("(simdjson|zlib)[.]h"), {"kube/"}},
     {std::regex("spdlog/.*"), {"cli/log.cpp"}},
     {std::regex("CLI/.*"), {"cli/"}},
@@ -140,13 +143,18 @@ TEST(Sources, PrintNoFractionsByLocale) {
   }
 }
 
+bool is_standard(const std::string& header) {
+  static const std::regex kStandard("[a-z_]+|(stdbool|stddef|stdint|limits|float)[.]h");
+  return std::regex_match(header, kStandard);
+}
+
 // The C header needs the standard library alone; the C++ ones may show our own types.
 TEST(Layering, PublicHeadersIncludeNoThirdParty) {
   const auto includes = includes_below(tightfit::testing::repository() / "include");
   EXPECT_FALSE(includes.empty());
   for (const Include& include : includes) {
     const bool is_c = fs::path(include.from).extension() == ".h";
-    const bool standard = include.target.find('/') == std::string::npos;
+    const bool standard = is_standard(include.target) || include.target == "tightfit.h";
     const bool own = kFolders.count(folder_of(include.target)) != 0;
     EXPECT_TRUE(standard || (own && !is_c))
         << "include/" << include.from << ":" << include.line << ": includes " << include.target;
@@ -154,6 +162,8 @@ TEST(Layering, PublicHeadersIncludeNoThirdParty) {
 }
 
 TEST(Layering, TheRulesSeeAWrongInclude) {
+  EXPECT_FALSE(is_standard("yaml.h"));
+  EXPECT_NE(finding({"schedule/x.hpp", 1, "fmt/format.h", false}), "");
   EXPECT_NE(finding({"core/x.hpp", 1, "document/document.hpp", true}), "");
   EXPECT_NE(finding({"base/x.hpp", 1, "core/policy.hpp", true}), "");
   EXPECT_NE(finding({"table/x.hpp", 1, "kernels/kernel.hpp", true}), "");
