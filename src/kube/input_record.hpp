@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -20,7 +22,9 @@ struct InputGap {
 // What is known about an input as a whole. Every answer consults it, and a snapshot keeps it.
 struct InputRecord {
   std::vector<InputGap> gaps;
-  std::string version;         // of Kubernetes, such as "v1.34.2-eks-1"; "": not known
+  // How many pods the API server has, if it was asked for all of them.
+  std::optional<std::size_t> listed_pods;
+  std::string version;         // of Kubernetes, such as "1.34"; "": not known
   std::string version_source;  // "server", "kube-scheduler" or "kubelet"
 };
 
