@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
+#include <cstddef>
+
 #include "cli/cluster_input.hpp"
 #include "cli/command.hpp"
+#include "explain/fit_ranking.hpp"
 #include "explain/pod_answer.hpp"
 #include "report/explain_report.hpp"
 
@@ -38,6 +41,14 @@ class ExplainCommand final : public Command {
                ->type_name("NAME")
                ->group("Output"));
     output_.define(app);
+    between(
+        app.add_option("--top", top_,
+                       "Show NodeResourcesFit's arithmetic for the N best groups of equal nodes")
+            ->type_name("N")
+            ->group("Output"),
+        1, 1'000'000);
+    app.add_flag("--all", all_, "Show that arithmetic for all nodes that are compared")
+        ->group("Output");
   }
 
   Outcome run(Invocation& invocation) override {
@@ -58,7 +69,13 @@ class ExplainCommand final : public Command {
       if (!rival) return Failure{ExitCode::kUsage, {"--node: there is no node " + name}};
     }
     const PodAnswer answer = explain_pod(cluster, chosen, *profile, rival);
-    invocation.out = explain_report(cluster, answer, output_.style(invocation));
+    const OutputStyle style = output_.style(invocation);
+    FitRanking by_fit;
+    if (style.format == OutputFormat::kJson || style.format == OutputFormat::kYaml) {
+      by_fit = rank_by_fit(cluster, chosen, *profile);
+    }
+    invocation.out =
+        explain_report(cluster, answer, style, {all_ ? answer.fit.size() : top_, &by_fit});
     return ExitCode::kFine;
   }
 
@@ -68,6 +85,8 @@ class ExplainCommand final : public Command {
   ConfigOptions config_;
   OutputOptions output_;
   std::string node_;
+  std::size_t top_ = 0;
+  bool all_ = false;
 };
 
 const Registered<ExplainCommand> kExplainCommand;

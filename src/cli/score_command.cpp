@@ -49,7 +49,8 @@ class ScoreCommand final : public Command {
         1, 1'000'000);
     app.add_flag("--all", all_, "All nodes, each in a row of its own, and why some refuse the pod")
         ->group("Output");
-    app.add_option("--sort-by", sort_by_, "score, name, or a plugin to sort by its scores")
+    app.add_option("--sort-by", sort_by_,
+                   "score, name, a plugin, or a scored resource (the fullest node first)")
         ->type_name("COLUMN")
         ->group("Output");
   }
@@ -72,7 +73,7 @@ class ScoreCommand final : public Command {
         }
       }
     }
-    if (const std::string problem = sort_problem(plugins); !problem.empty()) {
+    if (const std::string problem = sort_problem(plugins, scored); !problem.empty()) {
       return Failure{ExitCode::kUsage, {problem}};
     }
     warn_of_requests(asked, invocation.semantics);
@@ -151,11 +152,18 @@ class ScoreCommand final : public Command {
     return kept;
   }
 
-  std::string sort_problem(const std::vector<schedule::Plugin>& plugins) const {
+  std::string sort_problem(const std::vector<schedule::Plugin>& plugins,
+                           const std::vector<Scored>& scored) const {
     if (sort_by_ == "score" || sort_by_ == "name") return "";
     const auto plugin = schedule::parse_plugin(sort_by_);
     if (plugin && std::find(plugins.begin(), plugins.end(), *plugin) != plugins.end()) return "";
-    return "--sort-by: must be score, name or a plugin that scores, got \"" + sort_by_ + "\"";
+    for (const Scored& one : scored) {
+      for (const ResourceSpec& spec : schedule::fit_policy(*one.profile, *one.pod).resources) {
+        if (spec.name == sort_by_ && spec.strategy != ScoringStrategyType::kCompanion) return "";
+      }
+    }
+    return "--sort-by: must be score, name, a plugin that scores or a scored resource, got \"" +
+           sort_by_ + "\"";
   }
 
   std::string report(SnapshotCluster& cluster, const std::vector<Scored>& scored,

@@ -25,25 +25,6 @@ void add_holders(SnapshotCluster& cluster, schedule::NodeId node, PodAnswer& ans
   }
 }
 
-// For each feasible node, in their order.
-std::vector<FitArithmetic> fit_arithmetic(schedule::Cluster& cluster, const Placement& placement) {
-  std::vector<FitArithmetic> all;
-  if (placement.account.feasible.empty()) return all;
-  const Policy& policy = schedule::fit_policy(*placement.profile, placement.asked);
-  const schedule::ResourceColumns amounts(policy, placement.asked.score_request, cluster.facts());
-  for (const schedule::NodeId node : placement.account.feasible) {
-    const schedule::ResourceColumns::Row row = amounts.row(cluster, node);
-    FitArithmetic& arithmetic = all.emplace_back();
-    arithmetic.node = explain_node(policy, row.allocatable, row.allocated, row.pod_request);
-    for (const auto& column : amounts.columns()) {
-      arithmetic.requested.push_back(
-          schedule::allocated_amount(cluster, node, column, /*non_zero=*/false));
-      arithmetic.allocatable.push_back(schedule::allocatable_amount(cluster, node, column));
-    }
-  }
-  return all;
-}
-
 bool has_scores(const Placement& placement, schedule::Plugin plugin) {
   const auto& scores = placement.account.scores;
   return std::any_of(scores.begin(), scores.end(),
@@ -124,7 +105,8 @@ PodAnswer explain_pod(SnapshotCluster& cluster, const SnapshotPod& pod,
   }
   if (answer.rival) answer.duels = compare(placement, 0, *answer.rival);
   if (schedule::score_weight(profile, schedule::Plugin::kNodeResourcesFit)) {
-    answer.fit = fit_arithmetic(cluster.scheduled(), placement);
+    answer.fit =
+        fit_arithmetic(cluster.scheduled(), profile, placement.asked, placement.account.feasible);
   }
   if (answer.rival && has_scores(placement, schedule::Plugin::kNodeResourcesBalancedAllocation)) {
     for (const std::size_t rank : {std::size_t{0}, *answer.rival}) {
@@ -145,6 +127,27 @@ PodAnswer explain_pod(SnapshotCluster& cluster, const SnapshotPod& pod,
     if (nearest && !answer.refused_rival) add_holders(cluster, *nearest, answer);
   }
   return answer;
+}
+
+std::vector<FitArithmetic> fit_arithmetic(schedule::Cluster& cluster,
+                                          const schedule::Profile& profile,
+                                          const schedule::Pod& pod,
+                                          const std::vector<schedule::NodeId>& nodes) {
+  std::vector<FitArithmetic> all;
+  if (nodes.empty()) return all;
+  const Policy& policy = schedule::fit_policy(profile, pod);
+  const schedule::ResourceColumns amounts(policy, pod.score_request, cluster.facts());
+  for (const schedule::NodeId node : nodes) {
+    const schedule::ResourceColumns::Row row = amounts.row(cluster, node);
+    FitArithmetic& arithmetic = all.emplace_back();
+    arithmetic.node = explain_node(policy, row.allocatable, row.allocated, row.pod_request);
+    for (const auto& column : amounts.columns()) {
+      arithmetic.requested.push_back(
+          schedule::allocated_amount(cluster, node, column, /*non_zero=*/false));
+      arithmetic.allocatable.push_back(schedule::allocatable_amount(cluster, node, column));
+    }
+  }
+  return all;
 }
 
 std::int64_t FitArithmetic::defaults(std::size_t resource) const {

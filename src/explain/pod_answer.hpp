@@ -49,6 +49,12 @@ struct FitArithmetic {
   std::int64_t defaults(std::size_t resource) const;
 };
 
+// For each of the nodes, in their order. The pod must not be on a node.
+std::vector<FitArithmetic> fit_arithmetic(schedule::Cluster& cluster,
+                                          const schedule::Profile& profile,
+                                          const schedule::Pod& pod,
+                                          const std::vector<schedule::NodeId>& nodes);
+
 // A pod on a node with containers for which scoring counts a default request.
 struct DefaultedPod {
   const SnapshotPod* pod = nullptr;

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <map>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -14,6 +15,7 @@
 #include "kube/pod_request.hpp"
 #include "report/amount_text.hpp"
 #include "report/cluster_report.hpp"
+#include "report/deprecated_members.hpp"
 #include "report/explain_words.hpp"
 #include "report/table.hpp"
 
@@ -28,8 +30,13 @@ constexpr std::int64_t kSensibleWeight = 100;
 
 class TextAnswer {
  public:
-  TextAnswer(const SnapshotCluster& cluster, const PodAnswer& answer, const OutputStyle& style)
-      : cluster_(cluster), answer_(answer), style_(style), names_(cluster.snapshot()) {}
+  TextAnswer(const SnapshotCluster& cluster, const PodAnswer& answer, const OutputStyle& style,
+             std::size_t groups)
+      : cluster_(cluster),
+        answer_(answer),
+        style_(style),
+        groups_(groups),
+        names_(cluster.snapshot()) {}
 
   std::string text() {
     say(headline(cluster_, answer_, names_));
@@ -141,21 +148,44 @@ class TextAnswer {
     return schedule::fit_policy(*answer_.placement.profile, answer_.placement.asked);
   }
 
+  void add_fit_arithmetic(std::size_t rank, const std::string& nodes) {
+    const FitArithmetic& fit = answer_.fit[answer_.placement.ranking[rank]];
+    begin();
+    out_ += heading_text("NodeResourcesFit on " + nodes, style_.color) + "\n";
+    out_ += fit_table(fit, scored_by().rounding, style_);
+    name_defaulted(answer_.placement.node(rank), fit);
+  }
+
+  // Nodes with equal amounts share a table.
+  void add_fit_groups() {
+    std::map<std::vector<std::int64_t>, std::size_t> first_rank;
+    std::map<std::size_t, std::vector<std::string>> groups;  // by that rank
+    for (std::size_t rank = 0; rank < answer_.fit.size(); ++rank) {
+      const FitArithmetic& fit = answer_.fit[answer_.placement.ranking[rank]];
+      std::vector<std::int64_t> amounts = fit.requested;
+      amounts.insert(amounts.end(), fit.allocatable.begin(), fit.allocatable.end());
+      for (const ResourceExplanation& part : fit.node.resources) amounts.push_back(part.allocated);
+      groups[first_rank.try_emplace(amounts, rank).first->second].push_back(ranked(rank));
+    }
+    std::size_t shown = 0;
+    for (const auto& [rank, nodes] : groups) {
+      if (++shown <= groups_) add_fit_arithmetic(rank, listed_names(nodes));
+    }
+  }
+
   void add_arithmetic() {
-    if (!wide() || !answer_.placement.placed()) return;
+    if ((!wide() && groups_ == 0) || !answer_.placement.placed()) return;
     std::vector<std::size_t> ranks = {0};
     if (answer_.rival) ranks.push_back(*answer_.rival);
     std::vector<std::string> names;
     for (const std::size_t rank : ranks) names.push_back(ranked(rank));
     name_rule();
-    for (std::size_t i = 0; i < ranks.size() && !answer_.fit.empty(); ++i) {
-      begin();
-      out_ += heading_text("NodeResourcesFit on " + names[i], style_.color) + "\n";
-      out_ +=
-          fit_table(answer_.fit[answer_.placement.ranking[ranks[i]]], scored_by().rounding, style_);
-      name_defaulted(answer_.placement.node(ranks[i]),
-                     answer_.fit[answer_.placement.ranking[ranks[i]]]);
+    if (groups_ > 0) {
+      add_fit_groups();
+    } else if (!answer_.fit.empty()) {
+      for (const std::size_t rank : ranks) add_fit_arithmetic(rank, ranked(rank));
     }
+    if (!wide()) return;
     if (!answer_.rival) return;  // the other plugins did not run
     if (!answer_.balance.empty()) {
       begin();
@@ -331,6 +361,7 @@ class TextAnswer {
   const SnapshotCluster& cluster_;
   const PodAnswer& answer_;
   const OutputStyle& style_;
+  std::size_t groups_;
   NodeNames names_;
   std::string out_;
 };
@@ -338,11 +369,11 @@ class TextAnswer {
 }  // namespace
 
 std::string explain_report(const SnapshotCluster& cluster, const PodAnswer& answer,
-                           const OutputStyle& style) {
+                           const OutputStyle& style, const ExplainDetail& detail) {
   switch (style.format) {
     case OutputFormat::kJson:
     case OutputFormat::kYaml:
-      return explain_document(cluster, answer, style.format);
+      return explain_document(cluster, answer, style.format, detail.fit_ranking);
     case OutputFormat::kCsv:
       return explain_csv(cluster, answer, style);
     case OutputFormat::kName:
@@ -353,7 +384,7 @@ std::string explain_report(const SnapshotCluster& cluster, const PodAnswer& answ
     case OutputFormat::kWide:
       break;
   }
-  return TextAnswer(cluster, answer, style).text();
+  return TextAnswer(cluster, answer, style, detail.groups).text();
 }
 
 std::string explain_csv(const SnapshotCluster& cluster, const PodAnswer& answer,
@@ -433,7 +464,7 @@ Json holders_json(const SnapshotCluster& cluster, const Holders& holders) {
 }  // namespace
 
 std::string explain_document(const SnapshotCluster& cluster, const PodAnswer& answer,
-                             OutputFormat format) {
+                             OutputFormat format, const FitRanking* fit_ranking) {
   const Placement& placement = answer.placement;
   Json document = make_document("Explanation");
   document["semantics"] = semantics_name(placement.profile->semantics);
@@ -475,6 +506,7 @@ std::string explain_document(const SnapshotCluster& cluster, const PodAnswer& an
     }
   }
   document["change"] = answer.remedy ? Json(remedy_text(cluster, *answer.remedy)) : Json();
+  if (fit_ranking != nullptr) add_deprecated_members(cluster, placement, *fit_ranking, document);
   return document_text(document, format);
 }
 

@@ -18,14 +18,23 @@
 
 namespace tightfit {
 
+struct FitRanking;
+
+// What a report has beyond the answer.
+struct ExplainDetail {
+  // In tables: NodeResourcesFit's arithmetic for so many groups of nodes with equal amounts.
+  std::size_t groups = 0;
+  const FitRanking* fit_ranking = nullptr;  // for the deprecated members of JSON and YAML
+};
+
 // The answer, which ends with a newline. A table fits on one screen; kWide adds the arithmetic of
 // all plugins. JSON, YAML and CSV have all nodes; kName prints the node, or nothing.
 std::string explain_report(const SnapshotCluster& cluster, const PodAnswer& answer,
-                           const OutputStyle& style);
+                           const OutputStyle& style, const ExplainDetail& detail = {});
 
 // The answer for programs, in kJson or kYaml: all nodes, and why some refuse the pod.
 std::string explain_document(const SnapshotCluster& cluster, const PodAnswer& answer,
-                             OutputFormat format);
+                             OutputFormat format, const FitRanking* fit_ranking);
 
 // NodeResourcesFit's arithmetic: a row per node and resource, amounts as plain integers.
 std::string explain_csv(const SnapshotCluster& cluster, const PodAnswer& answer,
@@ -58,7 +67,7 @@ struct ScoreListing {
   // same scores share a row in tables.
   bool all = false;
   std::size_t top = 0;  // rows of nodes where the pod fits, for each pod; 0: all
-  // "score", "name", or a plugin's name to sort by its scores.
+  // "score", "name", a plugin to sort by its scores, or a resource: the fullest node first.
   std::string sort_by = "score";
 };
 
@@ -70,7 +79,7 @@ class ScoreReport {
   ScoreReport(ScoreListing listing, std::vector<schedule::Plugin> plugins);
 
   // `replicas`: how many equal pods this is the answer for.
-  void add(const SnapshotCluster& cluster, const Placement& placement, std::size_t replicas = 1);
+  void add(SnapshotCluster& cluster, const Placement& placement, std::size_t replicas = 1);
   // Below the table it says what was left out.
   std::string text() const;
 
@@ -89,6 +98,7 @@ class ScoreReport {
   std::vector<schedule::Plugin> plugins_;
   Table table_;
   std::optional<NodeNames> node_names_;  // for the cluster
+  std::vector<FitArithmetic> fit_;       // of the pod being added, if needed; as in PodAnswer
   std::string names_;
   Json items_ = Json::array();
   std::size_t left_out_ = 0;  // nodes that `top` has no rows for

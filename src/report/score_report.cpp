@@ -5,6 +5,7 @@
 
 #include "base/text.hpp"
 #include "report/cluster_report.hpp"
+#include "report/deprecated_members.hpp"
 #include "report/explain_report.hpp"
 #include "report/explain_words.hpp"
 
@@ -19,6 +20,21 @@ Json amounts_json(const schedule::Resources& amounts) {
   json[std::string(kEphemeralStorage)] = amount_json(kEphemeralStorage, amounts.ephemeral_storage);
   for (const auto& [name, amount] : amounts.scalars) json[name] = amount_json(name, amount);
   return json;
+}
+
+Json policy_resources_json(const Policy& policy) {
+  Json list = Json::array();
+  for (const ResourceSpec& spec : policy.resources) {
+    if (spec.strategy == ScoringStrategyType::kCompanion) continue;
+    Json resource;
+    resource["name"] = spec.name;
+    resource["weight"] = spec.weight;
+    resource["strategy"] = strategy_name(spec.strategy);
+    if (spec.largest_node > 0) resource["largestNode"] = spec.largest_node;
+    if (!spec.shape.empty()) resource["shape"] = shape_json(spec.shape);
+    list.push_back(std::move(resource));
+  }
+  return list;
 }
 
 }  // namespace
@@ -36,6 +52,7 @@ Json pod_json(const SnapshotPod& pod) {
 
 Json profile_json(const Placement& placement) {
   const schedule::Profile& profile = *placement.profile;
+  const Json resources = policy_resources_json(schedule::fit_policy(profile, placement.asked));
   Json json;
   json["schedulerName"] = profile.scheduler_name;
   json["score"] = Json::array();
@@ -44,20 +61,12 @@ Json profile_json(const Placement& placement) {
     entry["plugin"] = schedule::plugin_name(plugin.plugin);
     entry["weight"] = plugin.weight;
     json["score"].push_back(std::move(entry));
-    if (plugin.plugin != schedule::Plugin::kNodeResourcesFit) continue;
-    Json& fit = json["score"].back();
-    fit["resources"] = Json::array();
-    for (const ResourceSpec& spec : schedule::fit_policy(profile, placement.asked).resources) {
-      if (spec.strategy == ScoringStrategyType::kCompanion) continue;
-      Json resource;
-      resource["name"] = spec.name;
-      resource["weight"] = spec.weight;
-      resource["strategy"] = strategy_name(spec.strategy);
-      if (spec.largest_node > 0) resource["largestNode"] = spec.largest_node;
-      if (!spec.shape.empty()) resource["shape"] = shape_json(spec.shape);
-      fit["resources"].push_back(std::move(resource));
-    }
+    if (plugin.plugin == schedule::Plugin::kNodeResourcesFit)
+      json["score"].back()["resources"] = resources;
   }
+  const auto weight = schedule::score_weight(profile, schedule::Plugin::kNodeResourcesFit);
+  json["weight"] = weight ? Json(*weight) : Json();  // deprecated, as is the next one
+  json["resources"] = resources;
   return json;
 }
 
@@ -151,6 +160,19 @@ const schedule::PluginScores* scores_of(const Placement& placement, Plugin plugi
   return nullptr;
 }
 
+bool sorts_by_resource(const ScoreListing& listing) {
+  return listing.sort_by != "score" && listing.sort_by != "name" &&
+         !schedule::parse_plugin(listing.sort_by);
+}
+
+// In percent, with the pod; -1 if the resource is not scored on the node.
+std::int64_t scored_utilization(const FitArithmetic& fit, const std::string& resource) {
+  for (const ResourceExplanation& part : fit.node.resources) {
+    if (part.spec->name == resource && part.scored()) return part.utilization;
+  }
+  return -1;
+}
+
 // The scores of all plugins.
 std::vector<std::int64_t> scores_at(const Placement& placement, std::size_t rank) {
   std::vector<std::int64_t> scores;
@@ -174,7 +196,14 @@ std::vector<ScoreReport::Row> ScoreReport::rows(const SnapshotCluster& cluster,
       !listing_.all && (format == OutputFormat::kTable || format == OutputFormat::kWide);
   std::vector<std::size_t> ranks(placement.ranking.size());
   for (std::size_t rank = 0; rank < ranks.size(); ++rank) ranks[rank] = rank;
-  if (listing_.sort_by == "name") {
+  const bool by_resource = sorts_by_resource(listing_);
+  const auto utilization = [&](std::size_t rank) {
+    return scored_utilization(fit_[placement.ranking[rank]], listing_.sort_by);
+  };
+  if (by_resource) {
+    std::stable_sort(ranks.begin(), ranks.end(),
+                     [&](std::size_t a, std::size_t b) { return utilization(a) > utilization(b); });
+  } else if (listing_.sort_by == "name") {
     std::stable_sort(ranks.begin(), ranks.end(), [&](std::size_t a, std::size_t b) {
       return cluster.node(placement.node(a)).name < cluster.node(placement.node(b)).name;
     });
@@ -189,7 +218,9 @@ std::vector<ScoreReport::Row> ScoreReport::rows(const SnapshotCluster& cluster,
   std::map<std::vector<std::int64_t>, std::size_t> alike;  // the row of these scores
   for (const std::size_t rank : ranks) {
     if (grouped) {
-      const auto [row, is_new] = alike.try_emplace(scores_at(placement, rank), rows.size());
+      std::vector<std::int64_t> key = scores_at(placement, rank);
+      if (by_resource) key.push_back(utilization(rank));
+      const auto [row, is_new] = alike.try_emplace(std::move(key), rows.size());
       if (!is_new) {
         if (row->second < rows.size()) rows[row->second].push_back(rank);
         if (row->second >= rows.size()) ++left_out_;
@@ -296,6 +327,8 @@ void ScoreReport::add_document(const SnapshotCluster& cluster, const Placement& 
     Json node = fitting_json(cluster, placement, row.front());
     node["rank"] = all[row.front()].place;
     node["tied"] = all[row.front()].tied;
+    add_deprecated_members(cluster.node(placement.node(row.front())),
+                           fit_[placement.ranking[row.front()]], node);
     item["nodes"].push_back(std::move(node));
   }
   if (listing_.all) {
@@ -307,8 +340,14 @@ void ScoreReport::add_document(const SnapshotCluster& cluster, const Placement& 
   items_.push_back(std::move(item));
 }
 
-void ScoreReport::add(const SnapshotCluster& cluster, const Placement& placement,
-                      std::size_t replicas) {
+void ScoreReport::add(SnapshotCluster& cluster, const Placement& placement, std::size_t replicas) {
+  const OutputFormat format = listing_.style.format;
+  if (format == OutputFormat::kJson || format == OutputFormat::kYaml ||
+      sorts_by_resource(listing_)) {
+    const PodAside aside(cluster, *placement.pod);
+    fit_ = fit_arithmetic(cluster.scheduled(), *placement.profile, placement.asked,
+                          placement.account.feasible);
+  }
   const std::vector<Row> listed = rows(cluster, placement);
   switch (listing_.style.format) {
     case OutputFormat::kJson:

@@ -18,6 +18,8 @@ MESSAGE = re.compile(r"(error|warning|note): (.*)")
 # What other fields tell, or another command: score has the plugins, and the path and cause stand for
 # the conditions and events of an autoscaler.
 LEFT_OUT = {"apiVersion", "kind", "semantics", "profile", "plugins", "conditions", "events"}
+# Deprecated members of an Explanation, which have cases of their own.
+DEPRECATED = {"filtered", "candidates", "winners", "runnerUp", "why", "counterfactuals", "notes", "scope"}
 # Kubernetes' own words and the names of its metrics are compared in full.
 UPSTREAM = {"message", "name", "reason", "reasons", "statusMessage"}
 
@@ -62,6 +64,8 @@ def of_document(document):
                                    problem["rule"], problem.get("object"), problem["field"])))
             for file in document["files"] for problem in file["problems"]
         ]
+    if document["kind"] == "Explanation":
+        document = {key: value for key, value in document.items() if key not in DEPRECATED}
     return [
         f"{key} {json.dumps(item, ensure_ascii=False)}"
         for key, value in short(document).items()
