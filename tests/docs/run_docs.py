@@ -1,15 +1,18 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""Runs the commands that README.md and docs/*.md show and compares what they print.
+"""Runs the commands that the Markdown pages show and compares what they print.
 
 A block fenced as ```console holds lines that start with "$ " (a command, run by bash in the
 repository's root) followed by what it prints, stdout and stderr together. A line "..." stands for
 any lines. `[exit N]` as the last line says that the command exits with N, which is 0 otherwise.
 
 Other blocks:
-  ```sh        is not run here; each of its commands must stand in RUN_ELSEWHERE.
-  ```LANG file=PATH   must equal the file at PATH, byte for byte.
+  ```sh        is not run here. The line above it, <!-- run by PATH/OF/TEST... -->, names the tests that run it.
+               Outside their comments they must contain each command, or the name of the page, which they read.
+  ```LANG file=PATH   must equal the file at PATH, line by line.
+Indented blocks, blocks without a language and other names for the shell are errors: they would hide commands.
 """
+import argparse
 import difflib
 import os
 import pathlib
@@ -17,49 +20,10 @@ import re
 import subprocess
 import sys
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
-# The folders that may have a built `tightfit`, the newest first.
-BINARIES = sorted((program.parent for preset in ("release", "dev", "asan")
-                   for program in ROOT.glob(f"build/{preset}/bin/tightfit")),
-                  key=lambda folder: (folder / "tightfit").stat().st_mtime, reverse=True)
+import run_by
+from pages import ROOT, all_pages, blocks, search_path
 
-# Commands that other tests run (or that would change the reader's machine or cluster).
-RUN_ELSEWHERE = {
-    **dict.fromkeys([
-        "mkdir my-scheduler && cd my-scheduler",
-        "go mod init example.com/my-scheduler",
-        'cp "$TIGHTFIT"/configs/examples/scheduler/*.go .',
-        'go mod edit -require=tightfit.dev@v0.1.0 -replace=tightfit.dev="$TIGHTFIT"',
-        "go get . && go build",
-        "./my-scheduler --version",
-        "go run tightfit.dev/plugins/cmd/kubernetes-replace v1.37.2 >>go.mod",
-    ], "plugins/test/e2e"),
-    "bash install.sh": "tests/install/cli_test.sh",
-    "bash configs/release/make.sh": "tests/install/release_test.py",
-    "bash plugins/demo.sh": "tests/run.sh --all",
-    "bash plugins/demo.sh --keep": "plugins/internal/demo",
-    "bash plugins/test/minors.sh": "tests/run.sh --all",
-    "bash tests/run.sh": ".ci/run",
-    "bash tests/run.sh --all": ".ci/run",
-}
-
-FENCE = re.compile(r"^```(\S*)\s*(.*)$")
-
-
-def blocks(path):
-    """Yields (line number, language, info, lines) of each fenced block."""
-    start, language, info, lines = 0, None, "", []
-    for number, line in enumerate(path.read_text().splitlines(), 1):
-        match = FENCE.match(line)
-        if match and language is None:
-            start, language, info, lines = number, match[1], match[2], []
-        elif line.strip() == "```" and language is not None:
-            yield start, language, info, lines
-            language = None
-        elif language is not None:
-            lines.append(line)
-    if language is not None:
-        raise SystemExit(f"{path}:{start}: the block has no end")
+UNCHECKED = ("", "bash", "zsh", "fish", "shell", "shell-session", "sh-session", "shellsession", "terminal")
 
 
 def commands(lines):
@@ -70,6 +34,8 @@ def commands(lines):
             if command is not None:
                 yield command, expected, code
             command, expected, code = line[2:], [], 0
+        elif command is not None and command.endswith("\\"):
+            command += "\n" + line
         elif match := re.fullmatch(r"\[exit (\d+)\]", line):
             code = int(match[1])
         else:
@@ -87,7 +53,7 @@ def matches(expected, got):
 
 
 def run(place, command, expected, code):
-    path = ":".join([*map(str, BINARIES), os.environ["PATH"]])
+    path = search_path()
     process = subprocess.run(
         ["bash", "-c", command], cwd=ROOT, env={**os.environ, "PATH": path, "LC_ALL": "C.UTF-8"},
         stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
@@ -103,29 +69,47 @@ def run(place, command, expected, code):
     return False
 
 
+def problems(page, block):
+    """Yields what is wrong with a block, without running it."""
+    if match := re.search(r"file=(\S+)", block.info):
+        file = ROOT / match[1]
+        if not file.is_file() or file.read_text().splitlines() != block.lines:
+            yield f"the block differs from {match[1]}"
+    elif block.language is None:
+        yield f"`{block.lines[0]}` is in an indented block: fence it as console, sh or text"
+    elif block.language in UNCHECKED:
+        yield f"```{block.language} is not checked: use console, sh or text"
+    elif block.language == "sh":
+        yield from run_by.problems(page, block)
+    elif block.language == "console":
+        if not block.lines or not block.lines[0].startswith("$ "):
+            yield 'a console block must start with "$ "'
+    elif any(line.startswith("$ ") for line in block.lines):
+        yield f"a command in ```{block.language} is not run: use console"
+
+
 def main():
-    ran = failed = 0
-    for path in [ROOT / "README.md", ROOT / "plugins/README.md", *sorted(ROOT.glob("docs/**/*.md"))]:
-        for line, language, info, lines in blocks(path):
-            place = f"{path.relative_to(ROOT)}:{line}"
-            if language == "console":
-                for command, expected, code in commands(lines):
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("pages", metavar="PAGE", nargs="*", type=pathlib.Path, help="default: all pages")
+    parser.add_argument("--no-run", action="store_true", help="check the blocks, but run no command")
+    options = parser.parse_args()
+    checked = ran = failed = 0
+    for page in options.pages or all_pages():
+        if not page.is_file():
+            parser.error(f"{page} is no file")
+        for block in blocks(page):
+            checked += 1
+            place = f"{os.path.relpath(page)}:{block.line}"
+            for problem in problems(page.resolve(), block):
+                failed += 1
+                print(f"{place}: {problem}")
+            if block.language == "console" and not options.no_run:
+                for command, expected, code in commands(block.lines):
                     ran += 1
                     failed += not run(place, command, expected, code)
-            elif language == "sh":
-                for command in lines:
-                    bare = command.split("  #")[0].strip()
-                    if bare and not bare.startswith("#") and bare not in RUN_ELSEWHERE:
-                        failed += 1
-                        print(f"{place}: `{bare}` is run by no test")
-            if match := re.search(r"file=(\S+)", info):
-                ran += 1
-                if (ROOT / match[1]).read_text().splitlines() != lines:
-                    failed += 1
-                    print(f"{place}: the block differs from {match[1]}")
-    print(f"docs: {ran} commands and files compared, {failed} wrong")
-    if ran == 0:
-        raise SystemExit("docs: nothing was compared")
+    print(f"docs: {checked} blocks checked, {ran} commands run, {failed} wrong")
+    if checked == 0 and not options.pages:
+        raise SystemExit("docs: nothing was checked")
     sys.exit(1 if failed else 0)
 
 
