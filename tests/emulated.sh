@@ -62,11 +62,12 @@ done
 # executable with Go and C.
 go_on_arm64() {
   CGO_ENABLED=1 GOARCH=arm64 CC=aarch64-linux-gnu-gcc CXX=aarch64-linux-gnu-g++ \
-    go test -c -vet=off -ldflags='-w -extldflags=-static' -o "$root/build/arm64/capi.test" ./plugins/internal/capi &&
-    cd plugins/internal/capi &&
-    timeout --signal=KILL 300 qemu-aarch64 "$root/build/arm64/capi.test" -test.v
+    go test -c -vet=off -ldflags='-w -extldflags=-static' -o "$root/build/arm64/go.test" "./$1" &&
+    cd "$1" &&
+    timeout --signal=KILL 300 qemu-aarch64 "$root/build/arm64/go.test" -test.v
 }
-run "scorer of the Go module on arm64" go_on_arm64
+run "scorer of the Go module on arm64" go_on_arm64 plugins/internal/capi
+run "rounding against Go on arm64" go_on_arm64 plugins/test/rounding
 # qemu 7.2 gathers wrongly if the indices are in xmm4, as in compiled code. So lists of rows are
 # tested only on machines with AVX2, and so are our own strategies, whose test has lists, too.
 run "avx2 on an emulated CPU" env TIGHTFIT_KERNEL=avx2 qemu-x86_64 -cpu max \

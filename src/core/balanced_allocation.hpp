@@ -7,6 +7,7 @@
 #include <cstdint>
 
 #include "core/policy.hpp"
+#include "core/rounding.hpp"
 #include "core/semantics.hpp"
 
 #if defined(__FAST_MATH__)
@@ -35,7 +36,7 @@ inline std::int64_t balanced_use_of_two(double first, double second) noexcept {
 // of `count` amounts; a resource with allocatable 0 is left out, a negative sum counts as 0.
 //
 // The fractions and their population standard deviation are doubles, added in the order of the
-// list, as upstream does it. This is why the build needs -ffp-contract=off.
+// list, as upstream does it.
 // Source: balanced_allocation.go of the in-tree noderesources package.
 inline std::int64_t balanced_use(const std::int64_t* requested, const std::int64_t* allocatable,
                                  std::size_t count) noexcept {
@@ -59,7 +60,7 @@ inline std::int64_t balanced_use(const std::int64_t* requested, const std::int64
     const double distance =
         used_fraction(static_cast<double>(requested[i]), static_cast<double>(allocatable[i])) -
         mean;
-    squares = squares + distance * distance;
+    squares = multiply_add(distance, distance, squares);
   }
   return evenness(std::sqrt(squares / static_cast<double>(counted)));
 }

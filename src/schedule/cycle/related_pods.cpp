@@ -5,6 +5,7 @@
 #include <limits>
 #include <utility>
 
+#include "core/rounding.hpp"
 #include "schedule/plugins/plugins.hpp"
 
 namespace tightfit::schedule {
@@ -380,7 +381,7 @@ void RelatedPods::add_spread(std::vector<NodesAlike>& feasible) {
     for (std::size_t i = 0; i < feasible.size(); ++i) {
       const std::int32_t trait = feasible[i].traits[first + k];
       if (trait == kNoLabel) continue;
-      sums_[i] += static_cast<double>(domains.count(trait)) * weight + allowance;
+      sums_[i] += multiply_add(static_cast<double>(domains.count(trait)), weight, allowance);
     }
   }
 

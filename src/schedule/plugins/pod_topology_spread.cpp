@@ -7,6 +7,7 @@
 #include <unordered_set>
 #include <utility>
 
+#include "core/rounding.hpp"
 #include "schedule/plugins/plugin.hpp"
 #include "schedule/plugins/plugins.hpp"
 
@@ -239,8 +240,8 @@ class SpreadScorer : public NodeScorer {
       // For hostnames the node's own pods count, even if it is not eligible.
       const std::int64_t count =
           constraint.by_hostname ? counts_[i][node] : domains_[i].find(*domain)->second;
-      sum +=
-          static_cast<double>(count) * weights_[i] + static_cast<double>(constraint.max_skew - 1);
+      sum += multiply_add(static_cast<double>(count), weights_[i],
+                          static_cast<double>(constraint.max_skew - 1));
     }
     return rounded_spread(sum);
   }
@@ -280,31 +281,7 @@ class SpreadScorer : public NodeScorer {
 
 }  // namespace
 
-// Uses the reduction to [sqrt(1/2), sqrt(2)) and the polynomial of FreeBSD's e_log.c, as Go does.
-// glibc's results differ in the last bit for some sizes.
-double topology_weight(std::size_t size) noexcept {
-  constexpr double kLn2High = 6.93147180369123816490e-01;
-  constexpr double kLn2Low = 1.90821492927058770002e-10;
-  constexpr double kOdd[] = {6.666666666666735130e-01, 2.857142874366239149e-01,
-                             1.818357216161805012e-01, 1.479819860511658591e-01};
-  constexpr double kEven[] = {3.999999999940941908e-01, 2.222219843214978396e-01,
-                              1.531383769920937332e-01};
-  int exponent = 0;
-  double fraction = std::frexp(static_cast<double>(size + 2), &exponent);
-  if (fraction < std::sqrt(2.0) / 2) {
-    fraction *= 2;
-    --exponent;
-  }
-  const double f = fraction - 1;
-  const double k = exponent;
-  const double s = f / (2 + f);
-  const double s2 = s * s;
-  const double s4 = s2 * s2;
-  const double odd = s2 * (kOdd[0] + s4 * (kOdd[1] + s4 * (kOdd[2] + s4 * kOdd[3])));
-  const double even = s4 * (kEven[0] + s4 * (kEven[1] + s4 * kEven[2]));
-  const double half_square = 0.5 * f * f;
-  return k * kLn2High - ((half_square - (s * (half_square + (odd + even)) + k * kLn2Low)) - f);
-}
+double topology_weight(std::size_t size) noexcept { return go_log(static_cast<double>(size + 2)); }
 
 std::int64_t normalized_spread(std::int64_t score, std::int64_t min, std::int64_t max) noexcept {
   return max == 0 ? kMaxNodeScore : kMaxNodeScore * (max + min - score) / max;
