@@ -2,13 +2,13 @@
 
 package capi
 
-// The C++ runtime is linked statically, so that the executable does not need it. The flags in
+// On Linux the C++ runtime is linked statically, so that the executable does not need it. The flags in
 // docs/security.md apply to every executable with this package.
 
 /*
 #cgo CPPFLAGS: -I${SRCDIR}/../../../src -I${SRCDIR}/../../../include -D_FORTIFY_SOURCE=2
 #cgo CXXFLAGS: -std=c++20 -O3 -g0 -DNDEBUG -fvisibility=hidden -fvisibility-inlines-hidden -fstack-protector-strong
-#cgo LDFLAGS: -static-libstdc++ -static-libgcc -Wl,-z,relro -Wl,-z,now -Wl,-z,noexecstack
+#cgo linux LDFLAGS: -static-libstdc++ -static-libgcc -Wl,-z,relro -Wl,-z,now -Wl,-z,noexecstack
 */
 import "C"
 

@@ -7,6 +7,8 @@ package capi
 // For tests: uses the library built by CMake instead of core.cpp. See package loader for the link flags.
 
 /*
-#cgo LDFLAGS: ${SRCDIR}/../../../build/release/libtightfit.a -l:libyaml.a -l:libstdc++.a -lm
+#cgo LDFLAGS: ${SRCDIR}/../../../build/release/libtightfit.a
+#cgo linux LDFLAGS: -l:libyaml.a -l:libstdc++.a -lm
+#cgo !linux LDFLAGS: -lyaml -lc++
 */
 import "C"

@@ -6,7 +6,9 @@ package desk
 
 /*
 #cgo CFLAGS: -I${SRCDIR}/../../../include
-#cgo LDFLAGS: ${SRCDIR}/../../../build/release/libtightfit_hpa.a ${SRCDIR}/../../../build/release/libtightfit.a -l:libyaml.a -l:libstdc++.a -lm -static-libgcc -Wl,-z,relro -Wl,-z,now -Wl,-z,noexecstack
+#cgo LDFLAGS: ${SRCDIR}/../../../build/release/libtightfit_hpa.a ${SRCDIR}/../../../build/release/libtightfit.a
+#cgo !linux LDFLAGS: -lyaml -lc++
+#cgo linux LDFLAGS: -l:libyaml.a -l:libstdc++.a -lm -static-libgcc -Wl,-z,relro -Wl,-z,now -Wl,-z,noexecstack
 #include <tightfit/hpa.h>
 */
 import "C"

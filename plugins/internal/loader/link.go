@@ -7,6 +7,8 @@ package loader
 
 /*
 #cgo CFLAGS: -I${SRCDIR}/../../../include
-#cgo LDFLAGS: ${SRCDIR}/../../../build/release/libtightfit.a -l:libyaml.a -Wl,--allow-multiple-definition
+#cgo LDFLAGS: ${SRCDIR}/../../../build/release/libtightfit.a
+#cgo !linux LDFLAGS: -lyaml
+#cgo linux LDFLAGS: -l:libyaml.a -Wl,--allow-multiple-definition
 */
 import "C"
