@@ -26,6 +26,8 @@ var kind = configv1.SchemeGroupVersion.WithKind("NodeResourcesFitArgs")
 type Loaded struct {
 	Strategy        // for pods that match no rule
 	Rules    []Rule // the first one that matches a pod counts
+	// PolicyJSON is Policy as text: equal for equal policies. It is nil when Policy is.
+	PolicyJSON []byte
 }
 
 // Strategy is a way of scoring.
@@ -57,6 +59,18 @@ type Rule struct {
 // Load reads the arguments of one plugin as Decode does, or TightFitArgs, and validates them. Errors are
 // NodeResourcesFit's own; package preflight finds their places in a file.
 func Load(object runtime.Object) (*Loaded, error) {
+	loaded, err := loadStrategies(object)
+	if err != nil || loaded.Policy == nil {
+		return loaded, err
+	}
+	if loaded.PolicyJSON, err = loaded.Policy.JSON(); err != nil {
+		loaded.Close()
+		return nil, err
+	}
+	return loaded, nil
+}
+
+func loadStrategies(object runtime.Object) (*Loaded, error) {
 	if raw, ok := object.(*runtime.Unknown); ok && IsOwn(raw.Raw) {
 		return loadOwn(raw.Raw)
 	}
