@@ -1,10 +1,30 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package tightfit embeds the C++ sources that packages of plugins/internal compile, so that Go's build cache
-// notices changes to them and `go mod vendor` copies them. They are not part of executables.
+// notices changes to them and `go mod vendor` copies them.
 package tightfit
 
-import "embed"
+import (
+	"crypto/sha256"
+	"embed"
+	"fmt"
+	"io/fs"
+)
 
 //go:embed include/tightfit/tightfit.h src/base src/core src/table src/kernels src/schedule src/capi/*.?pp src/capi/cycle
-var _ embed.FS
+var sources embed.FS
+
+// SourceDigest is a sha256 of the library's sources and their names, in hexadecimal. It tells builds of one
+// version apart. It is safe for concurrent use.
+func SourceDigest() string {
+	sum := sha256.New()
+	// Neither embedded files nor a hash can fail.
+	_ = fs.WalkDir(sources, ".", func(path string, entry fs.DirEntry, _ error) error {
+		if !entry.IsDir() {
+			text, _ := sources.ReadFile(path)
+			_, _ = fmt.Fprintf(sum, "%x  %s\n", sha256.Sum256(text), path)
+		}
+		return nil
+	})
+	return fmt.Sprintf("%x", sum.Sum(nil))
+}

@@ -3,6 +3,7 @@
 package dropin
 
 import (
+	"github.com/spf13/pflag"
 	configv1 "k8s.io/kube-scheduler/config/v1"
 	"k8s.io/kubernetes/pkg/scheduler/apis/config/scheme"
 	schedv1 "k8s.io/kubernetes/pkg/scheduler/apis/config/v1"
@@ -18,7 +19,26 @@ func Install() { install(Rewrite) }
 
 // InstallOtherPods does the same with RewriteOtherPods. Every scheduler of the process needs
 // TightFitPodTopologySpread and TightFitInterPodAffinity in its registry from then on.
-func InstallOtherPods() { install(RewriteOtherPods) }
+// It has no effect while ReplacesOtherPods is false.
+func InstallOtherPods() {
+	install(func(in *configv1.KubeSchedulerProfile) *configv1.KubeSchedulerProfile {
+		if !ReplacesOtherPods() {
+			return in
+		}
+		return RewriteOtherPods(in)
+	})
+}
+
+var replacesOtherPods = true
+
+// ReplacesOtherPods is the value of the flag of AddFlags. Do not call it while flags are being parsed.
+func ReplacesOtherPods() bool { return replacesOtherPods }
+
+// AddFlags registers the flag that turns InstallOtherPods off, for the whole process.
+func AddFlags(flags *pflag.FlagSet) {
+	flags.BoolVar(&replacesOtherPods, "tightfit-replace-spread-and-affinity", true,
+		"Run TightFitPodTopologySpread and TightFitInterPodAffinity in place of PodTopologySpread and InterPodAffinity. The answers are the same, but metrics and logs have these plugin names. false keeps the in-tree plugins.")
+}
 
 type rewrite func(*configv1.KubeSchedulerProfile) *configv1.KubeSchedulerProfile
 

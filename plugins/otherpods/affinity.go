@@ -55,7 +55,7 @@ func (p *Affinity) PreFilter(ctx context.Context, state fwk.CycleState, pod *v1.
 	p.pods.mu.Lock()
 	defer p.pods.mu.Unlock()
 	selectors := selectorsOf(requiredTerms(pod.Spec.Affinity))
-	if len(selectors) > 0 && p.pods.follow(state, AffinityName) {
+	if !p.pods.bypassed(AffinityName) && len(selectors) > 0 && p.pods.follow(state, AffinityName) {
 		nodes = p.pods.group("required"+keyOf(selectors), func(other *v1.Pod) bool { return matchesAny(selectors, other) }).list
 	}
 	return p.InterPodAffinity.PreFilter(ctx, state, pod, nodes)
@@ -66,7 +66,7 @@ func (p *Affinity) PreScore(ctx context.Context, state fwk.CycleState, pod *v1.P
 	p.pods.mu.Lock()
 	defer p.pods.mu.Unlock()
 	selectors := selectorsOf(preferredTerms(pod.Spec.Affinity))
-	if len(selectors) > 0 && p.pods.follow(state, AffinityName) {
+	if !p.pods.bypassed(AffinityName) && len(selectors) > 0 && p.pods.follow(state, AffinityName) {
 		p.pods.shown = p.pods.group("preferred"+keyOf(selectors), func(other *v1.Pod) bool {
 			return hasAffinity(other) || matchesAny(selectors, other)
 		}).list

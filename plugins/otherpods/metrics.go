@@ -9,6 +9,14 @@ import (
 	"k8s.io/component-base/metrics/legacyregistry"
 )
 
+// The reasons why an in-tree plugin goes through all pods.
+const (
+	reasonPodGroup = "pod_group" // in its cycle, nodes change without a new generation
+	reasonNoNodes  = "no_nodes"
+	reasonState    = "unknown_state" // PodTopologySpread's state is not as counts.go expects it
+	reasonUntested = "untested_release"
+)
+
 // The metrics of all profiles together, on the scheduler's /metrics.
 var (
 	groupCount = metrics.NewGauge(&metrics.GaugeOpts{
@@ -21,8 +29,8 @@ var (
 	})
 	recounts = metrics.NewCounterVec(&metrics.CounterOpts{
 		Namespace: "tightfit", Name: "pod_recounts_total", StabilityLevel: metrics.ALPHA,
-		Help: "How often the in-tree plugin had to go through all pods, as in the cycle of a pod group.",
-	}, []string{"plugin"})
+		Help: "How often the in-tree plugin had to go through all pods, by reason.",
+	}, []string{"plugin", "reason"})
 )
 
 var registerMetrics = sync.OnceFunc(func() { legacyregistry.MustRegister(groupCount, nodesRefreshed, recounts) })

@@ -15,6 +15,7 @@ import (
 	fwk "k8s.io/kube-scheduler/framework"
 	"k8s.io/kubernetes/pkg/scheduler/framework/plugins/names"
 
+	"tightfit.dev/plugins/internal/release"
 	"tightfit.dev/plugins/internal/shadow"
 )
 
@@ -77,6 +78,7 @@ type plugin interface {
 // inPlace makes one of our plugins from the in-tree one, and compares both if the shadow check is on.
 func inPlace(name string, handle fwk.Handle, create func(fwk.Handle) (fwk.Plugin, error), ours func(fwk.Plugin, *pods) plugin) (fwk.Plugin, error) {
 	registerMetrics()
+	release.Report()
 	pods, shown, err := podsOf(handle)
 	if err != nil {
 		return nil, err
@@ -87,7 +89,7 @@ func inPlace(name string, handle fwk.Handle, create func(fwk.Handle) (fwk.Plugin
 		return nil, err
 	}
 	check := shadow.New(name)
-	if check == nil {
+	if check == nil || pods.off != "" {
 		return ours(made, pods), nil
 	}
 	whole, err := create(handle)

@@ -7,6 +7,8 @@ import (
 	"sync"
 
 	fwk "k8s.io/kube-scheduler/framework"
+
+	"tightfit.dev/plugins/internal/release"
 )
 
 // indexes has one index for each scheduler: the plugins of all its profiles see the same snapshot.
@@ -26,6 +28,7 @@ type pods struct {
 	snapshot fwk.SharedLister
 	fwk.NodeInfoLister
 	shown []fwk.NodeInfo // nil: all
+	off   string         // if not empty, the reason why the index is never used
 }
 
 // podsOf returns them, and a handle for the in-tree plugin.
@@ -43,6 +46,10 @@ func podsOf(handle fwk.Handle) (*pods, fwk.Handle, error) {
 	}
 	shared.users++
 	p := &pods{sharedIndex: shared, snapshot: snapshot, NodeInfoLister: snapshot.NodeInfos()}
+	if !release.Tested() {
+		p.off = reasonUntested
+		return p, handle, nil
+	}
 	return p, shownHandle{handle, p}, nil
 }
 
@@ -60,12 +67,24 @@ func (p *pods) Close() error {
 // plugin has to go through all pods.
 func (p *pods) follow(state fwk.CycleState, plugin string) bool {
 	nodes, err := p.NodeInfoLister.List()
-	if err == nil && len(nodes) > 0 && !state.IsPodGroupSchedulingCycle() {
+	switch {
+	case err != nil || len(nodes) == 0:
+		recounts.WithLabelValues(plugin, reasonNoNodes).Inc()
+	case release.InPodGroupCycle(state):
+		recounts.WithLabelValues(plugin, reasonPodGroup).Inc()
+	default:
 		p.index.follow(state, nodes)
 		return true
 	}
-	recounts.WithLabelValues(plugin).Inc()
 	return false
+}
+
+// bypassed reports, and counts, that a call goes straight to the in-tree plugin.
+func (p *pods) bypassed(plugin string) bool {
+	if p.off != "" {
+		recounts.WithLabelValues(plugin, p.off).Inc()
+	}
+	return p.off != ""
 }
 
 // List lists the nodes that are shown.

@@ -43,7 +43,9 @@ func newSpread(ctx context.Context, object runtime.Object, handle fwk.Handle, fe
 	return inPlace(SpreadName, handle, func(handle fwk.Handle) (fwk.Plugin, error) {
 		return podtopologyspread.New(ctx, args, handle, features)
 	}, func(inTree fwk.Plugin, pods *pods) plugin {
-		return &Spread{inTree.(*podtopologyspread.PodTopologySpread), pods, args.DefaultingType == config.SystemDefaulting}
+		made := &Spread{inTree.(*podtopologyspread.PodTopologySpread), pods, args.DefaultingType == config.SystemDefaulting}
+		made.checkState(ctx, made.PodTopologySpread)
+		return made
 	})
 }
 
@@ -55,6 +57,9 @@ func (p *Spread) Close() error { return p.pods.Close() }
 
 // PreFilter counts the pods for the constraints that a node must keep.
 func (p *Spread) PreFilter(ctx context.Context, state fwk.CycleState, pod *v1.Pod, nodes []fwk.NodeInfo) (*fwk.PreFilterResult, *fwk.Status) {
+	if p.pods.bypassed(SpreadName) {
+		return p.PodTopologySpread.PreFilter(ctx, state, pod, nodes)
+	}
 	// Without nodes, the in-tree plugin only finds out what the constraints are.
 	result, status := p.PodTopologySpread.PreFilter(ctx, state, pod, nil)
 	if !status.IsSuccess() {
@@ -62,8 +67,8 @@ func (p *Spread) PreFilter(ctx context.Context, state fwk.CycleState, pod *v1.Po
 	}
 	p.pods.mu.Lock()
 	defer p.pods.mu.Unlock()
-	counts := countsIn(state, hardCounts)
-	if counts == nil || !p.pods.follow(state, SpreadName) {
+	counts := p.countsFor(state, hardCounts)
+	if counts == nil {
 		return p.PodTopologySpread.PreFilter(ctx, state, pod, nodes)
 	}
 	if !counts.anyNode(pod) || !p.complete(counts.constraints) {
@@ -84,15 +89,15 @@ func (p *Spread) PreScore(ctx context.Context, state fwk.CycleState, pod *v1.Pod
 		defer func() { p.pods.shown = nil }()
 		return p.PodTopologySpread.PreScore(ctx, state, pod, nodes)
 	}
-	if len(nodes) == 0 {
+	if p.pods.bypassed(SpreadName) || len(nodes) == 0 {
 		return preScore(nil)
 	}
 	// With a node without pods, the in-tree plugin only finds out what the constraints are.
 	if status := preScore([]fwk.NodeInfo{emptyNode{nodes[0]}}); !status.IsSuccess() {
 		return status
 	}
-	counts := countsIn(state, softCounts)
-	if counts == nil || !p.pods.follow(state, SpreadName) {
+	counts := p.countsFor(state, softCounts)
+	if counts == nil {
 		return preScore(nil)
 	}
 	var byHostname map[fwk.NodeInfo]*nodeWithGroup
@@ -140,6 +145,17 @@ func (p *Spread) Score(ctx context.Context, state fwk.CycleState, pod *v1.Pod, n
 // spreadStateKey is the key under which PreScore stores the scores.
 const spreadStateKey fwk.StateKey = "PreScore" + SpreadName
 
+// countsFor returns the counts that the index is to fill, or nil if the in-tree plugin has to go through all pods.
+func (p *Spread) countsFor(state fwk.CycleState, key fwk.StateKey) *counts {
+	counts := countsIn(state, key)
+	if counts == nil {
+		recounts.WithLabelValues(SpreadName, reasonState).Inc()
+	} else if !p.pods.follow(state, SpreadName) {
+		return nil
+	}
+	return counts
+}
+
 // complete reports whether all nodes have the labels. The pods on one that lacks any do not count.
 func (p *Spread) complete(constraints []constraint) bool {
 	for _, constraint := range constraints {
@@ -151,7 +167,7 @@ func (p *Spread) complete(constraints []constraint) bool {
 }
 
 // groupOf is the pods that count for any of the constraints. An empty selector matches all pods, but
-// PodTopologySpread counts none for it.
+// PodTopologySpread counts none for it, until 1.37.
 func (p *Spread) groupOf(pod *v1.Pod, constraints ...constraint) *group {
 	var selectors []labels.Selector
 	for _, constraint := range constraints {

@@ -12,15 +12,17 @@ import (
 	"k8s.io/component-base/metrics/legacyregistry"
 	fwk "k8s.io/kube-scheduler/framework"
 
+	library "tightfit.dev"
 	"tightfit.dev/plugins/fitargs"
 	"tightfit.dev/plugins/internal/capi"
 )
 
-// The reasons why NodeResourcesFit scored instead of the library. The first two are counted once per cycle,
+// The reasons why NodeResourcesFit scored instead of the library. The first three are counted once per cycle,
 // the others once per node or batch.
 const (
 	fallbackNoResources = "no_resources"
 	fallbackDRA         = "dra"
+	fallbackUntested    = "untested_release"
 	fallbackClosed      = "closed"
 	fallbackError       = "library_error"
 )
@@ -34,12 +36,12 @@ var (
 	librarySeconds = counter("library_seconds_total", "Time that batch calls spent in the library, node updates included.")
 	fallbacks      = metrics.NewCounterVec(&metrics.CounterOpts{
 		Namespace: "tightfit", Name: "fallbacks_total", StabilityLevel: metrics.ALPHA,
-		Help: "Scoring cycles (no_resources, dra) and single nodes or batches (closed, library_error) that NodeResourcesFit scored instead.",
+		Help: "Scoring cycles (no_resources, dra, untested_release) and single nodes or batches (closed, library_error) that NodeResourcesFit scored instead.",
 	}, []string{"reason"})
 	buildInfo = metrics.NewGaugeVec(&metrics.GaugeOpts{
 		Namespace: "tightfit", Name: "build_info", StabilityLevel: metrics.ALPHA,
-		Help: "Always 1. The library that is linked in: release, ABI, scoring kernel.",
-	}, []string{"version", "abi", "kernel"})
+		Help: "Always 1. The library that is linked in: release, ABI, scoring kernel, sha256 of its sources.",
+	}, []string{"version", "abi", "kernel", "library_digest"})
 	configInfo = metrics.NewGaugeVec(&metrics.GaugeOpts{
 		Namespace: "tightfit", Name: "config_info", StabilityLevel: metrics.ALPHA,
 		Help: "Always 1. The sha256 of a profile's scoring policies as JSON: equal for equal policies.",
@@ -56,7 +58,7 @@ func counter(name, help string) *metrics.Counter {
 var registerMetrics = sync.OnceFunc(func() {
 	legacyregistry.MustRegister(batches, nodesScored, nodesRefreshed, singleScores, librarySeconds,
 		fallbacks, buildInfo, configInfo)
-	buildInfo.WithLabelValues(capi.Version(), capi.ABIVersion(), capi.Kernel()).Set(1)
+	buildInfo.WithLabelValues(capi.Version(), capi.ABIVersion(), capi.Kernel(), library.SourceDigest()).Set(1)
 })
 
 // recordPolicy records and logs the policies of a profile, and their pods.

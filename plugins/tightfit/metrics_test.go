@@ -32,7 +32,7 @@ func TestMetricsAreOnTheSchedulersPage(t *testing.T) {
 		`tightfit_library_seconds_total [0-9.e-]+`,
 		`tightfit_shadow_comparisons_total\{plugin="TightFit"\} \d`,
 		`tightfit_shadow_mismatches_total\{plugin="TightFit"\} \d`,
-		`tightfit_build_info\{abi="\d+\.\d+",kernel="[^"]+",version="[^"]+"\} 1`,
+		`tightfit_build_info\{abi="\d+\.\d+",kernel="[^"]+",library_digest="[0-9a-f]{64}",version="[^"]+"\} 1`,
 		`tightfit_config_info\{hash="[0-9a-f]{64}",profile=""\} 1`,
 	} {
 		if !regexp.MustCompile(`(?m)^` + line).Match(page) {

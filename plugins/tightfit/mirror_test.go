@@ -19,6 +19,7 @@ import (
 	st "k8s.io/kubernetes/pkg/scheduler/testing"
 
 	"tightfit.dev/plugins/internal/capi"
+	"tightfit.dev/plugins/test/podgroup"
 )
 
 func place(t *testing.T, p *v1.Pod, on fwk.NodeInfo) {
@@ -277,9 +278,9 @@ func TestRemovedNodesAreForgottenWithoutABatch(t *testing.T) {
 	// part of the nodes.
 	b.cycle(p, all[:fewNodes-1])
 	*b.snapshot = *cache.NewSnapshot(nil, nodes(fewNodes-1))
-	inGroup := framework.NewCycleState()
-	inGroup.SetPodGroupSchedulingCycle(framework.NewCycleState())
-	b.compare(b.preScoredIn(inGroup, p, b.nodes()), p, b.nodes())
+	if podgroup.Supported() {
+		b.compare(b.preScoredIn(podgroup.NewState(), p, b.nodes()), p, b.nodes())
+	}
 	if len(m.index.nodes) != len(all) || m.table == nil || m.table.Bytes() != known {
 		t.Errorf("the mirror has %d nodes, want %d", len(m.index.nodes), len(all))
 	}
@@ -298,6 +299,9 @@ func TestRemovedNodesAreForgottenWithoutABatch(t *testing.T) {
 
 // In a pod group's cycle the snapshot's nodes change while their generation stays.
 func TestPodGroupCyclesBypassTheMirror(t *testing.T) {
+	if !podgroup.Supported() {
+		t.Skip("this minor has no pod group cycles")
+	}
 	b := newBench(t, args(config.MostAllocated, "cpu", "memory", gpu), nil, nodes(64))
 	all := b.nodes()
 	p := pod("a", "1", "1Gi", "1")
@@ -310,14 +314,13 @@ func TestPodGroupCyclesBypassTheMirror(t *testing.T) {
 		t.Fatal(err)
 	}
 	generation := all[5].GetGeneration()
-	if err := b.snapshot.AssumePod(info); err != nil {
+	if err := any(b.snapshot).(podgroup.Snapshot).AssumePod(info); err != nil {
 		t.Fatal(err)
 	}
 	if all[5].GetGeneration() != generation {
 		t.Fatal("the generation tells now: the bypass may go")
 	}
-	inGroup := framework.NewCycleState()
-	inGroup.SetPodGroupSchedulingCycle(framework.NewCycleState())
+	inGroup := podgroup.NewState()
 	var grouped []int64
 	got := b.counted(func() { grouped = b.compare(b.preScoredIn(inGroup, p, all), p, all) })
 	if want := (counters{single: 64}); got != want {
@@ -327,7 +330,7 @@ func TestPodGroupCyclesBypassTheMirror(t *testing.T) {
 		t.Error("the assumed pod did not count")
 	}
 
-	if err := b.snapshot.ForgetPod(klog.Background(), member); err != nil {
+	if err := any(b.snapshot).(podgroup.Snapshot).ForgetPod(klog.Background(), member); err != nil {
 		t.Fatal(err)
 	}
 	got = b.counted(func() { b.cycle(p, all) })
@@ -341,7 +344,7 @@ func TestNoAllocationPerNode(t *testing.T) {
 	if capi.GCStress {
 		t.Skip("collecting garbage allocates")
 	}
-	for _, podGroup := range []bool{false, true} {
+	for _, podGroup := range []bool{false, podgroup.Supported()} {
 		allocations := map[int]float64{}
 		for _, count := range []int{100, 1000} {
 			b := newBench(t, args(config.MostAllocated, "cpu", "memory", gpu), nil, nodes(count))
@@ -349,7 +352,7 @@ func TestNoAllocationPerNode(t *testing.T) {
 			allocations[count] = testing.AllocsPerRun(20, func() {
 				state := framework.NewCycleState()
 				if podGroup {
-					state.SetPodGroupSchedulingCycle(state)
+					state = podgroup.NewState()
 				}
 				b.ours.PreScore(b.ctx, state, p, all)
 				for _, node := range all {

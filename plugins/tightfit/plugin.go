@@ -20,6 +20,7 @@ import (
 	"k8s.io/kubernetes/pkg/scheduler/framework"
 	plfeature "k8s.io/kubernetes/pkg/scheduler/framework/plugins/feature"
 
+	"tightfit.dev/plugins/internal/release"
 	"tightfit.dev/plugins/internal/shadow"
 )
 
@@ -33,6 +34,7 @@ type Plugin struct {
 	handle     fwk.Handle
 	current    atomic.Pointer[cycle] // the latest one, so that Score need not look it up in the state
 	failed     atomic.Bool           // a failure of the library has been logged
+	untested   bool                  // the linked minor of Kubernetes may have other rules than the library
 }
 
 var (
@@ -54,7 +56,8 @@ func NewWithFeatures(ctx context.Context, args runtime.Object, handle fwk.Handle
 		return nil, err
 	}
 	registerMetrics()
-	p := &Plugin{strategies: strategies, handle: handle}
+	release.Report()
+	p := &Plugin{strategies: strategies, handle: handle, untested: !release.Tested()}
 	if strategies[0].scorer != nil {
 		p.shadow = shadow.New(Name)
 		if err := recordPolicy(handle, strategies); err != nil {
@@ -71,7 +74,7 @@ func (p *Plugin) Name() string { return Name }
 // PreScore stores the pod and the nodes. Its time does not depend on the number of nodes, because the
 // scheduler may need the score of only one of them.
 func (p *Plugin) PreScore(ctx context.Context, state fwk.CycleState, pod *v1.Pod, nodes []fwk.NodeInfo) *fwk.Status {
-	c := p.newCycle(pod)
+	c := p.newCycle(state, pod, nodes)
 	c.key, _ = state.(*framework.CycleState)
 	if c.fallback != "" {
 		fallbacks.WithLabelValues(c.fallback).Inc()
@@ -80,7 +83,7 @@ func (p *Plugin) PreScore(ctx context.Context, state fwk.CycleState, pod *v1.Pod
 		}
 	} else {
 		c.nodes = nodes
-		if state.IsPodGroupSchedulingCycle() {
+		if p.untested || release.InPodGroupCycle(state) {
 			c.alone = true
 		} else if len(nodes) < fewNodes {
 			c.alone = true
@@ -92,12 +95,15 @@ func (p *Plugin) PreScore(ctx context.Context, state fwk.CycleState, pod *v1.Pod
 	return nil
 }
 
-func (p *Plugin) newCycle(pod *v1.Pod) *cycle {
+func (p *Plugin) newCycle(state fwk.CycleState, pod *v1.Pod, nodes []fwk.NodeInfo) *cycle {
 	requests := PodRequests(pod)
 	c := &cycle{by: p.strategies[p.choose(pod, requests)]}
 	switch {
 	case c.by.scorer == nil:
 		c.fallback = fallbackNoResources
+	case p.untested && c.by.upstreams:
+		// Its scores may depend on what other plugins have stored, as those of 1.38 do on DynamicResources.
+		c.fallback, c.upstream.state, c.upstream.nodes = fallbackUntested, state.Clone(), nodes
 	case c.by.dra.inUse():
 		c.fallback = fallbackDRA
 	default:
@@ -118,7 +124,7 @@ func (p *Plugin) Score(ctx context.Context, state fwk.CycleState, pod *v1.Pod, n
 	}
 	c := p.cycleOf(state)
 	if c == nil {
-		c = p.newCycle(pod)
+		c = p.newCycle(state, pod, []fwk.NodeInfo{node})
 		c.alone = true
 		if c.fallback != "" {
 			fallbacks.WithLabelValues(c.fallback).Inc()

@@ -9,8 +9,8 @@ import (
 	schedutil "k8s.io/kubernetes/pkg/scheduler/util"
 )
 
-// requestOptions are those of NodeResourcesFit's scorer in 1.37: pod-level resources and the pod's
-// status do not count when scoring, although they do when filtering. 1.38 changes that.
+// requestOptions are those of NodeResourcesFit's scorer in 1.35 to 1.37: pod-level resources and the pod's
+// status do not count when scoring, although they do when filtering. 1.38 changes that: see release.Tested.
 var requestOptions = resourcehelper.PodResourcesOptions{
 	SkipPodLevelResources: true,
 	NonMissingContainerRequests: v1.ResourceList{

@@ -17,15 +17,18 @@ import (
 // result of its PreScore.
 type upstreamCycle struct {
 	once   sync.Once
-	state  fwk.CycleState
+	state  fwk.CycleState // an empty one, unless it is set before preScore
+	nodes  []fwk.NodeInfo
 	status *fwk.Status
 }
 
 // preScore does NodeResourcesFit's part of PreScore, once.
 func (u *upstreamCycle) preScore(ctx context.Context, fit *noderesources.Fit, pod *v1.Pod) *fwk.Status {
 	u.once.Do(func() {
-		u.state = framework.NewCycleState()
-		u.status = fit.PreScore(ctx, u.state, pod, nil)
+		if u.state == nil {
+			u.state = framework.NewCycleState()
+		}
+		u.status = fit.PreScore(ctx, u.state, pod, u.nodes)
 	})
 	return u.status
 }
