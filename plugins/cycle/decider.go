@@ -16,6 +16,7 @@ import (
 
 	"tightfit.dev/plugins/cycleargs"
 	"tightfit.dev/plugins/internal/engine"
+	"tightfit.dev/plugins/internal/release"
 )
 
 // decider asks the engine about the pods of one profile.
@@ -39,6 +40,7 @@ type decisions interface {
 	Unmodelled(*v1.Pod) string
 	Decide(*v1.Pod) (engine.Decision, error)
 	Scores(*v1.Pod) ([]int64, error)
+	MissedNominations(*v1.Pod) bool
 	Close()
 }
 
@@ -62,6 +64,9 @@ func (d *decider) begin(ctx context.Context) (err error) {
 }
 
 func (d *decider) create(ctx context.Context) error {
+	if !release.Tested() {
+		return nil
+	}
 	logger := klog.LoggerWithValues(klog.FromContext(ctx), "profile", d.handle.ProfileName(), "mode", d.args.Mode)
 	profile, ok := d.handle.(interface{ ListPlugins() *config.Plugins })
 	if !ok {
@@ -86,12 +91,13 @@ func (d *decider) create(ctx context.Context) error {
 
 // The reasons why kube-scheduler's own cycle decides a pod. The engine has more, for what a pod asks for.
 const (
-	reasonProfile   = "profile"   // the engine does not know all that the profile does, or has failed too often
-	reasonExtender  = "extender"  // an extender filters or scores
-	reasonNominated = "nominated" // the room on the best node is kept for pods that are nominated for it
-	reasonNoNode    = "no_node"   // it tells why, and preempts
-	reasonRefused   = "refused"   // a filter refuses the node that the engine chose
-	reasonError     = "error"     // the engine failed
+	reasonProfile   = "profile"          // the engine does not know all that the profile does, or has failed too often
+	reasonUntested  = "untested_release" // the linked minor of Kubernetes may have other rules
+	reasonExtender  = "extender"         // an extender filters or scores
+	reasonNominated = "nominated"        // the room on the best node is kept for pods that are nominated for it
+	reasonNoNode    = "no_node"          // it tells why, and preempts
+	reasonRefused   = "refused"          // a filter refuses the node that the engine chose
+	reasonError     = "error"            // the engine failed
 )
 
 // unmodelled is the reason why the engine cannot answer for the pod, or "".
@@ -101,6 +107,9 @@ func (d *decider) unmodelled(pod *v1.Pod) string {
 		d.free()
 	}
 	if d.engine == nil {
+		if !release.Tested() {
+			return reasonUntested
+		}
 		return reasonProfile
 	}
 	for _, extender := range d.handle.Extenders() {

@@ -16,7 +16,11 @@ var (
 		Namespace: "tightfit", Subsystem: "cycle", Name: "fallbacks_total", StabilityLevel: metrics.ALPHA,
 		Help: "Cycles that the engine could not decide, or compare, by reason.",
 	}, []string{"reason"})
-	seconds = counter("seconds_total", "Time that the engine took, updates and the check of its answers included.")
+	seconds          = counter("seconds_total", "Time that the engine took, updates and the check of its answers included.")
+	imageDifferences = metrics.NewCounterVec(&metrics.CounterOpts{
+		Namespace: "tightfit", Subsystem: "cycle", Name: "image_locality_differences_total", StabilityLevel: metrics.ALPHA,
+		Help: "Compared pods for which kube-scheduler's outdated counts of nodes with an image give other scores (effect score), or even another node (effect node).",
+	}, []string{"effect"})
 )
 
 func counter(name, help string) *metrics.Counter {
@@ -26,5 +30,7 @@ func counter(name, help string) *metrics.Counter {
 }
 
 var registerMetrics = sync.OnceFunc(func() {
-	legacyregistry.MustRegister(decided, fallbacks, seconds)
+	legacyregistry.MustRegister(decided, fallbacks, seconds, imageDifferences)
+	imageDifferences.WithLabelValues(effectScore)
+	imageDifferences.WithLabelValues(effectNode)
 })

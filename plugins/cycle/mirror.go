@@ -26,12 +26,14 @@ type mirror struct {
 	nodeNumbers numbers
 	podNumbers  numbers
 	left        []mirroredPod // scratch
+	changed     []int         // scratch
 }
 
 // mirroredNode is what the engine knows of a node.
 type mirroredNode struct {
 	info   fwk.NodeInfo
 	object *v1.Node
+	sent   *v1.Node // the object with the scheduler's image sizes
 	number uint32
 	pods   []mirroredPod // in the order of the snapshot
 }
@@ -43,7 +45,21 @@ type mirroredPod struct {
 }
 
 // follow passes all changes since the last call on.
-func (m *mirror) follow(list []fwk.NodeInfo) { m.nodes.Follow(list, m.remove, m.update) }
+func (m *mirror) follow(list []fwk.NodeInfo) {
+	m.changed = m.changed[:0]
+	m.nodes.Follow(list, m.remove, func(i int) {
+		// The engine keeps an image's size while any node has it, so old sizes must go before new ones come.
+		if n := m.nodes.States[i]; n != nil && n.object != n.info.Node() {
+			if rest := withoutOldImages(n.sent, n.info); rest != n.sent {
+				m.cluster.SetNode(n.number, rest)
+			}
+		}
+		m.changed = append(m.changed, i)
+	})
+	for _, i := range m.changed {
+		m.update(i)
+	}
+}
 
 func (m *mirror) remove(_ fwk.NodeInfo, n *mirroredNode) {
 	m.setPods(n, nil)
@@ -62,8 +78,8 @@ func (m *mirror) update(i int) {
 		m.nodes.States[i], m.byNumber[n.number] = n, n
 	}
 	if object := n.info.Node(); object != n.object {
-		n.object = object
-		m.cluster.SetNode(n.number, object)
+		n.object, n.sent = object, withCachedSizes(n.info)
+		m.cluster.SetNode(n.number, n.sent)
 	}
 	m.setPods(n, n.info.GetPods())
 }

@@ -20,6 +20,7 @@ import (
 	"k8s.io/kubernetes/pkg/scheduler/framework/plugins/names"
 
 	"tightfit.dev/plugins/cycleargs"
+	"tightfit.dev/plugins/internal/release"
 	"tightfit.dev/plugins/internal/shadow"
 	"tightfit.dev/plugins/otherpods"
 )
@@ -38,6 +39,7 @@ func New(_ context.Context, object runtime.Object, handle fwk.Handle) (fwk.Plugi
 		return nil, err
 	}
 	registerMetrics()
+	release.Report()
 	d := &decider{handle: handle, args: args, open: openEngine}
 	switch args.Mode {
 	case cycleargs.Native:
@@ -111,7 +113,7 @@ func (p *native) choose(ctx context.Context, state fwk.CycleState, pod *v1.Pod, 
 		return "", reasonNoNode
 	}
 	if status := p.confirm(ctx, state, pod, best); !status.IsSuccess() {
-		if len(p.handle.NominatedPodsForNode(best.Node().Name)) > 0 {
+		if len(release.NominatedPods(p.handle, best.Node().Name)) > 0 {
 			return "", reasonNominated
 		}
 		p.log(ctx, status.AsError(), "kube-scheduler refuses the node that the engine chose, and looks for another one", pod, "node", klog.KObj(best.Node()))

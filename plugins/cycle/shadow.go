@@ -5,12 +5,13 @@ package cycle
 import (
 	"context"
 	"fmt"
-	"strings"
+	"slices"
 	"time"
 
 	v1 "k8s.io/api/core/v1"
 	"k8s.io/klog/v2"
 	fwk "k8s.io/kube-scheduler/framework"
+	"k8s.io/kubernetes/pkg/scheduler/framework"
 
 	"tightfit.dev/plugins/internal/engine"
 	"tightfit.dev/plugins/internal/shadow"
@@ -48,6 +49,15 @@ func (s *observer) Reserve(ctx context.Context, state fwk.CycleState, assumed *v
 		return nil
 	}
 	differences, err := s.compare(ctx, state, &pod)
+	// Services, ReplicaSets, namespaces and nominations are no part of the snapshot, and may change between the two
+	// answers. A fault of the engine shows again.
+	for again := 0; again < 2 && len(differences) > 0; again++ {
+		if s.engine.MissedNominations(&pod) {
+			fallbacks.WithLabelValues(reasonNominated).Inc()
+			return nil
+		}
+		differences, err = s.compare(ctx, s.preFiltered(ctx, state, &pod), &pod)
+	}
 	if err != nil {
 		fallbacks.WithLabelValues(reasonError).Inc()
 	}
@@ -58,6 +68,17 @@ func (s *observer) Reserve(ctx context.Context, state fwk.CycleState, assumed *v
 	return nil
 }
 
+// preFiltered is a new state after PreFilter, or the old one if there can be none.
+func (s *observer) preFiltered(ctx context.Context, old fwk.CycleState, pod *v1.Pod) fwk.CycleState {
+	if profile, ok := s.handle.(framework.Framework); ok {
+		state := framework.NewCycleState()
+		if _, status, _ := profile.RunPreFilterPlugins(ctx, state, pod); status.IsSuccess() {
+			return state
+		}
+	}
+	return old
+}
+
 // compare returns the nodes about which the two disagree, and how.
 func (s *observer) compare(ctx context.Context, state fwk.CycleState, pod *v1.Pod) (differences []string, err error) {
 	nodes, err := s.handle.SnapshotSharedLister().NodeInfos().List()
@@ -65,16 +86,21 @@ func (s *observer) compare(ctx context.Context, state fwk.CycleState, pod *v1.Po
 		return nil, err
 	}
 	var ours []int64
+	var choice engine.Decision
 	begin := time.Now()
 	err = s.ask(nodes, func() (err error) {
-		ours, err = s.engine.Scores(pod)
+		if ours, err = s.engine.Scores(pod); err == nil {
+			choice, err = s.engine.Decide(pod) // as in native mode, which takes shortcuts that Scores does not
+		}
 		return err
 	})
 	seconds.Add(time.Since(begin).Seconds())
 	if err != nil {
 		return nil, fmt.Errorf("engine: %w", err)
 	}
+	restore, outdated := countImages(nodes, pod)
 	theirs, err := s.upstream(ctx, state, pod, nodes)
+	restore()
 	if err != nil {
 		return nil, fmt.Errorf("kube-scheduler: %w", err)
 	}
@@ -83,7 +109,39 @@ func (s *observer) compare(ctx context.Context, state fwk.CycleState, pod *v1.Po
 			differences = append(differences, fmt.Sprintf("%s: %s, kube-scheduler %s %v", n.object.Name, total(got), total(want.total), want.why))
 		}
 	}
-	return differences, nil
+	if !s.isBest(choice, theirs) {
+		differences = append(differences, "the engine's choice is not among kube-scheduler's best nodes")
+	}
+	if len(differences) > 0 || !outdated {
+		return differences, nil
+	}
+	// The two agree if images are counted anew. What kube-scheduler's own counts change is a known difference.
+	actual, err := s.upstream(ctx, state, pod, nodes)
+	switch {
+	case err != nil:
+		return nil, fmt.Errorf("kube-scheduler: %w", err)
+	case !s.isBest(choice, actual):
+		imageDifferences.WithLabelValues(effectNode).Inc()
+	case !slices.EqualFunc(actual, theirs, func(a, b answer) bool { return a.total == b.total }):
+		imageDifferences.WithLabelValues(effectScore).Inc()
+	}
+	return nil, nil
+}
+
+// What a difference in ImageLocality changes.
+const (
+	effectScore = "score"
+	effectNode  = "node"
+)
+
+// isBest reports whether kube-scheduler could make the engine's choice, if it looked at all nodes.
+func (s *observer) isBest(choice engine.Decision, answers []answer) bool {
+	chosen := int64(engine.Refused)
+	if choice.Found {
+		i, _ := s.mirror.nodes.At(s.mirror.byNumber[choice.Node].info)
+		chosen = answers[i].total
+	}
+	return !slices.ContainsFunc(answers, func(other answer) bool { return other.total > chosen })
 }
 
 func total(score int64) string {
@@ -101,7 +159,6 @@ type answer struct {
 
 // upstream runs kube-scheduler's filters on all nodes, and scores those that pass.
 func (s *observer) upstream(ctx context.Context, state fwk.CycleState, pod *v1.Pod, nodes []fwk.NodeInfo) ([]answer, error) {
-	defer countImages(nodes, pod)()
 	answers := make([]answer, len(nodes))
 	s.handle.Parallelizer().Until(ctx, len(nodes), func(i int) {
 		if status := s.handle.RunFilterPluginsWithNominatedPods(ctx, state, pod, nodes[i]); !status.IsSuccess() {
@@ -115,7 +172,7 @@ func (s *observer) upstream(ctx context.Context, state fwk.CycleState, pod *v1.P
 			feasible, at = append(feasible, nodes[i]), append(at, i)
 		}
 	}
-	if len(feasible) == 0 {
+	if len(feasible) < 2 { // neither kube-scheduler nor the engine scores the only feasible node
 		return answers, nil
 	}
 	state = state.Clone() // the pod's binding goes on with the other one
@@ -130,50 +187,4 @@ func (s *observer) upstream(ctx context.Context, state fwk.CycleState, pod *v1.P
 		answers[at[i]] = answer{score.TotalScore, score.Scores}
 	}
 	return answers, nil
-}
-
-// countImages corrects how many nodes have each of a pod's images, which ImageLocality scores by: a node of the
-// snapshot has the number from when that node last changed. The engine counts them anew. The function that it
-// returns puts the old numbers back, so that later pods get the nodes that they would have got.
-func countImages(nodes []fwk.NodeInfo, pod *v1.Pod) (restore func()) {
-	names := map[string]bool{}
-	for _, containers := range [][]v1.Container{pod.Spec.InitContainers, pod.Spec.Containers} {
-		for _, container := range containers {
-			names[tagged(container.Image)] = true
-		}
-	}
-	for _, volume := range pod.Spec.Volumes {
-		if volume.Image != nil {
-			names[tagged(volume.Image.Reference)] = true
-		}
-	}
-	type old struct {
-		image *fwk.ImageStateSummary
-		nodes int
-	}
-	var changed []old
-	for name := range names {
-		first := len(changed)
-		for _, node := range nodes {
-			if image := node.GetImageStates()[name]; image != nil {
-				changed = append(changed, old{image, image.NumNodes})
-			}
-		}
-		for _, one := range changed[first:] {
-			one.image.NumNodes = len(changed) - first
-		}
-	}
-	return func() {
-		for _, one := range changed {
-			one.image.NumNodes = one.nodes
-		}
-	}
-}
-
-// tagged is an image's name as nodes report it.
-func tagged(image string) string {
-	if strings.LastIndex(image, ":") <= strings.LastIndex(image, "/") {
-		return image + ":latest"
-	}
-	return image
 }

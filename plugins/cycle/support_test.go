@@ -168,6 +168,7 @@ type scripted struct {
 
 func (scripted) Unmodelled(*v1.Pod) string       { return "" }
 func (scripted) Scores(*v1.Pod) ([]int64, error) { return nil, nil }
+func (scripted) MissedNominations(*v1.Pod) bool  { return false }
 func (scripted) Close()                          {}
 
 func (s scripted) Decide(pod *v1.Pod) (engine.Decision, error) {

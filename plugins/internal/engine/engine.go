@@ -7,7 +7,10 @@ package engine
 /*
 #cgo CPPFLAGS: -I${SRCDIR}/../../../src -I${SRCDIR}/../../../include
 #include "capi/cycle/cycle.h"
+#include <stdlib.h>
+#ifdef __GLIBC__
 #include <malloc.h>
+#endif
 
 // Any of Go's threads may ask for a decision, and glibc has a heap for each of them unless it is told not to. Memory that
 // was freed in one of them would not be used for the others.
@@ -154,9 +157,9 @@ func (e *Engine) change(kind byte) {
 // SetNode adds or changes a node. Nodes have dense numbers of the caller's choice, and so have pods. A number may be
 // used again after its node or pod was removed.
 //
-// If nodes report different sizes of an image, the first one counts for all. Upstream sometimes takes another one when
-// a node reports the same again, and it counts the nodes with an image anew only for nodes that have changed. So its
-// scores for ImageLocality can differ.
+// If nodes report different sizes of an image, the first one counts for all. Upstream may have seen another one
+// first; package cycle passes that size. Upstream also counts the nodes with an image anew only for nodes that have
+// changed, so its scores for ImageLocality can differ.
 func (e *Engine) SetNode(node uint32, object *v1.Node) {
 	for int(node) >= len(e.nodes) {
 		e.nodes = append(e.nodes, nil)
@@ -231,12 +234,8 @@ func (e *Engine) ask(pod *v1.Pod) error {
 	}
 	e.meet(pod.Namespace)
 	e.keepRoom(pod)
-	features, err := e.objects.features(pod)
-	if err != nil {
-		return err
-	}
 	e.asking = e.asking[:0]
-	e.asking.askingPod(pod, features, e.objects.defaultSelector(pod))
+	e.asking.askingPod(pod, e.objects.features(pod), e.objects.defaultSelector(pod))
 	return nil
 }
 

@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"reflect"
 	"slices"
 	"testing"
 	"time"
@@ -27,6 +28,7 @@ import (
 	"k8s.io/kubernetes/pkg/scheduler/metrics"
 
 	"tightfit.dev/plugins/internal/engine"
+	"tightfit.dev/plugins/internal/release"
 	"tightfit.dev/plugins/test/timing"
 )
 
@@ -275,8 +277,10 @@ func TestRefusesWhatIsNotModelled(t *testing.T) {
 		},
 		"resource_claims": func(pod *v1.Pod) { pod.Spec.ResourceClaims = []v1.PodResourceClaim{{Name: "gpu"}} },
 		"nominated":       func(pod *v1.Pod) { pod.Status.NominatedNodeName = "node-0" },
-		"pod_group":       func(pod *v1.Pod) { pod.Spec.SchedulingGroup = &v1.PodSchedulingGroup{} },
-		"has_node":        func(pod *v1.Pod) { pod.Spec.NodeName = "node-0" },
+		"pod_group": func(pod *v1.Pod) {
+			reflect.ValueOf(&pod.Spec).Elem().FieldByIndex(release.PodGroupField.Index).Set(reflect.New(release.PodGroupField.Type.Elem()))
+		},
+		"has_node": func(pod *v1.Pod) { pod.Spec.NodeName = "node-0" },
 	} {
 		pod := newPod("a", "web")
 		change(pod)

@@ -12,6 +12,8 @@ import (
 	"k8s.io/client-go/tools/cache"
 	corev1helpers "k8s.io/component-helpers/scheduling/corev1"
 	fwk "k8s.io/kube-scheduler/framework"
+
+	"tightfit.dev/plugins/internal/release"
 )
 
 // nominated knows for which nodes pods may be nominated. The scheduler's nominator tells only for a given node whether
@@ -55,13 +57,14 @@ type reserved struct {
 	node string
 }
 
-// against returns the room that `pod` must not use.
-func (n *nominated) against(pod *v1.Pod) (room []reserved, infos []fwk.PodInfo) {
+// against returns the room that `pod` must not use, on the nodes with known nominations and on these.
+func (n *nominated) against(pod *v1.Pod, nodes ...string) (room []reserved, infos []fwk.PodInfo) {
 	n.mu.Lock()
-	nodes := slices.Sorted(maps.Values(n.nodes))
+	nodes = slices.AppendSeq(nodes, maps.Values(n.nodes))
 	n.mu.Unlock()
+	slices.Sort(nodes)
 	for _, node := range slices.Compact(nodes) {
-		for _, info := range n.nominator.NominatedPodsForNode(node) {
+		for _, info := range release.NominatedPods(n.nominator, node) {
 			other := info.GetPod()
 			if other.UID != pod.UID && corev1helpers.PodPriority(other) >= corev1helpers.PodPriority(pod) {
 				room, infos = append(room, reserved{other, node}), append(infos, info)
@@ -69,6 +72,21 @@ func (n *nominated) against(pod *v1.Pod) (room []reserved, infos []fwk.PodInfo) 
 		}
 	}
 	return room, infos
+}
+
+// MissedNominations reports whether the scheduler has other nominations than the last answer, for this pod, assumed.
+// They are no part of the snapshot, and the engine hears of a new one only through the API server. It asks about
+// every node, so it is slow.
+func (e *Engine) MissedNominations(pod *v1.Pod) bool {
+	var names []string
+	for _, node := range e.nodes {
+		if node != nil {
+			names = append(names, node.Name)
+		}
+	}
+	room, _ := e.objects.nominated.against(pod, names...)
+	// The nominator returns copies of the pods.
+	return !slices.EqualFunc(room, e.reserved, func(a, b reserved) bool { return a.pod.UID == b.pod.UID && a.node == b.node })
 }
 
 // keepRoom tells of the room that `pod` must not use, if it is not the same as for the last pod.

@@ -4,18 +4,22 @@ package engine
 
 import (
 	"maps"
+	"slices"
 	"sync/atomic"
 
 	v1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/types"
 	versionutil "k8s.io/apimachinery/pkg/util/version"
+	utilfeature "k8s.io/apiserver/pkg/util/feature"
 	appslisters "k8s.io/client-go/listers/apps/v1"
 	corelisters "k8s.io/client-go/listers/core/v1"
 	"k8s.io/client-go/tools/cache"
 	"k8s.io/component-base/version"
 	ndf "k8s.io/component-helpers/nodedeclaredfeatures"
+	declared "k8s.io/component-helpers/nodedeclaredfeatures/features"
 	fwk "k8s.io/kube-scheduler/framework"
+	"k8s.io/kubernetes/pkg/features"
 	"k8s.io/kubernetes/pkg/scheduler/apis/config"
 	"k8s.io/kubernetes/pkg/scheduler/framework/plugins/helper"
 	schedutil "k8s.io/kubernetes/pkg/scheduler/util"
@@ -143,12 +147,19 @@ func (o *objects) defaultSelector(pod *v1.Pod) labels.Selector {
 }
 
 // features are those that a node must declare to run the pod.
-func (o *objects) features(pod *v1.Pod) ([]string, error) {
-	required, err := ndf.DefaultFramework.InferForPodScheduling(&ndf.PodInfo{Spec: &pod.Spec}, o.version)
-	if err != nil || required.IsEmpty() {
-		return nil, err
+// The features are asked one by one, because the framework around them has another API in 1.35.
+func (o *objects) features(pod *v1.Pod) (required []string) {
+	if !utilfeature.DefaultFeatureGate.Enabled(features.NodeDeclaredFeatures) {
+		return nil
 	}
-	return ndf.DefaultFramework.Unmap(required)
+	info := &ndf.PodInfo{Spec: &pod.Spec}
+	for _, feature := range declared.AllFeatures {
+		if last := feature.MaxVersion(); (last == nil || !o.version.GreaterThan(last)) && feature.InferForScheduling(info) {
+			required = append(required, feature.Name())
+		}
+	}
+	slices.Sort(required)
+	return required
 }
 
 // isProvided reports whether a DeviceClass provides the resource. Then its amounts may come from ResourceSlices.

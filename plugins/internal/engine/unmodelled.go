@@ -6,6 +6,8 @@ import (
 	"slices"
 
 	v1 "k8s.io/api/core/v1"
+
+	"tightfit.dev/plugins/internal/release"
 )
 
 // Unmodelled says why upstream's own cycle has to place a pod, or "".
@@ -14,7 +16,7 @@ func (e *Engine) Unmodelled(pod *v1.Pod) string {
 	switch {
 	case spec.NodeName != "":
 		return "has_node"
-	case spec.SchedulingGroup != nil:
+	case release.HasPodGroup(pod):
 		return "pod_group"
 	case pod.Status.NominatedNodeName != "":
 		return "nominated"
