@@ -39,7 +39,8 @@ import (
 // NewCommand is app.NewSchedulerCommand with four plugins more and these additions: TightFit scores instead of
 // NodeResourcesFit, two plugins take the place of PodTopologySpread and InterPodAffinity, and with --tightfit-cycle one
 // chooses the nodes (see package dropin); the --config file is checked before anything starts (see preflight.Check),
-// TightFit's flags are available, and --version also prints its version.
+// TightFit's flags are available, and --version also prints its version. If the API server has an older minor, the
+// scheduler emulates it; if that server comes up only later, the process executes itself again with --emulated-version.
 //
 // It changes kube-scheduler's defaulting for the whole process: call it once. If the configuration is
 // refused, the command ends the process with status 1.
@@ -71,6 +72,7 @@ func addFlags(command *cobra.Command) {
 	var sections cliflag.NamedFlagSets
 	ours := sections.FlagSet("tightfit")
 	cycleargs.AddFlags(ours)
+	dropin.AddFlags(ours)
 	tightfit.AddFlags(ours)
 	command.Flags().AddFlagSet(ours)
 	columns, _, _ := term.TerminalSize(os.Stdout)
@@ -88,8 +90,8 @@ func addFlags(command *cobra.Command) {
 }
 
 // checkFirst makes the command check the configuration file before kube-scheduler does anything except
-// setting the feature gates, which some of the checks depend on. It also makes --version print our version
-// before kube-scheduler's.
+// setting the emulated version and the feature gates,
+// which some of the checks depend on. It also makes --version print our version before kube-scheduler's.
 func checkFirst(command *cobra.Command, plugins []string) {
 	next := command.PersistentPreRunE
 	command.PersistentPreRunE = func(c *cobra.Command, args []string) error {
@@ -103,7 +105,8 @@ func checkFirst(command *cobra.Command, plugins []string) {
 		if err := capi.CheckABI(); err != nil {
 			return err
 		}
-		if err := next(c, args); err != nil {
+		server := apiServerOf(c.Flags())
+		if err := server.match(c, func() error { return next(c, args) }); err != nil {
 			return err
 		}
 		options := preflight.Options{Plugins: plugins}
@@ -116,6 +119,9 @@ func checkFirst(command *cobra.Command, plugins []string) {
 		if file := c.Flag("config").Value.String(); file != "" && !preflight.Check(file, c.ErrOrStderr(), options) {
 			os.Exit(1)
 		}
+		logger := startLogger(c)
+		announce(logger)
+		server.report(c, logger)
 		return nil
 	}
 }
