@@ -54,7 +54,7 @@ test_minor() {
   local -x GOFLAGS="${GOFLAGS:--buildvcs=false -trimpath} -vet=off -modfile=$plugins/kubernetes-$1.mod -tags=kubernetes_${1//./_}"
   local ldflags version packages
   ldflags="$(internal/loader/ldflags.sh)"
-  go build -ldflags "-w $(./kubernetes-version.sh)" -o "$bin/tightfit-scheduler" ./cmd/tightfit-scheduler
+  ./build.sh "$1" "$bin"
   version="$("$bin/tightfit-scheduler" --version)"
   echo "$version"
   if [[ "$version" != *"Kubernetes v$1."* ]]; then

@@ -3,7 +3,7 @@
 """Follows configs/deploy/Containerfile without a container engine, as root, and starts what it makes.
 
 An image is a folder with Debian in it; for the official one of Go the same with a compiler and this
-machine's Go, whose caches it uses.
+machine's Go, whose caches it uses. Arguments are those of --build-arg, such as KUBERNETES=1.35.
 """
 import fnmatch
 import json
@@ -65,7 +65,7 @@ class Images:
         return image
 
 
-def follow(scratch):
+def follow(scratch, arguments):
     """Executes each line; returns the last image and its entry point."""
     images, image, workdir, entrypoint = Images(scratch), None, "/", None
     text = re.sub(r"\\\n", "", CONTAINERFILE.read_text())
@@ -77,6 +77,8 @@ def follow(scratch):
         words = rest.split()
         if instruction == "FROM":
             image, workdir = images.start(words[0], words[2] if len(words) > 2 else ""), "/"
+        elif instruction == "ARG":
+            arguments.setdefault(*rest.split("="))
         elif instruction == "WORKDIR":
             workdir = rest
             (image / rest[1:]).mkdir(parents=True, exist_ok=True)
@@ -87,11 +89,11 @@ def follow(scratch):
             shutil.copy2(source / words[1][1:], image / words[2][1:])
         elif instruction == "RUN":
             binds, environment = [], {}
-            if rest.startswith("go "):
+            if rest.startswith("bash plugins/build.sh "):
                 binds = [(go_env(name), path) for name, path in CACHES.items()]
                 environment = {"PATH": "/usr/local/go/bin:/usr/sbin:/usr/bin:/sbin:/bin", "GOTOOLCHAIN": "local",
                                "GOMODCACHE": CACHES["GOMODCACHE"], "GOPROXY": go_env("GOPROXY"),
-                               "GOFLAGS": go_env("GOFLAGS")}  # otherwise the cache is useless
+                               "GOFLAGS": go_env("GOFLAGS"), **arguments}  # otherwise the cache is useless
             inside(image, rest, binds, workdir=workdir, environment=environment, stdout=subprocess.DEVNULL)
         elif instruction == "ENTRYPOINT":
             entrypoint = shlex.join(json.loads(rest))
@@ -101,8 +103,9 @@ def follow(scratch):
 
 
 def main():
+    arguments = dict(argument.split("=") for argument in sys.argv[1:])
     with tempfile.TemporaryDirectory(prefix="tightfit-container-") as scratch:
-        image, entrypoint = follow(pathlib.Path(scratch))
+        image, entrypoint = follow(pathlib.Path(scratch), arguments)
         # As kubeadm's static pod: root, with a kubeconfig that nobody else may read.
         secret = image / "etc/kubernetes/scheduler.conf"
         secret.parent.mkdir()
@@ -111,7 +114,7 @@ def main():
         inside(image, "test -s /etc/ssl/certs/ca-certificates.crt && cat /etc/kubernetes/scheduler.conf >/dev/null")
         version = inside(image, "kube-scheduler --version", stdout=subprocess.PIPE).stdout
         print(version, end="")
-        if not re.search(r"^tightfit .*\nKubernetes v1\.\d+\.\d+\n$", version):
+        if not re.search(rf"^tightfit .*\nKubernetes v{arguments['KUBERNETES']}\.\d+\n$", version):
             sys.exit("container_test: the versions are not as they should be")
         # As the second scheduler's Deployment.
         deployment = (ROOT / "configs/deploy/second-scheduler/scheduler.yaml").read_text()

@@ -13,6 +13,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"tightfit.dev/plugins/internal/release"
 )
 
 const root = "../../.."
@@ -82,6 +84,17 @@ func TestEachModuleFileIsOfOneRelease(t *testing.T) {
 	}
 }
 
+func TestTestedMinorsHaveModuleFiles(t *testing.T) {
+	var want []string
+	for _, name := range slices.Backward(names(t)) {
+		version := read(t, name).version("k8s.io/kubernetes")
+		want = append(want, version[:strings.LastIndex(version, ".")])
+	}
+	if !slices.Equal(release.TestedMinors, want) {
+		t.Errorf("release.TestedMinors is %v, the module files are for %v", release.TestedMinors, want)
+	}
+}
+
 // The README's table must have exactly the releases that can be built.
 func TestTheTableNamesTheModuleFiles(t *testing.T) {
 	var want []string
@@ -91,12 +104,12 @@ func TestTheTableNamesTheModuleFiles(t *testing.T) {
 		want = append(want, fmt.Sprintf("| %s | `%s` | %s | %s |",
 			m.version("k8s.io/kubernetes"), name, m.version("go.etcd.io/etcd/server/v3"), goMinor))
 	}
-	text, err := os.ReadFile(filepath.Join(root, "README.md"))
+	text, err := os.ReadFile(filepath.Join(root, "plugins/README.md"))
 	if err != nil {
 		t.Fatal(err)
 	}
 	row := regexp.MustCompile("(?m)^\\|.*\\| `[^`]*\\.mod` \\|.*$")
 	if got := row.FindAllString(string(text), -1); !slices.Equal(got, want) {
-		t.Errorf("README.md has\n%s\nwant\n%s", strings.Join(got, "\n"), strings.Join(want, "\n"))
+		t.Errorf("plugins/README.md has\n%s\nwant\n%s", strings.Join(got, "\n"), strings.Join(want, "\n"))
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"fmt"
 
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/client-go/informers"
 	fwk "k8s.io/kube-scheduler/framework"
 	"k8s.io/kubernetes/pkg/scheduler/apis/config"
 	"k8s.io/kubernetes/pkg/scheduler/apis/config/validation"
@@ -25,12 +26,10 @@ import (
 	"k8s.io/kubernetes/pkg/scheduler/framework/plugins/noderesources"
 	"k8s.io/kubernetes/pkg/scheduler/framework/plugins/nodeunschedulable"
 	"k8s.io/kubernetes/pkg/scheduler/framework/plugins/nodevolumelimits"
-	"k8s.io/kubernetes/pkg/scheduler/framework/plugins/podgrouppodscount"
 	"k8s.io/kubernetes/pkg/scheduler/framework/plugins/podtopologyspread"
 	"k8s.io/kubernetes/pkg/scheduler/framework/plugins/queuesort"
 	"k8s.io/kubernetes/pkg/scheduler/framework/plugins/schedulinggates"
 	"k8s.io/kubernetes/pkg/scheduler/framework/plugins/tainttoleration"
-	"k8s.io/kubernetes/pkg/scheduler/framework/plugins/topologyaware"
 	"k8s.io/kubernetes/pkg/scheduler/framework/plugins/volumebinding"
 	"k8s.io/kubernetes/pkg/scheduler/framework/plugins/volumerestrictions"
 	"k8s.io/kubernetes/pkg/scheduler/framework/plugins/volumezone"
@@ -48,19 +47,28 @@ func registry() frameworkruntime.Registry {
 		&defaultbinder.DefaultBinder{}, &defaultpreemption.DefaultPreemption{}, &dynamicresources.DynamicResources{}, &gangscheduling.GangScheduling{}, &imagelocality.ImageLocality{},
 		&interpodaffinity.InterPodAffinity{}, &nodeaffinity.NodeAffinity{}, &nodedeclaredfeatures.NodeDeclaredFeatures{},
 		&nodename.NodeName{}, &nodeports.NodePorts{}, &noderesources.BalancedAllocation{}, &nodeunschedulable.NodeUnschedulable{},
-		&nodevolumelimits.CSILimits{}, &podgrouppodscount.PodGroupPodsCount{}, &podtopologyspread.PodTopologySpread{},
+		&nodevolumelimits.CSILimits{}, &podtopologyspread.PodTopologySpread{},
 		&queuesort.PrioritySort{}, &schedulinggates.SchedulingGates{}, &tainttoleration.TaintToleration{},
-		&topologyaware.TopologyPlacement{}, &volumebinding.VolumeBinding{}, &volumerestrictions.VolumeRestrictions{},
+		&volumebinding.VolumeBinding{}, &volumerestrictions.VolumeRestrictions{},
 		&volumezone.VolumeZone{}, &tightfit.Plugin{},
 	} {
 		registry[plugin.Name()] = func(context.Context, runtime.Object, fwk.Handle) (fwk.Plugin, error) { return plugin, nil }
 	}
 	for name, factory := range plugins.NewInTreeRegistry() {
 		if registry[name] == nil {
-			registry[name] = factory
+			registry[name] = func(ctx context.Context, args runtime.Object, handle fwk.Handle) (fwk.Plugin, error) {
+				return factory(ctx, args, idleInformers{handle})
+			}
 		}
 	}
 	return registry
+}
+
+// idleInformers is a handle with informers that are never started.
+type idleInformers struct{ fwk.Handle }
+
+func (idleInformers) SharedInformerFactory() informers.SharedInformerFactory {
+	return informers.NewSharedInformerFactory(nil, 0)
 }
 
 func newFit(_ context.Context, args runtime.Object, _ fwk.Handle) (fwk.Plugin, error) {

@@ -17,6 +17,7 @@ import (
 	"k8s.io/kubernetes/pkg/scheduler/framework"
 
 	"tightfit.dev/plugins/test/differential/decisions/scene"
+	"tightfit.dev/plugins/test/podgroup"
 )
 
 // Changing is a scheduler whose nodes and pods change between the cycles: plugins that remember something have to
@@ -107,7 +108,7 @@ func (c *Changing) Change() {
 // InGroup does what the cycle of a pod group does: one pod of the group already has a node, but only in the snapshot.
 func (c *Changing) InGroup(try func(fwk.CycleState) error) error {
 	pod := c.Pod()
-	if pod == nil || len(c.nodes) == 0 {
+	if pod == nil || len(c.nodes) == 0 || !podgroup.Supported() {
 		return nil
 	}
 	pod = pod.DeepCopy()
@@ -116,12 +117,11 @@ func (c *Changing) InGroup(try func(fwk.CycleState) error) error {
 	if err != nil {
 		return err
 	}
-	if err := c.snapshot.AssumePod(info); err != nil {
+	snapshot := any(c.snapshot).(podgroup.Snapshot)
+	if err := snapshot.AssumePod(info); err != nil {
 		return err
 	}
-	state := framework.NewCycleState()
-	state.SetPodGroupSchedulingCycle(framework.NewCycleState())
-	return errors.Join(try(state), c.snapshot.ForgetPod(klog.FromContext(c.ctx), pod))
+	return errors.Join(try(podgroup.NewState()), snapshot.ForgetPod(klog.FromContext(c.ctx), pod))
 }
 
 func (c *Changing) assign() {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-//go:build kubernetes_1_36
+//go:build kubernetes_1_35 || kubernetes_1_36
 
 package upstream
 
