@@ -30,7 +30,9 @@ const (
 
 // render returns the chart's documents, by template and in its order, as `helm template tightfit-scheduler -n
 // kube-system` with these values prints them.
-func render(values string) (string, error) {
+func render(values string) (string, error) { return renderIn("kube-system", values) }
+
+func renderIn(namespace, values string) (string, error) {
 	loaded, err := loader.Load(chart)
 	if err != nil {
 		return "", err
@@ -39,7 +41,7 @@ func render(values string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	all, err := chartutil.ToRenderValues(loaded, given, chartutil.ReleaseOptions{Name: "tightfit-scheduler", Namespace: "kube-system"}, nil)
+	all, err := chartutil.ToRenderValues(loaded, given, chartutil.ReleaseOptions{Name: "tightfit-scheduler", Namespace: namespace}, nil)
 	if err != nil {
 		return "", err
 	}
@@ -140,24 +142,9 @@ func TestSwitches(t *testing.T) {
 	}
 }
 
-// TestReplacement checks that it schedules all pods and waits for the Lease of the cluster's own scheduler.
-func TestReplacement(t *testing.T) {
-	values, err := os.ReadFile(chart + "/values-replacement.yaml")
-	if err != nil {
-		t.Fatal(err)
-	}
-	all := objects(t, mustRender(t, string(values)))
-	config, _, _ := unstructured.NestedString(all["ConfigMap tightfit-scheduler-config"].Object, "data", "scheduler-config.yaml")
-	for _, line := range []string{"  resourceName: kube-scheduler\n", "- schedulerName: default-scheduler\n"} {
-		if !strings.Contains(config, line) {
-			t.Errorf("the configuration lacks %q:\n%s", line, config)
-		}
-	}
-}
-
 func TestBadValues(t *testing.T) {
 	for _, values := range []string{"replica: 2", "replicas: two", "config: {profiles: []}", "args: [verbose]",
-		"serviceMonitor: {interval: often}", "image: {repository: ''}"} {
+		"serviceMonitor: {interval: often}", "image: {repository: ''}", "lease: kube-scheduler"} {
 		if _, err := render(values); err == nil {
 			t.Errorf("%s is not refused", values)
 		}

@@ -3,4 +3,4 @@ name: tightfit-scheduler
 description: kube-scheduler with TightFit's scorer, beside the cluster's own scheduler or instead of it
 version: 0.1.0
 appVersion: 0.1.0
-kubeVersion: ">=1.36.0-0"
+kubeVersion: ">=1.34.0-0"

@@ -7,8 +7,11 @@ imagePullSecrets: []
 
 # Only one is active; the others wait for the Lease.
 replicas: 2
-# The Lease's name; the release's name if empty.
+# The Lease's name. If empty: the cluster's kube-system/kube-scheduler if a profile is named
+# default-scheduler, else the release's name and namespace.
 lease: ""
+# Keeps a drain from evicting the last ready replica.
+podDisruptionBudget: true
 
 # A KubeSchedulerConfiguration; check it with `tightfit validate`. This one packs.
 config:
@@ -37,6 +40,8 @@ config:
             defaultingType: List
             defaultConstraints: []
 
+# false keeps the in-tree PodTopologySpread and InterPodAffinity, and their names in metrics.
+replaceSpreadAndAffinity: true
 # More flags, such as --tightfit-shadow-fraction=0.01.
 args: []
 resources:
@@ -46,6 +51,7 @@ resources:
 priorityClassName: system-cluster-critical
 nodeSelector: {}
 tolerations: []
+# Without a podAntiAffinity here, the replicas prefer different nodes.
 affinity: {}
 
 # For the Prometheus operator. Its service account needs `get` on /metrics.

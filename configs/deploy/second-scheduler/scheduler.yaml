@@ -18,6 +18,17 @@ spec:
     spec:
       serviceAccountName: tightfit-scheduler
       priorityClassName: system-cluster-critical
+      affinity:
+        # Only preferred, so that it can be installed and updated where one node is eligible.
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - weight: 100
+              podAffinityTerm:
+                topologyKey: kubernetes.io/hostname
+                labelSelector:
+                  matchLabels:
+                    app.kubernetes.io/name: tightfit-scheduler
+                matchLabelKeys: [pod-template-hash]
       securityContext:
         runAsNonRoot: true
         runAsUser: 65532
@@ -61,7 +72,19 @@ spec:
           configMap:
             name: tightfit-scheduler-config
 ---
-# The permissions of kube-scheduler, from the cluster's own roles, and a Lease with our own name.
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: tightfit-scheduler
+  namespace: kube-system
+spec:
+  minAvailable: 1
+  unhealthyPodEvictionPolicy: AlwaysAllow
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: tightfit-scheduler
+---
+# The permissions of kube-scheduler, from the cluster's own roles, and one for the Lease.
 apiVersion: v1
 kind: ServiceAccount
 metadata:

@@ -1,5 +1,20 @@
-{{- /* The whole KubeSchedulerConfiguration. What the values say goes first. */ -}}
+{{- /* Not empty if a profile takes the pods of the cluster's own scheduler. */ -}}
+{{- define "tightfit.isReplacement" -}}
+{{- range .Values.config.profiles | default (list dict) }}
+{{- if eq (.schedulerName | default "default-scheduler") "default-scheduler" }}true{{ end }}
+{{- end }}
+{{- end }}
+
+{{- /* The whole KubeSchedulerConfiguration. What the values say goes first.
+Schedulers for the same pods must share a Lease, and those for different pods must not. */ -}}
 {{- define "config" -}}
-{{- $lease := dict "leaderElect" true "resourceName" (.Values.lease | default .Release.Name) "resourceNamespace" .Release.Namespace -}}
+{{- $replacement := ne (include "tightfit.isReplacement" .) "" -}}
+{{- $given := .Values.config.leaderElection | default dict -}}
+{{- $name := coalesce $given.resourceName .Values.lease (ternary "kube-scheduler" .Release.Name $replacement) -}}
+{{- $namespace := $given.resourceNamespace | default (ternary "kube-system" .Release.Namespace (and $replacement (eq $name "kube-scheduler"))) -}}
+{{- if and (not $replacement) (eq $name "kube-scheduler") (eq $namespace "kube-system") -}}
+{{- fail "lease: kube-system/kube-scheduler belongs to the cluster's scheduler, but no profile is named default-scheduler; choose another lease" -}}
+{{- end -}}
+{{- $lease := dict "leaderElect" true "resourceName" $name "resourceNamespace" $namespace -}}
 {{- merge (deepCopy .Values.config) (dict "apiVersion" "kubescheduler.config.k8s.io/v1" "kind" "KubeSchedulerConfiguration" "leaderElection" $lease) | toYaml }}
 {{- end }}

@@ -1,4 +1,5 @@
-# The permissions of kube-scheduler, from the cluster's own roles, and a Lease with our own name.
+{{- $lease := (include "config" . | fromYaml).leaderElection -}}
+# The permissions of kube-scheduler, from the cluster's own roles, and one for the Lease.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -38,19 +39,19 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
   name: {{ .Release.Name }}-lease
-  namespace: {{ .Release.Namespace }}
+  namespace: {{ $lease.resourceNamespace }}
 rules:
   # system:kube-scheduler may create Leases, but use only the one named kube-scheduler.
   - apiGroups: [coordination.k8s.io]
     resources: [leases]
-    resourceNames: [{{ .Values.lease | default .Release.Name }}]
+    resourceNames: [{{ $lease.resourceName }}]
     verbs: [get, update, list, watch]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
   name: {{ .Release.Name }}-lease
-  namespace: {{ .Release.Namespace }}
+  namespace: {{ $lease.resourceNamespace }}
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
