@@ -46,7 +46,7 @@ func TestDeployment(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := start(t, ours, fmt.Sprintf("%sclientConnection: {kubeconfig: %q}\n", config, kubeconfigOfAccount(t)))
+	s := start(t, ours, fmt.Sprintf("%sclientConnection: {kubeconfig: %q}\n", config, kubeconfigOfAccount(t, system)))
 	inOrder(t, []*v1.Node{node("only", quantities("cpu", "4", "memory", "8Gi"))}, createNode)
 	p := pod("chosen", quantities("cpu", "1"))
 	p.Spec.SchedulerName = "tightfit"
@@ -79,7 +79,10 @@ func applyObjects(t *testing.T, file string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	objects, err := dynamic.NewForConfig(plane.RestConfig())
+	admin, err := clientcmd.BuildConfigFromFlags("", kubeconfig)
+	must(t, err)
+	admin.QPS = -1
+	objects, err := dynamic.NewForConfig(admin)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -102,17 +105,22 @@ func applyObjects(t *testing.T, file string) {
 }
 
 // kubeconfigOfAccount is a file that authenticates as the Deployment's service account.
-func kubeconfigOfAccount(t *testing.T) string {
+func kubeconfigOfAccount(t *testing.T, namespace string) string {
 	t.Helper()
-	token, err := client.CoreV1().ServiceAccounts(system).CreateToken(t.Context(), account, &authenticationv1.TokenRequest{}, metav1.CreateOptions{})
+	token, err := client.CoreV1().ServiceAccounts(namespace).CreateToken(t.Context(), account, &authenticationv1.TokenRequest{}, metav1.CreateOptions{})
 	if err != nil {
 		t.Fatal(err)
 	}
-	config, admin := api.NewConfig(), plane.RestConfig()
-	config.Clusters["test"] = &api.Cluster{Server: admin.Host, CertificateAuthorityData: admin.CAData}
-	config.AuthInfos["test"] = &api.AuthInfo{Token: token.Status.Token}
-	config.Contexts["test"] = &api.Context{Cluster: "test", AuthInfo: "test"}
-	config.CurrentContext = "test"
+	return changedKubeconfig(t, func(_ *api.Cluster, user *api.AuthInfo) { *user = api.AuthInfo{Token: token.Status.Token} })
+}
+
+// changedKubeconfig is a changed copy of the administrator's.
+func changedKubeconfig(t *testing.T, change func(*api.Cluster, *api.AuthInfo)) string {
+	t.Helper()
+	config, err := clientcmd.LoadFromFile(kubeconfig)
+	must(t, err)
+	current := config.Contexts[config.CurrentContext]
+	change(config.Clusters[current.Cluster], config.AuthInfos[current.AuthInfo])
 	file := filepath.Join(t.TempDir(), "kubeconfig")
 	if err := clientcmd.WriteToFile(*config, file); err != nil {
 		t.Fatal(err)

@@ -2,7 +2,7 @@
 
 // Package e2e runs schedulers, as the executables that users run, against a real API server.
 //
-// All tests share one control plane and leave it without nodes and pods. They wait for what the
+// Most tests share one control plane and leave it without nodes and pods. They wait for what the
 // schedulers report, never for time to pass.
 package e2e
 
@@ -44,6 +44,9 @@ func TestMain(m *testing.M) {
 func run(m *testing.M) (int, error) {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
+	if minor := os.Getenv(emulatedVariable); minor != "" {
+		return 0, serveEmulated(ctx, minor, os.Args[1])
+	}
 	temp, err := tempdir.Make("tightfit-e2e-")
 	if err != nil {
 		return 1, err

@@ -71,9 +71,14 @@ type scheduler struct {
 // start runs an executable with a configuration and waits until it is ready. It ends with the test.
 func start(t *testing.T, executable, config string, flags ...string) *scheduler {
 	t.Helper()
+	return startWithFlags(t, executable, append([]string{"--config=" + writeFile(t, "scheduler.yaml", config)}, flags...)...)
+}
+
+// startWithFlags is start without a configuration.
+func startWithFlags(t *testing.T, executable string, flags ...string) *scheduler {
+	t.Helper()
 	port := freePort(t)
 	command := exec.Command(executable, append([]string{
-		"--config=" + writeFile(t, "scheduler.yaml", config),
 		"--bind-address=127.0.0.1", "--secure-port=" + strconv.Itoa(port),
 		"--authorization-always-allow-paths=" + strings.Join(servedPaths, ","),
 	}, flags...)...)

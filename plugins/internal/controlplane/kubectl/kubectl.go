@@ -10,7 +10,7 @@ import (
 	"path/filepath"
 )
 
-// Build writes an executable named kubectl into dir and returns its path. It has the commands get, version, cordon,
+// Build writes an executable named kubectl into dir and returns its path. It has the commands get, patch, version, cordon,
 // uncordon and drain. The working directory must be inside this module.
 func Build(ctx context.Context, dir string) (string, error) {
 	path := filepath.Join(dir, "kubectl")

@@ -11,6 +11,7 @@ import (
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 	"k8s.io/kubectl/pkg/cmd/drain"
 	"k8s.io/kubectl/pkg/cmd/get"
+	"k8s.io/kubectl/pkg/cmd/patch"
 	"k8s.io/kubectl/pkg/cmd/util"
 	"k8s.io/kubectl/pkg/cmd/version"
 )
@@ -21,7 +22,7 @@ func main() {
 	flags.AddFlags(root.PersistentFlags())
 	factory := util.NewFactory(util.NewMatchVersionFlags(flags))
 	streams := genericiooptions.IOStreams{In: os.Stdin, Out: os.Stdout, ErrOut: os.Stderr}
-	root.AddCommand(get.NewCmdGet(root.Use, factory, streams), version.NewCmdVersion(factory, streams),
+	root.AddCommand(get.NewCmdGet(root.Use, factory, streams), patch.NewCmdPatch(factory, streams), version.NewCmdVersion(factory, streams),
 		drain.NewCmdCordon(factory, streams), drain.NewCmdUncordon(factory, streams), drain.NewCmdDrain(factory, streams))
 	util.CheckErr(root.Execute())
 }
