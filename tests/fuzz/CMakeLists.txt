@@ -1,11 +1,22 @@
 # SPDX-License-Identifier: Apache-2.0
 # One target per *_fuzz.cpp. With TIGHTFIT_FUZZ (clang) each is a libFuzzer executable, else it is
-# linked with a driver that replays; either way ctest runs it over corpus/<target>.
+# linked with a driver that replays; either way ctest runs it over the named inputs in corpus/<target>
+# and those that the fuzzer has found, in corpus/<target>.tar.gz.
 file(GLOB FUZZ_TARGETS CONFIGURE_DEPENDS *_fuzz.cpp)
 foreach(source ${FUZZ_TARGETS})
   get_filename_component(name ${source} NAME_WE)
   string(REGEX REPLACE "_fuzz$" "" target ${name})
-  set(corpus ${CMAKE_CURRENT_SOURCE_DIR}/corpus/${target})
+  set(named ${CMAKE_CURRENT_SOURCE_DIR}/corpus/${target})
+  set(corpus ${CMAKE_CURRENT_BINARY_DIR}/corpus/${target})
+  file(REMOVE_RECURSE ${corpus})
+  file(MAKE_DIRECTORY ${corpus})
+  if(EXISTS ${named}.tar.gz)
+    file(ARCHIVE_EXTRACT INPUT ${named}.tar.gz DESTINATION ${corpus})
+    set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${named}.tar.gz)
+  endif()
+  if(EXISTS ${named})
+    list(APPEND corpus ${named})
+  endif()
 
   add_executable(${name} ${source})
   tightfit_flags(${name})

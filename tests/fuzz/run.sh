@@ -7,7 +7,7 @@ usage() {
 usage: tests/fuzz/run.sh SECONDS [--until-quiet] [TARGET...]
 
 Fuzzes every target (or those named, as in corpus/) for that long under address and undefined
-sanitizers. Inputs that reach new code are added to corpus/<target>; an input that breaks a
+sanitizers. Inputs that reach new code are added to corpus/<target>.tar.gz; an input that breaks a
 promise is kept in build/fuzz/findings/ and ends the run with status 1.
 
   --until-quiet  at least SECONDS, and until three minutes have brought no new coverage; both are
@@ -100,9 +100,9 @@ findings="build/fuzz/findings"
 mkdir -p "$findings"
 for target in "${targets[@]}"; do
   binary="build/fuzz/tests/fuzz/${target}_fuzz"
-  corpus="$here/corpus/$target"
+  corpus="build/fuzz/tests/fuzz/corpus/$target" # unpacked by CMake
   fresh="$(mktemp -d "build/fuzz/$target.XXXXXX")"
-  mkdir -p "$corpus"
+  if [[ -d "$here/corpus/$target" ]]; then cp -R "$here/corpus/$target" "$corpus/named"; fi
   before="$(find "$corpus" -type f | wc -l)"
   log="build/fuzz/$target.log"
   echo "fuzzing $target for $seconds s${until_quiet:+ and until it is quiet}"
@@ -122,4 +122,7 @@ for target in "${targets[@]}"; do
   "$binary" -merge=1 -use_counters=0 "$corpus" "$fresh" >"$log.merge" 2>&1
   rm -rf "$fresh"
   echo "$target: corpus of $before inputs, now $(find "$corpus" -type f | wc -l)"
+  rm -rf "$corpus/named"
+  tar -C "$corpus" --sort=name --mtime=@0 --owner=0 --group=0 --numeric-owner -c . | gzip -9n >"$corpus.tar.gz"
+  mv "$corpus.tar.gz" "$here/corpus/"
 done
