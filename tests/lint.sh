@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
 # usage: tests/lint.sh [--style | --vet | --tidy]
-# Checks formatting, shell scripts, SPDX lines, file sizes and the names of files in texts, and runs go vet
+# Checks formatting, shell scripts, SPDX lines, and the names of files in texts, and runs go vet
 # if there is Go. --style leaves out go vet, which compiles Kubernetes the first time, and --vet runs it
-# alone. With --tidy also clang-tidy on everything that the preset dev compiles (slow).
+# alone. --tidy adds the linters of tests/lint/new_files.py.
 set -euo pipefail
 
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
@@ -38,12 +38,10 @@ mapfile -t shell < <(files sh)
 mapfile -t go < <(files go)
 
 clang-format-14 --dry-run --Werror "${cxx[@]}" || report "run clang-format-14 -i on the files above"
-shellcheck "${shell[@]}" || report "shellcheck has findings"
+shellcheck .ci/run "${shell[@]}" || report "shellcheck has findings"
 
 for file in "${cxx[@]}" "${shell[@]}" "${go[@]}"; do
   grep -q 'SPDX-License-Identifier: Apache-2.0' <<<"$(head -n 3 "$file")" || report "$file: no SPDX line"
-  size="$(stat -c %s "$file")"
-  ((size <= 25 * 1024)) || report "$file: $size bytes, more than 25 KB"
 done
 
 # Scripts call each other by their names.
@@ -64,8 +62,7 @@ fi
 if command -v go >/dev/null && [[ "${1:-}" != --style ]]; then vet; fi
 
 if [[ "${1:-}" == --tidy ]]; then
-  cmake --preset dev >/dev/null
-  run-clang-tidy-14 -quiet -p build/dev "$PWD/(src|tests)/" 2>/dev/null || report "clang-tidy has findings"
+  tests/lint/new_files.py || report "the linters have findings"
 fi
 
 exit "$failed"

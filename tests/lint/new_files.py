@@ -1,0 +1,124 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: Apache-2.0
+"""usage: tests/lint/new_files.py [FILE...]
+
+Runs clang-tidy, golangci-lint, ruff and mypy on every source file that is not in
+exempt.txt (the files of 002764be), or on the named ones. mypy leaves out tests.
+The last three are installed into the user's cache folder on first use.
+"""
+
+import json
+import os
+import re
+import subprocess
+import sys
+from collections import defaultdict
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[2]
+HERE = ROOT / "tests/lint"
+WORK = ROOT / "build/lint"
+CACHE = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "tightfit"
+GOLANGCI_LINT = "v2.12.2"
+
+
+def passes(*command: str | Path, folder: Path = ROOT) -> bool:
+    done = subprocess.run(command, cwd=folder, capture_output=True, text=True, check=False)
+    if done.returncode != 0:
+        print(done.stdout + done.stderr, flush=True)
+    return done.returncode == 0
+
+
+def new_files() -> list[Path]:
+    command = ["git", "ls-files", "-z", "--cached", "--others", "--exclude-standard"]
+    names = set(subprocess.check_output(command, cwd=ROOT, text=True).split("\0"))
+    names -= set((HERE / "exempt.txt").read_text().splitlines())
+    return sorted(Path(name) for name in names if (ROOT / name).is_file())
+
+
+def lint_python(files: list[Path]) -> bool:
+    tools = CACHE / "python/bin"
+    if not (tools / "pip").exists():
+        subprocess.run([sys.executable, "-m", "venv", tools.parent], check=True)
+    if not passes(tools / "pip", "install", "-r", HERE / "requirements.txt"):
+        return False
+    results = [passes(tools / "ruff", "check", "--no-cache", *files)]
+    # One at a time, because scripts in different folders may have the same name.
+    mypy = ["--strict", "--follow-imports=silent", "--allow-untyped-calls", f"--cache-dir={WORK}/mypy"]
+    results += [passes(tools / "mypy", *mypy, file) for file in files if not file.stem.endswith("_test")]
+    return all(results)
+
+
+def lint_go(files: list[Path]) -> bool:
+    tool = CACHE / f"golangci-lint-{GOLANGCI_LINT}/golangci-lint"
+    if not tool.exists():
+        package = f"github.com/golangci/golangci-lint/v2/cmd/golangci-lint@{GOLANGCI_LINT}"
+        subprocess.run(["go", "install", package], env={**os.environ, "GOBIN": str(tool.parent)}, check=True)
+    packages: dict[Path, set[Path]] = defaultdict(set)
+    for file in files:
+        module = next(folder for folder in (ROOT / file).parents if (folder / "go.mod").exists())
+        packages[module].add(ROOT / file.parent)
+    clean = True
+    report = WORK / "golangci-lint.json"
+    options = ["--issues-exit-code=0", "--path-mode=abs", f"--output.json.path={report}"]
+    for module, folders in packages.items():
+        if not passes(tool, "run", *options, *sorted(folders), folder=module):
+            return False
+        # It reads whole packages, with their exempt files. A type error anywhere hides all other findings.
+        for issue in json.loads(report.read_text())["Issues"] or []:
+            name = issue["Pos"]["Filename"]
+            if issue["FromLinter"] == "typecheck" or any(name.endswith(f"/{file}") for file in files):
+                print(f"{name}:{issue['Pos']['Line']}: {issue['Text']} ({issue['FromLinter']})", flush=True)
+                clean = False
+    return clean
+
+
+def tidy(files: list[Path]) -> bool:
+    """Checks files of one folder as one unit: most of the time goes into the headers that they share."""
+    first = files[0]
+    is_c = first.suffix == ".c"
+    # The static analyzer looks into included sources only if the unit has this name.
+    unit = WORK / f"UnifiedSource-{'-'.join(first.parts)}{'.c' if is_c else '.cpp'}"
+    unit.write_text("".join(f'#include "{ROOT / file}"  // NOLINT\n' for file in files))
+    only = "/(" + "|".join(re.escape(str(file)) for file in files) + ")$"
+    lines = json.dumps([{"name": str(file)} for file in files])
+    flags = ["-std=c99" if is_c else "-std=c++20", '-DTIGHTFIT_TEST_DATA=""', "-DSPDLOG_FMT_EXTERNAL", "-w"]
+    flags += [f"-I{ROOT / folder}" for folder in ("include", "src", "tests")]
+    flags += ["-Xclang", "-analyzer-config", "-Xclang", "mode=shallow,max-nodes=10000"]
+    return passes("clang-tidy-19", "--quiet", f"--header-filter={only}", f"--line-filter={lines}", unit, "--", *flags)
+
+
+def lint_cpp(files: list[Path]) -> bool:
+    units: dict[Path, list[Path]] = defaultdict(list)
+    for file in files:
+        text = (ROOT / file).read_text()
+        alone = file.suffix == ".c" or "int main(" in text or "LLVMFuzzerTestOneInput" in text
+        units[file if alone else file.parent].append(file)
+    with ThreadPoolExecutor(int(os.environ.get("TIGHTFIT_JOBS") or os.cpu_count() or 1)) as pool:
+        results = list(pool.map(tidy, units.values()))
+    return all(results)
+
+
+def main() -> int:
+    named = [Path(name).resolve() for name in sys.argv[1:]]
+    if not all(file.is_file() and file.is_relative_to(ROOT) for file in named):
+        print(__doc__, file=sys.stderr)
+        return 2
+    files = [file.relative_to(ROOT) for file in named] or new_files()
+    WORK.mkdir(parents=True, exist_ok=True)
+    status = 0
+    for language, suffixes, lint in (
+        ("Python", {".py"}, lint_python),
+        ("C and C++", {".c", ".h", ".cpp", ".hpp"}, lint_cpp),
+        ("Go", {".go"}, lint_go),
+    ):
+        if chosen := [file for file in files if file.suffix in suffixes]:
+            clean = lint(chosen)
+            print(f"lint: {language}, {len(chosen)} files: {'clean' if clean else 'FAILED'}", flush=True)
+            status |= not clean
+    return status
+
+
+if __name__ == "__main__":
+    sys.exit(main())
