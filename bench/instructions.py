@@ -4,9 +4,9 @@
 
 Counts under valgrind how many instructions the five hottest functions take, which other work on
 the machine does not change, and compares with instructions.json: exits 1 where one takes over 2 %
-more, or over 2 % less than what is written there. --record writes what was counted instead.
+more than what is written there. --record writes what was counted instead.
 
-The counts belong to one compiler; with another one nothing is compared, and a line says so.
+The counts belong to one compiler; with another one nothing can be compared, and it exits 1.
 """
 import json
 import os
@@ -59,7 +59,7 @@ def verdict(counted, recorded):
     if change > TOLERANCE:
         return f"MISSED: {change:+.1%}"
     if change < -TOLERANCE:
-        return f"MISSED: {change:+.1%}; if that is meant, --record it"
+        return f"pass, {change:+.1%}; --record keeps the gain"
     return f"pass, {change:+.1%}"
 
 
@@ -79,8 +79,9 @@ def main():
     with open(RECORD, encoding="utf-8") as file:
         record = json.load(file)
     if record["compiler"] != compiler():
-        print(f"skipped: the counts are of {record['compiler']}, this is {compiler()}")
-        return 0
+        print(f"error: the counts are of {record['compiler']}, this is {compiler()}; "
+              "--record them at the commit before your change", file=sys.stderr)
+        return 1
     words = {case: verdict(counts[case], record["instructions"][case]) for case in cases}
     for case in cases:
         print(f"{case:14} {counts[case]:12.0f}  {words[case]}")

@@ -170,10 +170,11 @@ func TestScoresInAnyOrder(t *testing.T) {
 		}
 		want := b.cycle(p, all)
 		state := b.preScored(p, all)
-		for range 4 {
+		for seed := range uint64(4) {
 			group.Go(func() {
+				random := rand.New(rand.NewPCG(seed, 1))
 				for range 50 {
-					for _, i := range rand.Perm(len(all)) {
+					for _, i := range random.Perm(len(all)) {
 						got, status := b.ours.Score(t.Context(), state, p, all[i])
 						if !status.IsSuccess() || got != want[i] {
 							t.Errorf("node %d: got %d (%v), want %d", i, got, status, want[i])

@@ -118,3 +118,10 @@ tightfit_status tightfit_kernel_force(const char* name, size_t name_length,
 }
 
 }  // extern "C"
+static_assert(static_cast<int>(tightfit::StatusCode::kOk) == TIGHTFIT_OK);
+static_assert(static_cast<int>(tightfit::StatusCode::kInvalidArgument) ==
+              TIGHTFIT_INVALID_ARGUMENT);
+static_assert(static_cast<int>(tightfit::StatusCode::kInvalidConfig) == TIGHTFIT_INVALID_CONFIG);
+static_assert(static_cast<int>(tightfit::StatusCode::kNotFound) == TIGHTFIT_NOT_FOUND);
+static_assert(static_cast<int>(tightfit::StatusCode::kOutOfMemory) == TIGHTFIT_OUT_OF_MEMORY);
+static_assert(static_cast<int>(tightfit::StatusCode::kInternal) == TIGHTFIT_INTERNAL);

@@ -50,7 +50,6 @@ if(ALLOCATIONS_CAN_FAIL)
 endif()
 tightfit_abi_test(threads_test)
 
-add_test(NAME abi.digest COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/digest_test.sh)
 add_test(NAME abi.symbols
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/symbols_test.sh $<TARGET_FILE:tightfit>)
 

@@ -14,7 +14,7 @@ test="${4:-allocation_failure_test.cpp}"
 
 compare() {
   if ! diff -u --label "$list" --label "$1" <(LC_ALL=C sort "$here/$list") -; then
-    echo "$1 and tests/abi/$list differ: see tests/abi/digest_test.sh for what a change needs" >&2
+    echo "$1 and tests/abi/$list differ: see docs/contributing.md for what a change needs" >&2
     exit 1
   fi
 }

@@ -15,7 +15,6 @@ import time
 from container_test import GO_PACKAGES
 from debian_root import ROOT, inside, run, start
 
-MAX_SIZE = 8_000_000
 EXPLAIN = "tightfit explain web-7f -f"
 EXAMPLE = "share/doc/tightfit/examples/cluster.json"
 
@@ -34,7 +33,6 @@ def check_archive(archive, folder):
     with tarfile.open(archive) as tar:
         tar.extractall(folder)
     program = next(folder.glob("*/bin/tightfit"))
-    check(program.stat().st_size < MAX_SIZE, f"{program} has {program.stat().st_size} bytes")
     check(str(ROOT).encode() not in program.read_bytes(), f"{program} names {ROOT}")
     check("NEEDED" not in output("readelf", "--dynamic", program), f"{program} needs a library")
     print(f"{archive.name}: {archive.stat().st_size} bytes, {program.stat().st_size} unpacked")

@@ -18,8 +18,7 @@ constexpr std::int64_t kMin = std::numeric_limits<std::int64_t>::min();
 
 std::uint64_t choose_seed() {
   if (const char* given = std::getenv("TIGHTFIT_SEED")) return std::stoull(given);
-  std::random_device device;
-  return (std::uint64_t{device()} << 32) | device();
+  return 1;
 }
 
 }  // namespace

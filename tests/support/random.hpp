@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Random input for property tests. The seed is printed; TIGHTFIT_SEED=N repeats a run.
+// Random input for property tests. The seed is printed; TIGHTFIT_SEED=N tries another.
 #pragma once
 
 #include <cstddef>
@@ -13,7 +13,7 @@ namespace tightfit::testing {
 
 class Random {
  public:
-  Random();  // seeds from TIGHTFIT_SEED or the system, and prints the seed
+  Random();  // seeds with TIGHTFIT_SEED or 1, and prints the seed
 
   std::uint64_t seed() const { return seed_; }
 

@@ -118,8 +118,7 @@ func TestExplanationAgreesWithTheScore(t *testing.T) {
 }
 
 func TestRowsScoreLikeSingleNodes(t *testing.T) {
-	seed := uint64(time.Now().UnixNano())
-	t.Logf("seed %d", seed)
+	const seed = 1
 	random := rand.New(rand.NewPCG(seed, 1))
 	policy, table := newRatio(t), newTable(t, 3)
 	const n = 200

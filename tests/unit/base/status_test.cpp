@@ -5,8 +5,6 @@
 
 #include <memory>
 
-#include "tightfit/tightfit.h"
-
 namespace tightfit {
 namespace {
 
@@ -29,15 +27,6 @@ TEST(Result, TakesValuesThatOnlyMove) {
   Result<std::unique_ptr<int>> result = std::make_unique<int>(7);
   const std::unique_ptr<int> moved = std::move(result.value());
   EXPECT_EQ(*moved, 7);
-}
-
-TEST(StatusCode, IsTheAbisStatus) {
-  EXPECT_EQ(static_cast<int>(StatusCode::kOk), TIGHTFIT_OK);
-  EXPECT_EQ(static_cast<int>(StatusCode::kInvalidArgument), TIGHTFIT_INVALID_ARGUMENT);
-  EXPECT_EQ(static_cast<int>(StatusCode::kInvalidConfig), TIGHTFIT_INVALID_CONFIG);
-  EXPECT_EQ(static_cast<int>(StatusCode::kNotFound), TIGHTFIT_NOT_FOUND);
-  EXPECT_EQ(static_cast<int>(StatusCode::kOutOfMemory), TIGHTFIT_OUT_OF_MEMORY);
-  EXPECT_EQ(static_cast<int>(StatusCode::kInternal), TIGHTFIT_INTERNAL);
 }
 
 }  // namespace

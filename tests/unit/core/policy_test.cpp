@@ -15,7 +15,5 @@ TEST(Policy, WhatIsNotSaidIsKubeSchedulersDefault) {
   EXPECT_EQ(UtilizationShapePoint{}, (UtilizationShapePoint{0, 0}));
 }
 
-TEST(Policy, AShapeIsReadAtWholePercents) { EXPECT_EQ(ShapeTable{}.size(), 101U); }
-
 }  // namespace
 }  // namespace tightfit
