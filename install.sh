@@ -43,7 +43,8 @@ while [[ "$#" -gt 0 ]]; do
   esac
   shift
 done
-prefix="$(realpath -m -- "$prefix")"
+[[ "$prefix" == /* ]] || prefix="$PWD/$prefix"
+prefix="$(realpath -m -- "$prefix" 2>/dev/null || echo "$prefix")" # -m is GNU's
 
 # unpack ARCHIVE: checks it if its sum is known, and unpacks it below the prefix.
 unpack() {
@@ -60,7 +61,7 @@ unpack() {
 
 build() {
   cmake --preset release &&
-    cmake --build --preset release --target tightfit_cli --parallel "${TIGHTFIT_JOBS:-$(nproc)}"
+    cmake --build --preset release --target tightfit_cli --parallel "$(setup_jobs)"
 }
 
 build_and_install() {

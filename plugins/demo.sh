@@ -72,14 +72,14 @@ must() { run_logged "$@" || exit 1; }
 build_library() {
   cd "$root" &&
     cmake --preset release -DTIGHTFIT_TESTS=OFF -DTIGHTFIT_CLI=OFF &&
-    cmake --build --preset release --target tightfit --parallel "$(nproc)"
+    cmake --build --preset release --target tightfit --parallel "$(setup_jobs)"
 }
 
 # The part for autoscaling reads objects, which needs more packages.
 build_autoscaling() {
   cd "$root" &&
     cmake --preset release -DTIGHTFIT_TESTS=OFF -DTIGHTFIT_HPA=ON &&
-    cmake --build --preset release --target tightfit_hpa --parallel "$(nproc)"
+    cmake --build --preset release --target tightfit_hpa --parallel "$(setup_jobs)"
 }
 
 build_example() {

@@ -55,11 +55,7 @@ mkdir -p "$out"
 # installing its package would replace this machine's libraries.
 parts="$root/build/release-parts"
 fetch_parts() {
-  mkdir -p "$parts" && cd "$parts" &&
-    /usr/lib/apt/apt-helper download-file \
-      http://deb.debian.org/debian/pool/main/s/simdjson/simdjson_3.0.1.orig.tar.gz simdjson.tar.gz \
-      SHA256:156b1bc5eb0561b2bd166b46d191fd3d95a3e709cc63761477d3b7aec2b6e9ed &&
-    tar -xzf simdjson.tar.gz --strip-components=2 simdjson-3.0.1/singleheader/simdjson.cpp &&
+  setup_simdjson_source "$parts" && cd "$parts" &&
     apt-get download zlib1g-dev:arm64 && dpkg-deb -x zlib1g-dev_*_arm64.deb . && touch complete
 }
 [[ -e "$parts/complete" ]] || run_logged "fetch libraries" "$logs/parts.log" fetch_parts
@@ -86,9 +82,9 @@ archive() {
   local name="tightfit-$version-linux-$2" stage documents=share/doc/tightfit
   stage="$(mktemp -d)"
   cmake --install "build/$1" --component cli --prefix "$stage/$name" &&
-    cp LICENSE build/LICENSE-LIBRARIES /usr/share/common-licenses/LGPL-2.1 "$stage/$name/$documents" &&
+    cp LICENSE NOTICE build/LICENSE-LIBRARIES /usr/share/common-licenses/LGPL-2.1 "$stage/$name/$documents" &&
     pack "$name" "$stage" "$name" &&
-    pack "kubectl-$name" "$stage/$name" bin/tightfit "$documents"/{LICENSE,LICENSE-LIBRARIES,LGPL-2.1} &&
+    pack "kubectl-$name" "$stage/$name" bin/tightfit "$documents"/{LICENSE,NOTICE,LICENSE-LIBRARIES,LGPL-2.1} &&
     rm -r "$stage"
 }
 

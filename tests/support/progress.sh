@@ -4,8 +4,6 @@
 # output in a log file.
 
 progress_child=""
-# Set where another command has the moving line of the terminal.
-progress_beside=""
 
 # Ends the command that run_logged waits for, and everything that it started.
 progress_stop() {
@@ -37,13 +35,13 @@ run_logged() {
   mkdir -p "$(dirname "$log")"
   : >"$log"
   if [[ -t 2 ]]; then clear=$'\r\033[K'; fi
-  if [[ ! -t 2 || -n "$progress_beside" ]]; then printf '%s%s ...\n' "$clear" "$label" >&2; fi
+  if [[ ! -t 2 ]]; then printf '%s%s ...\n' "$clear" "$label" >&2; fi
   # With job control the command leads a process group of its own, which progress_stop can end.
   set -m
   "$@" </dev/null >"$log" 2>&1 &
   progress_child="$!"
   set +m
-  if [[ -t 2 && -z "$progress_beside" ]]; then
+  if [[ -t 2 ]]; then
     while kill -0 "$progress_child" 2>/dev/null; do
       progress_line "${frames:frame++%4:1} $label $(progress_clock $((SECONDS - started)))" "$log"
       sleep 0.3

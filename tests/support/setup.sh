@@ -9,22 +9,27 @@ SETUP_MISSING=3
 SETUP_GO_MINOR=26
 SETUP_GO="go1.26.8"
 
-# Debian package, and the command or file that shows that it (or an equal) is there. A package of
-# another architecture than the machine's is PACKAGE@ARCHITECTURE.
+# Debian package, and what shows that it (or an equal) is there: a command, a file, header/NAME or
+# python/MODULE. A package of another architecture than the machine's is PACKAGE@ARCHITECTURE.
 # shellcheck disable=SC2034 # Used by the scripts that source this one.
 {
-  SETUP_BUILD=(cmake:cmake make:make g++:g++ libyaml-dev:/usr/include/yaml.h
-    nlohmann-json3-dev:/usr/include/nlohmann/json.hpp)
-  SETUP_DESK=(libsimdjson-dev:/usr/include/simdjson.h zlib1g-dev:/usr/include/zlib.h libfmt-dev:/usr/include/fmt/format.h)
-  SETUP_CLI=("${SETUP_DESK[@]}" libcli11-dev:/usr/include/CLI/CLI.hpp libspdlog-dev:/usr/include/spdlog/spdlog.h)
-  SETUP_TESTS=("${SETUP_DESK[@]}" libgtest-dev:/usr/include/gtest/gtest.h libjansson-dev:/usr/include/jansson.h
-    pkg-config:pkg-config clang-format-14:clang-format-14 shellcheck:shellcheck python3:python3 jq:jq
-    python3-jsonschema:/usr/lib/python3/dist-packages/jsonschema ccache:ccache zsh:zsh fish:fish)
+  SETUP_BUILD=(cmake:cmake make:make "g++:${CXX:-c++}" libyaml-dev:header/yaml.h
+    nlohmann-json3-dev:header/nlohmann/json.hpp)
+  SETUP_DESK=(libsimdjson-dev:header/simdjson.h zlib1g-dev:header/zlib.h libfmt-dev:header/fmt/format.h)
+  SETUP_CLI=("${SETUP_DESK[@]}" libcli11-dev:header/CLI/CLI.hpp libspdlog-dev:header/spdlog/spdlog.h)
+  SETUP_TESTS=("${SETUP_DESK[@]}" libgtest-dev:header/gtest/gtest.h libjansson-dev:header/jansson.h
+    pkg-config:pkg-config git:git python3:python3 jq:jq
+    python3-jsonschema:python/jsonschema ccache:ccache)
+  SETUP_STYLE=(clang-format-14:clang-format-14 shellcheck:shellcheck)
+  SETUP_SHELLS=(zsh:zsh fish:fish)
+  SETUP_LINT=(clang-tidy-19:clang-tidy-19 python3-venv:python/ensurepip)
+  SETUP_LIBCXX=(clang-19:clang++-19 libc++-19-dev:/usr/lib/llvm-19/lib/libc++.so
+    libc++abi-19-dev:/usr/lib/llvm-19/lib/libc++abi.so)
   SETUP_EMULATION=(g++-aarch64-linux-gnu:aarch64-linux-gnu-g++ qemu-user:qemu-aarch64
     libyaml-dev@arm64:/usr/lib/aarch64-linux-gnu/libyaml.a
     libgtest-dev@arm64:/usr/lib/aarch64-linux-gnu/libgtest.a
     libjansson-dev@arm64:/usr/lib/aarch64-linux-gnu/libjansson.a)
-  SETUP_BENCH=("${SETUP_DESK[@]}" libbenchmark-dev:/usr/include/benchmark/benchmark.h python3:python3)
+  SETUP_BENCH=("${SETUP_DESK[@]}" libbenchmark-dev:header/benchmark/benchmark.h python3:python3)
   SETUP_COUNTING=(valgrind:valgrind)
   SETUP_PAGES=(chromium:chromium npm:npm)
   SETUP_CONTAINER=(mmdebstrap:mmdebstrap lintian:lintian)
@@ -34,8 +39,23 @@ SETUP_GO="go1.26.8"
 }
 
 setup_present() {
-  if [[ "$1" == /* ]]; then [[ -e "$1" ]]; else command -v "$1" >/dev/null; fi
+  local prefix prefixes
+  case "$1" in
+    /*) [[ -e "$1" ]] ;;
+    header/*)
+      IFS=: read -ra prefixes <<<"/usr:/usr/local:/opt/homebrew:${CMAKE_PREFIX_PATH:-}"
+      for prefix in "${prefixes[@]}"; do
+        if [[ -e "$prefix/include/${1#*/}" ]]; then return 0; fi
+      done
+      "${CXX:-c++}" -x c++ -E - <<<"#include <${1#*/}>" >/dev/null 2>&1
+      ;;
+    python/*) python3 -c "import ${1#*/}" 2>/dev/null || /usr/bin/python3 -c "import ${1#*/}" 2>/dev/null ;;
+    *) command -v "${1%% *}" >/dev/null ;;
+  esac
 }
+
+# How many compilers run at a time.
+setup_jobs() { echo "${TIGHTFIT_JOBS:-$(nproc 2>/dev/null || getconf _NPROCESSORS_ONLN)}"; }
 
 # setup_packages LOG PACKAGE:WITNESS...: installs what is missing, as root or by a sudo that asks
 # for no password; otherwise says what to run and leaves with SETUP_MISSING.
@@ -43,7 +63,7 @@ setup_packages() {
   local log="$1" entry foreign="" missing=() sudo=()
   shift
   for entry in "$@"; do
-    setup_present "${entry#*:}" || missing+=("${entry%%:*}")
+    [[ " ${missing[*]:-} " == *" ${entry%%:*} "* ]] || setup_present "${entry#*:}" || missing+=("${entry%%:*}")
   done
   if [[ "${#missing[@]}" -eq 0 ]]; then return 0; fi
   for entry in "${missing[@]}"; do
@@ -74,6 +94,16 @@ setup_packages() {
   run_logged "apt-get install" "$log" "${sudo[@]}" env DEBIAN_FRONTEND=noninteractive \
     apt-get -q install -y --no-install-recommends "${missing[@]}" || exit "$SETUP_MISSING"
 }
+
+# setup_simdjson_source FOLDER: puts simdjson.cpp of Debian's version there.
+setup_simdjson_source() (
+  mkdir -p "$1" && cd "$1" || exit 1
+  [[ ! -e simdjson.cpp ]] || exit 0
+  /usr/lib/apt/apt-helper download-file \
+    http://deb.debian.org/debian/pool/main/s/simdjson/simdjson_3.0.1.orig.tar.gz simdjson.tar.gz \
+    SHA256:156b1bc5eb0561b2bd166b46d191fd3d95a3e709cc63761477d3b7aec2b6e9ed &&
+    tar -xzf simdjson.tar.gz --strip-components=2 simdjson-3.0.1/singleheader/simdjson.cpp
+)
 
 # setup_compiler_cache ROOT: lets all later builds of CMake share compiled objects through ccache, also
 # those of other presets and clones. CMake looks at these variables when it configures a new build folder.
@@ -144,7 +174,7 @@ setup_fetch_go() (
   mkdir -p "$2" && work="$(mktemp -d "$2/.fetch-XXXXXX")" || exit 1
   trap 'rm -rf "$work"' EXIT
   trap 'exit 1' TERM INT
-  module="golang.org/toolchain@v0.0.1-$SETUP_GO.linux-$("$go" env GOARCH)"
+  module="golang.org/toolchain@v0.0.1-$SETUP_GO.$("$go" env GOOS)-$("$go" env GOARCH)"
   tree="$work/mod/$module"
   cd "$work" &&
     GOFLAGS=-modcacherw GOMODCACHE="$work/mod" "$go" mod download "$module" &&

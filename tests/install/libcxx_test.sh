@@ -1,0 +1,19 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: Apache-2.0
+# Builds the libraries and the command line with clang 19 and libc++, and runs the command line's cases.
+# Without unity builds and precompiled headers, which hide missing includes.
+set -euo pipefail
+
+root="$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)"
+# shellcheck source=tests/support/setup.sh
+source "$root/tests/support/setup.sh"
+cd "$root"
+
+# Debian's simdjson and GoogleTest are built for libstdc++.
+setup_simdjson_source "$root/build/libcxx"
+cmake -S . -B build/libcxx -DCMAKE_C_COMPILER=clang-19 -DCMAKE_CXX_COMPILER=clang++-19 \
+  -DCMAKE_CXX_FLAGS=-stdlib=libc++ -DCMAKE_BUILD_TYPE=Debug -DCMAKE_CXX_FLAGS_DEBUG=-O0 \
+  -DCMAKE_UNITY_BUILD=OFF -DCMAKE_DISABLE_PRECOMPILE_HEADERS=ON \
+  -DTIGHTFIT_CLI=ON -DTIGHTFIT_HPA=ON -DTIGHTFIT_SIMDJSON="$root/build/libcxx/simdjson.cpp"
+cmake --build build/libcxx --parallel "$(setup_jobs)"
+python3 tests/cli/run_cases.py build/libcxx/bin tests/cli/cases/*.case

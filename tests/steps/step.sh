@@ -1,0 +1,129 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: Apache-2.0
+# usage: step.sh NAME
+# The commands of one step of steps.cmake, in the environment that tests/run.sh has prepared.
+set -euo pipefail
+
+root="$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)"
+cd "$root"
+
+# build PRESET [TARGET...]
+build() {
+  cmake --preset "$1"
+  cmake --build --preset "$1" --parallel "$TIGHTFIT_JOBS" ${2:+--target} "${@:2}"
+}
+
+# cpp_tests PRESET [CTEST_ARGUMENT...]
+cpp_tests() { ctest --preset "$1" --parallel "$TIGHTFIT_JOBS" "${@:2}"; }
+
+# Never from Go's cache, which does not notice changes of files outside the module. Vet has its own step.
+go_tests() {
+  local digest
+  digest="$(plugins/internal/loader/ldflags.sh)"
+  go test -C plugins -vet=off -count=1 -v -timeout=40m -ldflags "$digest" "$@"
+}
+
+upstream_tests() {
+  local suite
+  for suite in upstream upstreamotherpods upstreamhpa; do "plugins/test/$suite/run.sh" "$@"; done
+}
+
+# These start hundreds of processes or read huge files, so they get the optimized program.
+long_cli_tests='hostile|bounds|memory|validate_tables'
+
+long_end_to_end='^Test(SchedulerOfAnotherModule|StepsOfThePage|KilledLeaderIsReplaced|KilledSchedulerLosesNothing'
+long_end_to_end+='|RestartedAPIServer|NodesFailWhilePodsWait|HostileRequests|MemoryOfManyNodes|CompareJob)$'
+
+run() {
+  local name packages version
+  case "$1" in
+    core)
+      build dev golden_scorer documented_scores_test golden_test
+      cpp_tests dev -R '^golden_scorer\.|^abi\.(documented_scores|golden)_test$'
+      ;;
+    style) tests/lint.sh --style ;;
+    vet) tests/lint.sh --vet ;;
+    lint) tests/lint/new_files.py ;;
+    build) build release tightfit tightfit_hpa tightfit_cli quantity_reader decisions ;;
+    cpp)
+      build dev
+      cpp_tests dev -E "^cli\.($long_cli_tests)\$"
+      ;;
+    limits) for name in ${long_cli_tests//|/ }; do python3 "tests/cli/${name}_test.py" build/release/bin; done ;;
+    go)
+      packages="$(go list ./plugins/... | grep -vE '/test/(e2e|differential|api|vectors)')"
+      # shellcheck disable=SC2086 # Import paths have no blanks.
+      go_tests $packages
+      ;;
+    api) go test -vet=off -count=1 -v ./plugins/test/api ;;
+    e2e) go_tests -skip "$long_end_to_end" ./test/e2e/... ;;
+    e2e-long) go_tests -run "$long_end_to_end" ./test/e2e/... ;;
+    differential) go_tests ./test/differential/... ;;
+    upstream) upstream_tests ;;
+    mutation) upstream_tests --mutate ;;
+    helm) go test -C tests/helm -vet=off -count=1 -v ./... ;;
+    subproject) tests/install/subproject_test.sh ;;
+    docs)
+      version="$(plugins/kubernetes-version.sh)"
+      go build -C plugins -ldflags "-w $version" -o bin/ ./cmd/tightfit-scheduler ./cmd/tightfit-autoscaler
+      python3 -B -m unittest discover -s tests/docs -p '*_test.py'
+      tests/docs/run_docs.py
+      ;;
+    asan)
+      build asan
+      cpp_tests asan -E "^cli\.($long_cli_tests)\$"
+      ;;
+    tsan)
+      build tsan threads_test threads_hpa
+      cpp_tests tsan -R '^abi\.threads_test\.|^threads_hpa\..*Threads$'
+      ;;
+    race)
+      # Kubernetes compiles in a fifth less time if nothing is inlined.
+      go_tests -race -gcflags='k8s.io/...=-dwarf=false -l' ./autoscaler/... ./cycle/... \
+        ./internal/capi/... ./internal/engine/... ./otherpods/... ./tightfit/...
+      ;;
+    minors) bash plugins/test/minors.sh ;;
+    kernels)
+      go_tests -tags=tightfit_archive -run '^TestScoresEqualUpstream$' ./test/differential -tightfit.comparisons=300000
+      plugins/test/differential/run.sh --every-kernel --scores 300000 \
+        --decisions 0 --own 0 --otherpods 0 --native 0 --loader 0 --quantities 0
+      ;;
+    gcstress) go_tests -tags=tightfit_gcstress ./internal/capi/... ./tightfit/... ;;
+    vectors) plugins/test/vectors/check.sh ;;
+    clang) tests/install/libcxx_test.sh ;;
+    shared)
+      build shared
+      cpp_tests shared
+      ;;
+    install)
+      tests/docs/build_commands.py
+      tests/install/cli_test.sh
+      tests/install/install_test.sh
+      ;;
+    instructions) bench/instructions.py ;;
+    emulation) tests/emulated.sh ;;
+    pages) tests/page/run.sh ;;
+    container) tests/install/container_test.py ;;
+    release) tests/install/release_test.py ;;
+    demo) tests/demo/demo_test.sh ;;
+    *)
+      echo "error: step.sh has no command for the step $1" >&2
+      exit 2
+      ;;
+  esac
+}
+
+log="$root/build/logs/tests/$1.log"
+# Not as a condition, where bash would ignore -e in everything that the step calls.
+set +e
+(
+  set -e
+  run "$1"
+) </dev/null >"$log" 2>&1
+status="$?"
+if [[ "$status" -ne 0 ]]; then
+  grep -E '^ *--- FAIL|\*\*\*(Failed|Timeout|Exception)' "$log" | head -n 20
+  tail -n 40 "$log"
+  echo "whole log: $log"
+fi
+exit "$status"

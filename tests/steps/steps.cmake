@@ -1,0 +1,52 @@
+# SPDX-License-Identifier: Apache-2.0
+# The steps of tests/run.sh and their order, read by CTest. step.sh has their commands.
+
+# step(NAME SET DESCRIPTION [NEEDS STEP...] [AFTER STEP...] [BUILDS FOLDER...]), on one line.
+#   SET     default: runs without arguments; ci: .ci/run adds it; all: only --all adds it
+#   NEEDS   steps that are added to the run and must pass first
+#   AFTER   steps that come first if they run at all
+#   BUILDS  folders of build/ that no other step may build in at the same time
+# Among the steps that are ready, the one listed first starts first.
+set(priority 1000)
+macro(step name set description)
+  cmake_parse_arguments(step "" "" "NEEDS;AFTER;BUILDS" ${ARGN})
+  math(EXPR priority "${priority} - 1")
+  add_test(${name} "${CMAKE_CURRENT_LIST_DIR}/step.sh" ${name})
+  set_tests_properties(${name} PROPERTIES COST ${priority} FIXTURES_SETUP ${name}
+    FIXTURES_REQUIRED "${step_NEEDS}" DEPENDS "${step_AFTER}" RESOURCE_LOCK "${step_BUILDS}")
+endmacro()
+
+# Steps in Go come after vet, so that Kubernetes is not compiled twice at the same time.
+step(core default "documented scores and recorded vectors; needs no Go" BUILDS dev)
+step(vet default "go vet, which compiles Kubernetes")
+step(style default "formatting, shell scripts, names of files in texts")
+step(build default "the optimized libraries and command line" AFTER core style BUILDS release)
+step(e2e default "scheduler, autoscaler and drain on a control plane" NEEDS build AFTER vet)
+step(cpp default "C++ and command line: unit, golden, ABI, fuzz replay" AFTER core BUILDS dev)
+step(go default "unit tests in Go" NEEDS build AFTER vet)
+step(api default "exported Go names of the releases (apidiff)" AFTER vet)
+step(differential default "random input, against upstream's code" NEEDS build AFTER vet)
+step(upstream default "upstream's own tests, with our plugins" NEEDS build AFTER vet)
+step(helm default "the chart" AFTER vet)
+step(limits default "huge and hostile input to the command line" NEEDS build)
+step(subproject default "the library in a C project, by FetchContent")
+step(docs default "the commands that the pages show" NEEDS build core AFTER vet cpp BUILDS release)
+step(race ci "Go tests under the race detector" NEEDS build)
+step(asan ci "C++ tests under address and undefined sanitizers")
+step(lint ci "clang-tidy, golangci-lint, ruff, mypy on new files" AFTER vet)
+step(tsan ci "C++ tests with threads, under the thread sanitizer")
+step(minors all "the plugin with other minors of Kubernetes" NEEDS build AFTER vet)
+step(e2e-long all "failures, and schedulers built in another module" NEEDS build AFTER vet)
+step(mutation all "upstream's tests must notice planted faults" NEEDS build AFTER vet upstream)
+step(kernels all "random scores by each kernel and by CMake's library" NEEDS build AFTER vet)
+step(gcstress all "Go tests with forced garbage collection" NEEDS build AFTER vet)
+step(vectors all "the generators of the recorded vectors" AFTER vet)
+step(clang all "clang 19, libc++, no unity build or precompiled header")
+step(shared all "the shared libraries" BUILDS shared)
+step(install all "install.sh, find_package and pkg-config" AFTER build BUILDS release shared)
+step(instructions all "counted instructions of the hottest functions" AFTER build BUILDS release)
+step(emulation all "arm64 and older x86-64, under qemu" AFTER build BUILDS release)
+step(pages all "HTML and SVG in a browser" NEEDS build)
+step(container all "the steps of the container image" AFTER vet)
+step(release all "a release, installed in a clean Debian")
+step(demo all "plugins/demo.sh" AFTER build vet BUILDS release)
