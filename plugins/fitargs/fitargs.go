@@ -14,9 +14,9 @@ import (
 	configv1 "k8s.io/kube-scheduler/config/v1"
 	"k8s.io/kubernetes/pkg/scheduler/apis/config"
 	"k8s.io/kubernetes/pkg/scheduler/apis/config/scheme"
-	"k8s.io/kubernetes/pkg/scheduler/apis/config/validation"
 
 	"tightfit.dev/plugins/internal/capi"
+	"tightfit.dev/plugins/internal/pluginargs"
 	"tightfit.dev/plugins/internal/release"
 )
 
@@ -78,7 +78,7 @@ func loadStrategies(object runtime.Object) (*Loaded, error) {
 	if err != nil {
 		return nil, fmt.Errorf("arguments: %w", err)
 	}
-	if err := validation.ValidateNodeResourcesFitArgs(nil, args); err != nil {
+	if err := pluginargs.ValidateFit(nil, args); err != nil {
 		return nil, err
 	}
 	loaded := &Loaded{Strategy: Strategy{Args: args, Upstreams: true}}

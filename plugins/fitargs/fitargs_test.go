@@ -16,6 +16,7 @@ import (
 	"k8s.io/kubernetes/pkg/scheduler/apis/config"
 
 	"tightfit.dev/plugins/internal/capi/handletest"
+	"tightfit.dev/plugins/internal/release"
 )
 
 func TestMain(m *testing.M) {
@@ -147,6 +148,9 @@ func TestRawErrorsNameTheField(t *testing.T) {
 		{"other version", `{"apiVersion":"kubescheduler.config.k8s.io/v1beta3"}`, "v1beta3"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
+			if release.Minor == "1.35" && strings.HasPrefix(test.field, "requestedToCapacityRatio") {
+				test.field = "scoringStrategy.shape"
+			}
 			_, err := load(t, raw(test.text))
 			if err == nil || !strings.Contains(err.Error(), test.field) {
 				t.Errorf("got %v, want %q in it", err, test.field)

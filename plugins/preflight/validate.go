@@ -22,6 +22,7 @@ import (
 	"k8s.io/kubernetes/pkg/scheduler/framework/plugins/names"
 
 	"tightfit.dev/plugins/fitargs"
+	"tightfit.dev/plugins/internal/pluginargs"
 	"tightfit.dev/plugins/tightfit"
 )
 
@@ -133,7 +134,7 @@ func checkArguments(entry configv1.PluginConfig, path *field.Path) (invalid erro
 	if err != nil {
 		return nil, reflect.TypeFor[configv1.NodeResourcesFitArgs](), err
 	}
-	return validation.ValidateNodeResourcesFitArgs(path, args), nil, nil
+	return pluginargs.ValidateFit(path, args), nil, nil
 }
 
 // object is what the plugin's factory would get.

@@ -6,8 +6,8 @@ usage() {
   cat <<'TEXT'
 usage: bash plugins/test/minors.sh [--bindings] [MINOR...]
 
-Builds the scheduler and the autoscaler against other minors of Kubernetes and tests them there: unit
-tests, upstream's own tests of that minor, and a share of the differential tests. Without
+Builds the scheduler and (from 1.36 on) the autoscaler against other minors of Kubernetes
+and tests them there: unit tests, upstream's own tests of that minor, and a share of the differential tests. Without
 MINOR against each that has a module file (plugins/kubernetes-MINOR.mod).
 
   --bindings  adds the end-to-end test of the bindings, with the API server of that minor
@@ -62,7 +62,9 @@ test_minor() {
     return 1
   fi
   # Our packages that it and the autoscaler consist of, and the library's reader.
-  packages="$(go list -deps ./cmd/tightfit-scheduler ./cmd/tightfit-autoscaler ./internal/loader | grep '^tightfit\.dev/plugins/')"
+  local roots=(./cmd/tightfit-scheduler ./internal/loader)
+  if [[ "$1" != 1.35 ]]; then roots+=(./cmd/tightfit-autoscaler); fi
+  packages="$(go list -deps "${roots[@]}" | grep '^tightfit\.dev/plugins/')"
   mapfile -t packages <<<"$packages"
   go test -count=1 -v -ldflags "$ldflags" "${packages[@]}"
   test/differential/run.sh --decisions 12000 --own 0 --native 12000 --otherpods 6000 --scores 300000 --loader 3000 --quantities 30000

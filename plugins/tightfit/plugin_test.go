@@ -3,6 +3,7 @@
 package tightfit
 
 import (
+	"reflect"
 	"strings"
 	"sync"
 	"testing"
@@ -11,6 +12,8 @@ import (
 	resourceapi "k8s.io/api/resource/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
+	utilfeature "k8s.io/apiserver/pkg/util/feature"
+	featuregatetesting "k8s.io/component-base/featuregate/testing"
 	fwk "k8s.io/kube-scheduler/framework"
 	"k8s.io/kubernetes/pkg/scheduler/apis/config"
 	"k8s.io/kubernetes/pkg/scheduler/framework"
@@ -118,6 +121,7 @@ func TestNoResources(t *testing.T) {
 }
 
 func TestResourceOfADeviceClassGoesToUpstream(t *testing.T) {
+	featuregatetesting.SetFeatureGateDuringTest(t, utilfeature.DefaultFeatureGate, "DRAExtendedResource", true) // off in 1.35
 	b := newBench(t, args(config.LeastAllocated, "cpu", "dra.example.com/gpu"), nil, nodes(40))
 	p := st.MakePod().Name("a").UID("a").Req(map[v1.ResourceName]string{"cpu": "1", "dra.example.com/gpu": "1"}).Obj()
 	without := b.cycle(p, b.nodes())
@@ -200,7 +204,7 @@ func TestNoOtherExtensionPoint(t *testing.T) {
 		"PreFilter":        is[fwk.PreFilterPlugin](p),
 		"Filter":           is[fwk.FilterPlugin](p),
 		"EnqueueExtension": is[fwk.EnqueueExtensions](p),
-		"PlacementScore":   is[fwk.PlacementScorePlugin](p),
+		"PlacementScore":   reflect.ValueOf(p).MethodByName("ScorePlacement").IsValid(), // 1.35 lacks the interface
 		"Reserve":          is[fwk.ReservePlugin](p),
 	} {
 		if implemented {

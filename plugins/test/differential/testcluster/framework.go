@@ -26,6 +26,8 @@ import (
 // DRA is a cluster's dynamic resource allocation: extended resources, their device classes, and the resource
 // slices of the nodes with such devices.
 type DRA struct {
+	fwk.SharedDRAManager // nil, for the methods that only some minors have
+
 	Classes map[v1.ResourceName]*resourceapi.DeviceClass
 	Slices  []*resourceapi.ResourceSlice
 }
@@ -34,7 +36,6 @@ func (d *DRA) ResourceClaims() fwk.ResourceClaimTracker     { return noClaims{} 
 func (d *DRA) ResourceSlices() fwk.ResourceSliceLister      { return d }
 func (d *DRA) DeviceClasses() fwk.DeviceClassLister         { return nil }
 func (d *DRA) DeviceClassResolver() fwk.DeviceClassResolver { return d }
-func (d *DRA) PodGroups() fwk.PodGroupLister                { return nil } // called up to 1.36
 
 func (d *DRA) GetDeviceClass(name v1.ResourceName) *resourceapi.DeviceClass { return d.Classes[name] }
 

@@ -11,7 +11,6 @@ import (
 	"k8s.io/client-go/informers"
 	fwk "k8s.io/kube-scheduler/framework"
 	"k8s.io/kubernetes/pkg/scheduler/apis/config"
-	"k8s.io/kubernetes/pkg/scheduler/apis/config/validation"
 	"k8s.io/kubernetes/pkg/scheduler/framework/plugins"
 	"k8s.io/kubernetes/pkg/scheduler/framework/plugins/defaultbinder"
 	"k8s.io/kubernetes/pkg/scheduler/framework/plugins/defaultpreemption"
@@ -35,6 +34,7 @@ import (
 	"k8s.io/kubernetes/pkg/scheduler/framework/plugins/volumezone"
 	frameworkruntime "k8s.io/kubernetes/pkg/scheduler/framework/runtime"
 
+	"tightfit.dev/plugins/internal/pluginargs"
 	"tightfit.dev/plugins/tightfit"
 )
 
@@ -76,7 +76,7 @@ func newFit(_ context.Context, args runtime.Object, _ fwk.Handle) (fwk.Plugin, e
 	if !ok {
 		return nil, fmt.Errorf("want NodeResourcesFitArgs, got %T", args)
 	}
-	if err := validation.ValidateNodeResourcesFitArgs(nil, fitArgs); err != nil {
+	if err := pluginargs.ValidateFit(nil, fitArgs); err != nil {
 		return nil, err
 	}
 	// Arguments without defaults may lack them. Then kube-scheduler starts, and fails with every pod.

@@ -4,6 +4,7 @@ package randomscene
 
 import (
 	"fmt"
+	"reflect"
 
 	v1 "k8s.io/api/core/v1"
 	storagev1 "k8s.io/api/storage/v1"
@@ -44,7 +45,7 @@ func (r *random) storage() {
 		}
 	}
 	r.scene.CSIDrivers = []*storagev1.CSIDriver{
-		{ObjectMeta: metav1.ObjectMeta{Name: cloudDriver}, Spec: storagev1.CSIDriverSpec{PreventPodSchedulingIfMissing: ptr.To(r.chance(50))}},
+		{ObjectMeta: metav1.ObjectMeta{Name: cloudDriver}, Spec: driverSpec(r.chance(50))},
 		{ObjectMeta: metav1.ObjectMeta{Name: lvmDriver}, Spec: storagev1.CSIDriverSpec{StorageCapacity: ptr.To(r.chance(80))}},
 	}
 	for zone := range 5 {
@@ -220,4 +221,12 @@ func (r *random) ownClaims(pod *v1.Pod) {
 			r.claim(pod.Namespace, pod.Name+"-scratch").OwnerReferences = []metav1.OwnerReference{owner}
 		}
 	}
+}
+
+// driverSpec sets its field by name, because Kubernetes 1.35 lacks it.
+func driverSpec(required bool) (spec storagev1.CSIDriverSpec) {
+	if field := reflect.ValueOf(&spec).Elem().FieldByName("PreventPodSchedulingIfMissing"); field.IsValid() {
+		field.Set(reflect.ValueOf(&required))
+	}
+	return spec
 }

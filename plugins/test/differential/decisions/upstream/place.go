@@ -106,7 +106,7 @@ func (r *run) place() (string, error) {
 		return "", err
 	}
 	profile := r.scheduler.Profiles[info.Pod.Spec.SchedulerName]
-	result, err := r.scheduler.SchedulePod(r.ctx, profile, framework.NewCycleState(), info)
+	result, err := r.scheduler.SchedulePod(r.ctx, profile, framework.NewCycleState(), toSchedule(info))
 	var fit *framework.FitError
 	if errors.As(err, &fit) {
 		return "", nil

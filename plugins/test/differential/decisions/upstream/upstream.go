@@ -102,7 +102,7 @@ func start(ctx context.Context, s *scene.Scene, replacements ...Replacement) (*r
 	factory := newInformerFactory(client)
 	clock := testclock.NewFakeClock(time.Now())
 	r := &run{ctx: ctx}
-	recorder := func(string) events.EventRecorderLogger { return &events.FakeRecorder{} }
+	recorder := func(string) eventRecorder { return &events.FakeRecorder{} }
 	r.scheduler, err = scheduler.New(ctx, client, factory, nil, recorder,
 		scheduler.WithProfiles(profiles...), scheduler.WithPercentageOfNodesToScore(percentage),
 		scheduler.WithParallelism(1), scheduler.WithClock(clock), scheduler.WithFrameworkOutOfTreeRegistry(registry))
@@ -163,7 +163,7 @@ func (r *run) fill(s *scene.Scene, factory informers.SharedInformerFactory, cloc
 			err = r.scheduler.Cache.AddPod(logger, stored)
 		case r.scheduler.Profiles.HandlesSchedulerName(stored.Spec.SchedulerName):
 			err = core.Pods().Informer().GetIndexer().Add(stored) // or it would not be nominated
-			r.scheduler.SchedulingQueue.Add(r.ctx, stored)
+			r.enqueue(stored)
 			clock.Step(time.Second)
 		}
 		if err != nil {
@@ -199,7 +199,7 @@ func (r *run) turn() (next decision.Decision, random bool, err error) {
 	r.recorder = newRecorder(r.scheduler.Profiles[pod.Spec.SchedulerName])
 	state := framework.NewCycleState()
 	startIndex := r.startIndex()
-	result, failure := r.scheduler.SchedulePod(r.ctx, r.recorder, state, info)
+	result, failure := r.scheduler.SchedulePod(r.ctx, r.recorder, state, toSchedule(info))
 	next = r.decision(pod, result, failure)
 	next.Start, next.Next = startIndex, r.startIndex()
 	var fit *framework.FitError
