@@ -122,6 +122,9 @@ func policyDifference(text []byte, profiles []testconfig.Profile) string {
 			return fmt.Sprintf("profile %q, which kube-scheduler takes: %v", profile.Name, err)
 		}
 		args.TypeMeta, profile.Args.TypeMeta = metav1.TypeMeta{}, metav1.TypeMeta{}
+		if scoring := profile.Args.ScoringStrategy; scoring.Type != config.RequestedToCapacityRatio {
+			scoring.RequestedToCapacityRatio = nil // 1.35 accepts and ignores it; a policy does not keep it
+		}
 		if !equality.Semantic.DeepEqual(args, profile.Args) {
 			return fmt.Sprintf("profile %q: %s", profile.Name, diff.Diff(args, profile.Args))
 		}

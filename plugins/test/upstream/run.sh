@@ -24,7 +24,7 @@ cp "$here/testdata/scorers.go" a/
 
 cp "$here/testdata/plugin_test.go" b/
 sed -i 's/\bNewFit(/newTightFit(/' b/least_allocated_test.go b/most_allocated_test.go b/requested_to_capacity_ratio_test.go
-sed -i '/^func testFitScore(/,/^}/s/\bNewFit(/newTightFit(/' b/fit_test.go
+sed -i '/^func [tT]estFitScore(/,/^}/s/\bNewFit(/newTightFit(/' b/fit_test.go
 for file in least_allocated most_allocated requested_to_capacity_ratio fit; do
   grep -q 'newTightFit(' "b/${file}_test.go" || { echo "run.sh: ${file}_test.go does not call NewFit any more" >&2; exit 1; }
 done

@@ -87,6 +87,8 @@ void NodeFilters::prepare() {
     std::sort(only_->begin(), only_->end());
   }
   for (const Plugin plugin : profile.filter) {
+    // With its feature gate off it accepts every node, even without its PreFilter.
+    if (plugin == Plugin::kNodeDeclaredFeatures && profile.semantics < Semantics::k136) continue;
     FilterPlan& plan = plans[static_cast<std::size_t>(plugin)];
     if (!contains(profile.pre_filter, plugin)) {
       if (needs_pre_filter(plugin)) {

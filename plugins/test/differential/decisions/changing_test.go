@@ -26,6 +26,7 @@ import (
 	"tightfit.dev/plugins/test/benchcluster"
 	"tightfit.dev/plugins/test/differential/decisions/randomscene"
 	"tightfit.dev/plugins/test/differential/decisions/upstream"
+	"tightfit.dev/plugins/test/podgroup"
 )
 
 // scoresPerDecision is how many node scores this test compares for each decision of TestOtherPodsCountAsUpstream.
@@ -69,7 +70,7 @@ func TestOtherPodsFollowAChangingCluster(t *testing.T) {
 	t.Logf("%d node scores compared, 0 differences, in %d clusters; %d lists of different scores, %d nodes refused, %d after pods were added or removed, %d cycles of pod groups",
 		seen.scores.Load(), scenes.Load(), seen.prefers.Load(), seen.refused.Load(), seen.changed.Load(), seen.groups.Load())
 	for kind, count := range map[string]*atomic.Int64{"nodes that score differently": &seen.prefers, "refused nodes": &seen.refused, "changed nodes": &seen.changed, "pod groups": &seen.groups} {
-		if count.Load() == 0 {
+		if count.Load() == 0 && (count != &seen.groups || podgroup.Supported()) {
 			t.Errorf("no case of %s", kind)
 		}
 	}
@@ -107,7 +108,7 @@ func follow(seed uint64, seen *seenCounts) error {
 			continue
 		}
 		c := cycle{ours, theirs, pod, nodes, random, seen}
-		if random.IntN(8) == 0 {
+		if random.IntN(8) == 0 && podgroup.Supported() {
 			seen.groups.Add(1)
 			err = cluster.InGroup(func(state fwk.CycleState) error { return c.run(state, state.Clone()) })
 		} else {

@@ -105,7 +105,8 @@ func kindsOf(d decision.Decision, nodes int) []string {
 // missing returns the kinds without a decision, but for those that this release does not have.
 func (c *coverage) missing() []string {
 	return slices.DeleteFunc(slices.Clone(kinds), func(kind string) bool {
-		return c.counter[kind] > 0 || kind == "VolumeBinding prefers" && !utilfeature.DefaultFeatureGate.Enabled(features.StorageCapacityScoring)
+		return c.counter[kind] > 0 || kind == "VolumeBinding prefers" && !utilfeature.DefaultFeatureGate.Enabled(features.StorageCapacityScoring) ||
+			kind == "NodeDeclaredFeatures refuses" && !utilfeature.DefaultFeatureGate.Enabled(features.NodeDeclaredFeatures)
 	})
 }
 

@@ -108,7 +108,7 @@ func (c *Changing) Change() {
 // InGroup does what the cycle of a pod group does: one pod of the group already has a node, but only in the snapshot.
 func (c *Changing) InGroup(try func(fwk.CycleState) error) error {
 	pod := c.Pod()
-	if pod == nil || len(c.nodes) == 0 || !podgroup.Supported() {
+	if pod == nil || len(c.nodes) == 0 {
 		return nil
 	}
 	pod = pod.DeepCopy()
