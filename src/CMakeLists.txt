@@ -166,7 +166,10 @@ if(DESK)
   # Programs that link an archive but read no input need neither simdjson nor zlib.
   set_source_files_properties(kube/byte_source.cpp kube/complete_objects.cpp kube/object_dom.cpp
     kube/object_parts.cpp kube/object_reader.cpp kube/object_stream.cpp kube/snapshot.cpp
-    kube/trace_table.cpp PROPERTIES UNITY_GROUP kube_input)
+    kube/cluster_release.cpp kube/input_gaps.cpp kube/kubectl_errors.cpp kube/left_out_objects.cpp
+    kube/list_ledger.cpp kube/live_cluster.cpp kube/pseudonyms.cpp kube/redaction.cpp
+    kube/stored_record.cpp kube/trace_table.cpp kube/well_known.cpp
+    PROPERTIES UNITY_GROUP kube_input)
   if(NOT TIGHTFIT_HPA)
     set_target_properties(tightfit_hpa PROPERTIES EXCLUDE_FROM_ALL ON)
   endif()

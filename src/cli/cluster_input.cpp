@@ -16,6 +16,7 @@
 #include "cli/text_file.hpp"
 #include "config/embedded_config.hpp"
 #include "explain/request_explanation.hpp"
+#include "kube/input_gaps.hpp"
 #include "lint/lint.hpp"
 #include "report/explain_words.hpp"
 
@@ -73,6 +74,9 @@ void InputOptions::define_source(CLI::App& app, const std::string& otherwise,
              ->allow_extra_args(false)
              ->group(kInput));
   app.add_flag("-R,--recursive", inputs.recursive, "Also read subfolders")->group(kInput);
+  app.add_flag("--assume-complete")
+      ->description("Trust an input that only looks incomplete")
+      ->group(kInput);
   filled(app.add_option("--context", inputs.context, "kubectl's context, for a live cluster")
              ->type_name("NAME")
              ->group(kInput));
@@ -110,18 +114,28 @@ std::optional<Failure> InputOptions::check(bool taken) const {
   return std::nullopt;
 }
 
+void InputOptions::ask_about(Scope about, const std::vector<std::string>& pods) {
+  scope = about;
+  for (const std::string& name : pods) {
+    const std::string front = name.substr(0, name.find('/'));
+    if (front != name && !is_pod_kind(front)) pod_namespace = front;
+  }
+}
+
 SnapshotInputs InputOptions::effective() const {
   SnapshotInputs chosen = inputs;
   if (!all_namespaces) chosen.namespace_name = namespace_name;
   if (!given() && input_is_piped()) chosen.files = {"-"};
+  if (chosen.files.empty() && !pod_namespace.empty()) chosen.namespace_name = pod_namespace;
   return chosen;
 }
 
-Result<Snapshot, Failure> InputOptions::read(Semantics semantics) const {
-  const SnapshotInputs chosen = effective();
+Result<Snapshot, Failure> InputOptions::read(Invocation& invocation) const {
+  SnapshotInputs chosen = effective();
+  chosen.own_release = !invocation.semantics_chosen;
   Snapshot snapshot = [&] {
     ProgressLine line("reading", true, chosen.files.empty() ? kSilentKubectl : "");
-    return read_snapshot(chosen, semantics, line.counter());
+    return read_snapshot(chosen, invocation.semantics, line.counter());
   }();
   if (!snapshot.errors.empty()) {
     Failure failure{ExitCode::kUnreadable, {}};
@@ -134,7 +148,10 @@ Result<Snapshot, Failure> InputOptions::read(Semantics semantics) const {
     return failure;
   }
   for (const Finding& warning : snapshot.warnings) log_warning(to_string(warning));
-  if (!chosen.files.empty()) warn_of_one_namespace(snapshot);
+  RETURN_IF_FAILED(accept_input(snapshot, scope, invocation));
+  if (invocation.input.gaps.empty() && !invocation.assume_complete && !has_all_pods(snapshot)) {
+    warn_of_one_namespace(snapshot);
+  }
   log_info(1, "snapshot nodes=" + std::to_string(snapshot.nodes.size()) +
                   " pods=" + std::to_string(snapshot.pods.size()));
   return snapshot;
@@ -318,10 +335,16 @@ std::optional<Failure> unreadable(const std::vector<Finding>& findings) {
 }
 
 Result<ClusterInput, Failure> read_cluster(const InputOptions& input, const ConfigOptions& config,
-                                           Semantics semantics) {
+                                           Invocation& invocation) {
+  if (const auto query = input.query(config.file == "-"); !query.ok()) return query.status();
+  ASSIGN_OR_RETURN(snapshot, keep_until_exit(input.read(invocation)));
+  return cluster_input(input, config, snapshot, invocation.semantics);
+}
+
+Result<ClusterInput, Failure> cluster_input(const InputOptions& input, const ConfigOptions& config,
+                                            const Snapshot& snapshot, Semantics semantics) {
   ASSIGN_OR_RETURN(query, input.query(config.file == "-"));
   ASSIGN_OR_RETURN(loaded, keep_until_exit(config.load(semantics)));
-  ASSIGN_OR_RETURN(snapshot, keep_until_exit(input.read(semantics)));
   if (snapshot.nodes.empty()) return no_nodes(input.inputs);
   if (config.profile.empty() && !loaded.bare_args) {
     note_idle_profiles(config.file, loaded.profiles, snapshot);

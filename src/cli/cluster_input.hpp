@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "cli/command.hpp"
+#include "cli/input_policy.hpp"
 #include "config/scheduler_config.hpp"
 #include "explain/find_pods.hpp"
 #include "explain/snapshot_cluster.hpp"
@@ -27,6 +28,11 @@ struct InputOptions {
   std::string namespace_name;
   bool all_namespaces = false;
   std::string selector;
+  Scope scope = Scope::kCluster;
+  std::string pod_namespace;  // of a pod that was named as NAMESPACE/NAME
+
+  // Sets the last two. `pods`: the words after the command.
+  void ask_about(Scope about, const std::vector<std::string>& pods = {});
 
   void define(CLI::App& app);
   // Defines only the options for where the objects are. `otherwise`: the default.
@@ -44,8 +50,9 @@ struct InputOptions {
   // Returns an error if options contradict each other. `taken`: the configuration is read from
   // standard input.
   std::optional<Failure> check(bool taken = false) const;
-  // Nodes and pods; warnings go to stderr.
-  Result<Snapshot, Failure> read(Semantics semantics) const;
+  // Nodes and pods; warnings go to stderr. It may change invocation.semantics (see accept_input),
+  // so load configurations afterwards.
+  Result<Snapshot, Failure> read(Invocation& invocation) const;
   // Includes check().
   Result<PodQuery, Failure> query(bool taken = false) const;
 };
@@ -100,7 +107,10 @@ struct ClusterInput {
   PodQuery query;
 };
 Result<ClusterInput, Failure> read_cluster(const InputOptions& input, const ConfigOptions& config,
-                                           Semantics semantics);
+                                           Invocation& invocation);
+// Its second half, for a snapshot that has been read.
+Result<ClusterInput, Failure> cluster_input(const InputOptions& input, const ConfigOptions& config,
+                                            const Snapshot& snapshot, Semantics semantics);
 
 // Logs which profiles of the configuration `name` are not used by any pod, so that they do not
 // affect the answer.

@@ -87,6 +87,11 @@ std::vector<OptionText> option_texts(const CLI::App& app) {
   return texts;
 }
 
+bool has_flag(const CLI::App& app, const std::string& name) {
+  const CLI::Option* const option = app.get_option_no_throw(name);
+  return option != nullptr && option->count() > 0;
+}
+
 std::vector<std::string> choices_of(const CLI::Option& option) {
   // CLI11 appends the descriptions of validators. A list of choices comes from only().
   const std::string type = option.get_type_name();

@@ -11,6 +11,7 @@
 
 #include "base/status.hpp"
 #include "core/semantics.hpp"
+#include "kube/input_record.hpp"
 #include "report/table.hpp"
 
 namespace tightfit {
@@ -58,7 +59,14 @@ using Outcome = Result<ExitCode, Failure>;
 // One run of the program: what all subcommands share.
 struct Invocation {
   std::string program = "tightfit";  // as the user calls it, or "kubectl tightfit"
+  // Unless the user chose them, reading a cluster sets them to those of its release.
   Semantics semantics = kDefaultSemantics;
+  bool semantics_chosen = false;
+  bool assume_complete = false;
+  bool gated = false;  // --fail-on
+  InputRecord input;   // what the answer has to say about its input
+  // Other reasons why the answer is not sure, each without a capital and a full stop.
+  std::vector<std::string> caveats;
   int verbosity = 0;
   bool color = false;   // whether stdout (not stderr) may have colors
   bool unicode = true;  // whether the locale supports Unicode
@@ -116,6 +124,9 @@ struct OptionText {
 
 // The options of `app` itself, in the order of definition; no positional ones.
 std::vector<OptionText> option_texts(const CLI::App& app);
+
+// Whether the command has this option and the user gave it.
+bool has_flag(const CLI::App& app, const std::string& name);
 
 // The choices that only() has set, if any.
 std::vector<std::string> choices_of(const CLI::Option& option);

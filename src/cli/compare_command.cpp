@@ -75,15 +75,15 @@ class CompareCommand final : public Command {
     }
     const auto piped = std::count(files_.begin(), files_.end(), "-");
     if (piped > 1) return Failure{ExitCode::kUsage, {"standard input can be read only once"}};
+    ASSIGN_OR_RETURN(prices, prices_.load());
+    ASSIGN_OR_RETURN(read, scene_.read(invocation, piped > 0, true));
+    const Scene& scene = *read;
     std::vector<Configuration> configurations;
     for (const std::string& file : files_) {
       ASSIGN_OR_RETURN(loaded, load_configuration(file, profile_, invocation.semantics));
       configurations.push_back(std::move(loaded));
       configurations.back().name = short_name(file);
     }
-    ASSIGN_OR_RETURN(prices, prices_.load());
-    ASSIGN_OR_RETURN(read, scene_.read(invocation.semantics, piped > 0, true));
-    const Scene& scene = *read;
 
     ComparisonListing listing;
     listing.style = output_.style(invocation);

@@ -51,14 +51,14 @@ class DrainCommand final : public Command {
   }
 
   Outcome run(Invocation& invocation) override {
-    ASSIGN_OR_RETURN(configuration,
-                     load_configuration(config_.file, config_.profile, invocation.semantics));
     ASSIGN_OR_RETURN(prices, prices_.load());
     SceneInputs inputs;
     inputs.preemption = false;
     inputs.input = input_;
-    ASSIGN_OR_RETURN(read, inputs.read(invocation.semantics, config_.file == "-", false));
+    ASSIGN_OR_RETURN(read, inputs.read(invocation, config_.file == "-", false));
     const Scene& scene = *read;
+    ASSIGN_OR_RETURN(configuration,
+                     load_configuration(config_.file, config_.profile, invocation.semantics));
     std::vector<schedule::NodeId> nodes;
     for (const std::string& named : nodes_) {
       const std::string name = named.substr(named.rfind('/') + 1);  // "node/worker-3", too
@@ -89,7 +89,8 @@ class DrainCommand final : public Command {
     invocation.out = drain_report(scene, drained, listing);
     const bool all = std::all_of(drained.begin(), drained.end(),
                                  [](const DrainedNode& node) { return node.holds.empty(); });
-    return all || nodes_.empty() ? ExitCode::kFine : ExitCode::kFindings;
+    const bool incomplete = withhold_if_incomplete(listing.style.format, invocation);
+    return (all && !incomplete) || nodes_.empty() ? ExitCode::kFine : ExitCode::kFindings;
   }
 
  private:

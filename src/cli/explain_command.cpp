@@ -5,7 +5,10 @@
 #include "cli/command.hpp"
 #include "explain/fit_ranking.hpp"
 #include "explain/pod_answer.hpp"
+#include "explain/status_message.hpp"
+#include "kube/input_gaps.hpp"
 #include "report/explain_report.hpp"
+#include "report/explain_words.hpp"
 
 namespace tightfit::cli {
 namespace {
@@ -52,9 +55,16 @@ class ExplainCommand final : public Command {
   }
 
   Outcome run(Invocation& invocation) override {
-    ASSIGN_OR_RETURN(input, read_cluster(input_, config_, invocation.semantics));
     const std::vector<std::string> names = pod_names(pods_);
     if (names.size() > 1) return Failure{ExitCode::kUsage, {"only one pod can be explained"}};
+    input_.ask_about(Scope::kPlacement, pods_);
+    ASSIGN_OR_RETURN(query, input_.query(config_.file == "-"));
+    ASSIGN_OR_RETURN(snapshot, keep_until_exit(input_.read(invocation)));
+    if (snapshot.nodes.empty() && has_gap(snapshot.record, GapReason::kForbidden)) {
+      ASSIGN_OR_RETURN(own, choose_pod(snapshot, query, names.empty() ? "" : names.front()));
+      return explain_without_nodes(*own, invocation);
+    }
+    ASSIGN_OR_RETURN(input, cluster_input(input_, config_, snapshot, invocation.semantics));
     ASSIGN_OR_RETURN(pod,
                      choose_pod(*input.snapshot, input.query, names.empty() ? "" : names.front()));
     const SnapshotPod& chosen = *pod;
@@ -80,6 +90,26 @@ class ExplainCommand final : public Command {
   }
 
  private:
+  // What somebody can be told who may read their namespace, but no node.
+  Outcome explain_without_nodes(const SnapshotPod& pod, Invocation& invocation) const {
+    std::string state = pod_title(pod) +
+                        (pod.node_name.empty() ? " has no node." : " is on " + pod.node_name + ".");
+    if (const std::string_view message = schedule_message(pod); !message.empty()) {
+      state.append(" Its status says: ").append(message);
+    }
+    const OutputStyle style = output_.style(invocation);
+    if (style.format != OutputFormat::kTable && style.format != OutputFormat::kWide) {
+      return Failure{ExitCode::kUnreadable,
+                     {"-o " + output_.format + " needs the nodes. " + state}};
+    }
+    note_state(pod);
+    warn_of_requests({&pod}, invocation.semantics);
+    invocation.out =
+        wrapped("", state, style.width) + "\n" +
+        requests_detail(explain_requests(pod, invocation.semantics), invocation.semantics, style);
+    return ExitCode::kFine;
+  }
+
   std::vector<std::string> pods_;
   InputOptions input_;
   ConfigOptions config_;

@@ -71,7 +71,7 @@ class HpaExplainCommand final : public Command {
 
   Outcome run(Invocation& invocation) override {
     if (record_.given()) return record_.explain(invocation, inputs_, now_, output_);
-    ASSIGN_OR_RETURN(cluster, inputs_.read(invocation.semantics));
+    ASSIGN_OR_RETURN(cluster, inputs_.read(invocation));
     for (const std::string& target : targets_) {
       const std::string problem = set_target(cluster, target, invocation.semantics);
       if (!problem.empty()) return Failure{ExitCode::kUsage, {"--target: " + problem}};
@@ -168,7 +168,7 @@ class HpaLintCommand final : public Command {
   }
 
   Outcome run(Invocation& invocation) override {
-    ASSIGN_OR_RETURN(cluster, inputs_.read(invocation.semantics));
+    ASSIGN_OR_RETURN(cluster, inputs_.read(invocation));
     const auto findings = hpa::lint(cluster, inputs_.config(invocation.semantics), inputs_.basis());
     const auto files = linted_autoscalers(cluster, findings);
     invocation.out = output_.text(files, invocation, autoscaler_linter());

@@ -20,6 +20,7 @@
 #include "hpa/autoscaler_model.hpp"
 #include "hpa/input/cluster_reader.hpp"
 #include "hpa/input/sync_view.hpp"
+#include "kube/live_cluster.hpp"
 #include "kube/object_stream.hpp"
 
 namespace tightfit::cli {
@@ -220,7 +221,7 @@ void HpaInputs::read_live(const SnapshotInputs& inputs, hpa::ClusterReader& read
   cluster.read_at = std::chrono::duration_cast<std::chrono::milliseconds>(now).count();
 }
 
-Result<hpa::Cluster, Failure> HpaInputs::read(Semantics semantics, bool taken) const {
+Result<hpa::Cluster, Failure> HpaInputs::read(Invocation& invocation, bool taken) const {
   RETURN_IF_FAILED(source_.check());
   const SnapshotInputs inputs = taken ? source_.inputs : source_.effective();
   const std::vector<std::string>& files = inputs.files;
@@ -228,19 +229,19 @@ Result<hpa::Cluster, Failure> HpaInputs::read(Semantics semantics, bool taken) c
     return Failure{ExitCode::kUsage, {"standard input can be read only once"}};
   }
   hpa::Cluster cluster;
+  const Semantics semantics = invocation.semantics;
   const hpa::LoadOptions options{
       .semantics = semantics, .rules = hpa::release_rules(semantics), .past_versions = true};
   hpa::ClusterReader reader(options, cluster);
+  if (!invocation.semantics_chosen) reader.use_own_release();
   reader.set_namespace(source_.all_namespaces ? "" : source_.namespace_name);
   {
     ProgressLine line("reading", true, files.empty() ? kSilentKubectl : "");
     if (files.empty()) read_live(inputs, reader, cluster, line.counter());
-    for_each_input(
-        files, inputs.recursive, cluster.objects.errors,
-        [&](ByteSource& source, const std::string& name) {
-          reader.read(source, name, std::find(files.begin(), files.end(), name) != files.end());
-        },
-        line.counter());
+    if (files.empty() && cluster.objects.errors.empty() && !invocation.semantics_chosen) {
+      read_server_release(inputs, cluster.objects.record);
+    }
+    reader.read_files(files, inputs.recursive, line.counter());
     reader.finish();
   }
   for (const Finding& warning : cluster.objects.warnings) log_warning(to_string(warning));
@@ -255,6 +256,7 @@ Result<hpa::Cluster, Failure> HpaInputs::read(Semantics semantics, bool taken) c
     }
     return failure;
   }
+  RETURN_IF_FAILED(accept_input(cluster.objects, Scope::kObjects, invocation));
   const auto others = std::stable_partition(
       cluster.autoscalers.begin(), cluster.autoscalers.end(), [&](const auto& each) {
         return wanted(each.namespace_name, each.name, each.loaded.spec.scale_target);
@@ -396,8 +398,7 @@ std::vector<std::string> HpaReplayOptions::read_series(const std::string& option
   return problems;
 }
 
-Result<std::unique_ptr<ReplayScene>, Failure> HpaReplayOptions::read(
-    const Invocation& invocation) const {
+Result<std::unique_ptr<ReplayScene>, Failure> HpaReplayOptions::read(Invocation& invocation) const {
   if (model_.start_max < model_.start_min) {
     return Failure{ExitCode::kUsage, {"--start-max must not be less than --start-min"}};
   }
@@ -405,7 +406,7 @@ Result<std::unique_ptr<ReplayScene>, Failure> HpaReplayOptions::read(
     const std::size_t equals = end_of_name(option);
     return (equals == option.npos ? option : option.substr(equals + 1)) == "-";
   });
-  ASSIGN_OR_RETURN(cluster, inputs_.read(invocation.semantics, piped));
+  ASSIGN_OR_RETURN(cluster, inputs_.read(invocation, piped));
   auto scene = std::make_unique<ReplayScene>();
   scene->cluster = std::move(cluster);
   Failure failure{ExitCode::kUnreadable, {}};

@@ -44,7 +44,7 @@ class HpaInputs {
 
   // Reads all files as one cluster, or the live one, and keeps only the selected autoscalers.
   // `taken`: standard input is used for something else.
-  Result<hpa::Cluster, Failure> read(Semantics semantics, bool taken = false) const;
+  Result<hpa::Cluster, Failure> read(Invocation& invocation, bool taken = false) const;
   hpa::ControllerConfig config(Semantics semantics) const;
   std::optional<hpa::UtilizationBasis> basis() const;
   unsigned threads() const { return threads_; }
@@ -95,7 +95,7 @@ class HpaReplayOptions {
   void define(CLI::App& app);
 
   // Logs assumptions.
-  Result<std::unique_ptr<ReplayScene>, Failure> read(const Invocation& invocation) const;
+  Result<std::unique_ptr<ReplayScene>, Failure> read(Invocation& invocation) const;
   const HpaInputs& inputs() const { return inputs_; }
   bool has_series() const { return !series_.empty(); }
   const hpa::ReplayModel& model() const { return model_; }

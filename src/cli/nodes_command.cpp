@@ -48,7 +48,7 @@ class NodesCommand final : public Command {
     const Result<LabelQuery> nodes = LabelQuery::parse(selector_);
     if (!nodes.ok()) return Failure{ExitCode::kUsage, {"--selector: " + nodes.status().message}};
     RETURN_IF_FAILED(input_.check());
-    ASSIGN_OR_RETURN(snapshot, keep_until_exit(input_.read(invocation.semantics)));
+    ASSIGN_OR_RETURN(snapshot, keep_until_exit(input_.read(invocation)));
     if (snapshot.nodes.empty()) return no_nodes(input_.inputs);
     std::vector<NodeUse> uses =
         label_.empty() ? node_uses(snapshot, nodes.value(), invocation.semantics)
@@ -114,7 +114,8 @@ class CapacityCommand final : public Command {
   }
 
   Outcome run(Invocation& invocation) override {
-    ASSIGN_OR_RETURN(input, read_cluster(input_, config_, invocation.semantics));
+    input_.ask_about(Scope::kNewPods);
+    ASSIGN_OR_RETURN(input, read_cluster(input_, config_, invocation));
     std::vector<const SnapshotPod*> pods;
     for (const std::string& name : pod_names(pods_)) {
       ASSIGN_OR_RETURN(pod, choose_pod(*input.snapshot, input.query, name));

@@ -42,18 +42,19 @@ class PlotCommand final : public Command {
     if (names.empty() && !(input_.namespace_name.empty() && input_.selector.empty())) {
       return Failure{ExitCode::kUsage, {"-n and -l need the name of a POD"}};
     }
-    ASSIGN_OR_RETURN(config, config_.load(invocation.semantics));
+    input_.ask_about(Scope::kPlacement, pods_);
 
     Snapshot snapshot;
     const SnapshotPod* pod = nullptr;
     if (!only_curves || (config_.file != "-" && input_comes())) {
-      ASSIGN_OR_RETURN(input, input_.read(invocation.semantics));
+      ASSIGN_OR_RETURN(input, input_.read(invocation));
       snapshot = std::move(input);
       if (!names.empty()) {
         ASSIGN_OR_RETURN(chosen, choose_pod(snapshot, query, names.front()));
         pod = chosen;
       }
     }
+    ASSIGN_OR_RETURN(config, config_.load(invocation.semantics));
     ASSIGN_OR_RETURN(
         found, pod != nullptr ? config_.profile_of(config, *pod) : config_.only_profile(config));
     const schedule::Profile& profile = *found;

@@ -13,6 +13,7 @@
 
 #include "base/names.hpp"
 #include "cli/command.hpp"
+#include "cli/input_policy.hpp"
 #include "cli/log.hpp"
 #include "core/semantics.hpp"
 #include "tightfit/tightfit.h"
@@ -109,7 +110,8 @@ void Program::define_shared_options() {
       0, 10);
   only(app_.add_option("--color", color_, "Colors and styles")->type_name("WHEN")->group(kShared),
        {"auto", "always", "never"});
-  only(app_.add_option("--semantics", semantics_, "Kubernetes release whose rules apply")
+  only(app_.add_option("--semantics", semantics_,
+                       "Kubernetes release whose rules apply. Default: the cluster's")
            ->type_name("RELEASE")
            ->group(kShared),
        {kSemanticsNames.begin(), kSemanticsNames.end()},
@@ -125,6 +127,9 @@ void Program::parse(int argc, const char* const* argv) {
   invocation_.width = stdout_width();
   invocation_.unicode = is_unicode_locale();
   invocation_.semantics = *parse_release(semantics_);
+  invocation_.semantics_chosen = app_.count("--semantics") > 0;
+  invocation_.assume_complete = has_flag(chosen_app(), "--assume-complete");
+  invocation_.gated = has_flag(chosen_app(), "--fail-on");
 }
 
 Command* Program::chosen() const {
@@ -324,7 +329,8 @@ int run_program(Program& program, int argc, const char* const* argv) {
   if (program.chosen() == nullptr) {
     return usage_error(program, "a command is missing");
   }
-  Outcome outcome = program.chosen()->run(program.invocation());
+  Outcome outcome = qualify_outcome(program.chosen()->run(program.invocation()),
+                                    program.chosen_app(), program.invocation());
   if (!outcome.ok()) return fail(outcome.status());
   return finish(program.invocation().out, outcome.value());
 }

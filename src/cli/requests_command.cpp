@@ -43,8 +43,9 @@ class RequestsCommand final : public Command {
     if (!names.empty() && !sort_by_.empty()) {
       return Failure{ExitCode::kUsage, {"--sort-by sorts the list of pods, not a single one"}};
     }
+    input_.ask_about(Scope::kObjects, pods_);
     ASSIGN_OR_RETURN(query, input_.query());
-    ASSIGN_OR_RETURN(snapshot, keep_until_exit(input_.read(invocation.semantics)));
+    ASSIGN_OR_RETURN(snapshot, keep_until_exit(input_.read(invocation)));
     const OutputStyle style = output_.style(invocation);
     if (!names.empty()) {
       ASSIGN_OR_RETURN(pod, choose_pod(snapshot, query, names.front()));

@@ -56,7 +56,8 @@ class ScoreCommand final : public Command {
   }
 
   Outcome run(Invocation& invocation) override {
-    ASSIGN_OR_RETURN(input, read_cluster(input_, config_, invocation.semantics));
+    input_.ask_about(Scope::kPlacement, pods_);
+    ASSIGN_OR_RETURN(input, read_cluster(input_, config_, invocation));
     ASSIGN_OR_RETURN(pods, chosen_pods(input));
     ASSIGN_OR_RETURN(scored, profiles_of(*input.config, pods));
     const OutputStyle style = output_.style(invocation);

@@ -6,7 +6,6 @@
 #include "cli/command.hpp"
 #include "cli/log.hpp"
 #include "cli/simulate_options.hpp"
-#include "kube/object_reader.hpp"
 #include "report/cluster_report.hpp"
 #include "simulate/simulation.hpp"
 
@@ -63,11 +62,11 @@ class SimulateCommand final : public Command {
   }
 
   Outcome run(Invocation& invocation) override {
+    ASSIGN_OR_RETURN(prices, prices_.load());
+    ASSIGN_OR_RETURN(read, scene_.read(invocation, config_.file == "-", from_empty_));
+    const Scene& scene = *read;
     ASSIGN_OR_RETURN(configuration,
                      load_configuration(config_.file, config_.profile, invocation.semantics));
-    ASSIGN_OR_RETURN(prices, prices_.load());
-    ASSIGN_OR_RETURN(read, scene_.read(invocation.semantics, config_.file == "-", from_empty_));
-    const Scene& scene = *read;
     if (output_.format == "svg" && !scene_.trace) {
       return Failure{ExitCode::kUsage, {"-o svg draws what changes over time: it needs --trace"}};
     }
@@ -143,48 +142,6 @@ class SimulateCommand final : public Command {
 };
 
 const Registered<SimulateCommand> kSimulateCommand;
-
-class SnapshotCommand final : public Command {
- public:
-  CommandText text() const override {
-    return {"snapshot",
-            CommandGroup::kPlacement,
-            "Save what scheduling needs to know about a cluster in one small file",
-            "Reads nodes, pods and other objects, and prints only the fields that can change an\n"
-            "answer. Keep or send this file: all commands give the same answers with it as with\n"
-            "the cluster itself.",
-            "# The cluster as it is now.\n"
-            "{tightfit} snapshot > cluster.json\n"
-            "\n"
-            "# To share: without your names, labels and images.\n"
-            "{tightfit} snapshot -f cluster.json --redact > redacted.json\n",
-            ""};
-  }
-
-  void define(CLI::App& app) override {
-    input_.define_source(app, "what is piped in, else the live cluster through kubectl");
-    app.add_flag("--redact", redact_, "Replace names, labels and images with made-up words")
-        ->group("Output");
-  }
-
-  Outcome run(Invocation& invocation) override {
-    Redaction redaction;
-    ObjectParts parts;
-    if (redact_) parts.redaction = &redaction;
-    input_.inputs.parts = &parts;
-    RETURN_IF_FAILED(input_.check());
-    const auto& read = keep_until_exit(input_.read(invocation.semantics));
-    if (!read.ok()) return read.status();
-    invocation.out = parts.list();
-    return ExitCode::kFine;
-  }
-
- private:
-  InputOptions input_;
-  bool redact_ = false;
-};
-
-const Registered<SnapshotCommand> kSnapshotCommand;
 
 }  // namespace
 

@@ -8,6 +8,7 @@
 #include "cli/cluster_input.hpp"
 #include "cli/log.hpp"
 #include "cli/text_file.hpp"
+#include "kube/input_gaps.hpp"
 #include "report/cluster_report.hpp"
 #include "simulate/price_table.hpp"
 
@@ -34,14 +35,16 @@ void SceneInputs::define(CLI::App& app) {
           1, kMostPods);
 }
 
-Result<const Scene*, Failure> SceneInputs::read(Semantics semantics, bool taken, bool from_empty) {
+Result<const Scene*, Failure> SceneInputs::read(Invocation& invocation, bool taken,
+                                                bool from_empty) {
   if (replicas > 0 && manifests.empty()) {
     return Failure{ExitCode::kUsage, {"--replicas needs --pods"}};
   }
   InputOptions all = input;
   all.inputs.manifests = manifests;
+  if (!manifests.empty()) all.scope = Scope::kNewPods;
   RETURN_IF_FAILED(all.check(taken));
-  ASSIGN_OR_RETURN(snapshot, keep_until_exit(all.read(semantics)));
+  ASSIGN_OR_RETURN(snapshot, keep_until_exit(all.read(invocation)));
   if (snapshot.nodes.empty()) return no_nodes(all.inputs);
   SceneOptions options;
   options.from_empty = from_empty;
@@ -67,6 +70,11 @@ Result<const Scene*, Failure> SceneInputs::read(Semantics semantics, bool taken,
   }
   const Scene& scene = keep_until_exit(Scene(snapshot, options));
   warn_of_lost_pods(scene.lost_pods());
+  if (scene.lost_pods() > 0 && invocation.gated && !invocation.assume_complete &&
+      !has_all_pods(snapshot)) {
+    const GapTraits& lost = gap_traits(GapReason::kMissingNodes);
+    add_gap(invocation.input, {lost.reason, std::string(lost.summary), ""});
+  }
   return &scene;
 }
 

@@ -24,7 +24,7 @@ struct SceneInputs {
   void define(CLI::App& app);
   // Also reads the trace. `taken`: a configuration is read from standard input. The scene exists
   // until the process ends.
-  Result<const Scene*, Failure> read(Semantics semantics, bool taken, bool from_empty);
+  Result<const Scene*, Failure> read(Invocation& invocation, bool taken, bool from_empty);
 };
 
 struct PriceOptions {

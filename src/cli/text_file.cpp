@@ -56,14 +56,22 @@ class SignalsHeld {
 
 using CString = std::unique_ptr<char, decltype(&std::free)>;
 
+// -1 where files cannot be without a name, or cannot be given one later.
+int open_unnamed([[maybe_unused]] const std::string& folder) {
+#ifdef O_TMPFILE
+  if (access("/proc/self/fd", X_OK) == 0) {
+    return open(folder.c_str(), O_TMPFILE | O_WRONLY | O_CLOEXEC, S_IRUSR | S_IWUSR);
+  }
+#endif
+  return -1;
+}
+
 // A new file in the folder of `path`. It has no name until it is complete, so that nothing remains
-// if the process is killed. On file systems that do not support this, it has a name from the start.
+// if the process is killed. On systems that do not support this, it has a name from the start.
 class NewFile {
  public:
   explicit NewFile(const std::string& path)
-      : name_(path + ".XXXXXX"),
-        file_(open(path.substr(0, path.rfind('/') + 1).c_str(), O_TMPFILE | O_WRONLY | O_CLOEXEC,
-                   S_IRUSR | S_IWUSR)) {
+      : name_(path + ".XXXXXX"), file_(open_unnamed(path.substr(0, path.rfind('/') + 1))) {
     named_ = file_ < 0;
     if (named_) file_ = mkostemp(name_.data(), O_CLOEXEC);
     named_ = named_ && file_ >= 0;
@@ -161,7 +169,7 @@ bool is_open_file(const std::string& path) {
   const CString real(realpath(folder.c_str(), nullptr), &std::free);
   if (real == nullptr) return false;
   const std::string_view name = real.get();
-  return name == "/dev" || name.starts_with("/proc/");
+  return name == "/dev" || name == "/dev/fd" || name.starts_with("/proc/");
 }
 
 std::string replace_file(const std::string& path, const std::string& text) {

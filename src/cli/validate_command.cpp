@@ -61,6 +61,7 @@ class ValidateCommand final : public Command {
                ->type_name("FILE")
                ->allow_extra_args(false)
                ->group("Configuration"));
+    cluster_.ask_about(Scope::kObjects);
     cluster_.define_source(app, "no cluster to check against");
     only(app.add_option("--target", target_, "The scheduler to check for")->type_name("TARGET"),
          target_names(), [](std::string_view name) { return parse_target(name).has_value(); });
@@ -90,7 +91,10 @@ class ValidateCommand final : public Command {
     options.target.semantics = invocation.semantics;
     if (!target_.empty()) options.target = *parse_target(target_);
     if (cluster_.given()) {
-      ASSIGN_OR_RETURN(snapshot, cluster_.read(options.target.semantics));
+      invocation.semantics = options.target.semantics;
+      if (!target_.empty()) invocation.semantics_chosen = true;
+      ASSIGN_OR_RETURN(snapshot, cluster_.read(invocation));
+      options.target.semantics = invocation.semantics;
       options.cluster = collect_facts(snapshot);
     }
     std::vector<LintedFile> files;
@@ -113,7 +117,7 @@ class ValidateCommand final : public Command {
       return Failure{ExitCode::kUsage, {"--suggest takes a cluster (-f) and no configuration"}};
     }
     RETURN_IF_FAILED(cluster_.check());
-    ASSIGN_OR_RETURN(snapshot, cluster_.read(invocation.semantics));
+    ASSIGN_OR_RETURN(snapshot, cluster_.read(invocation));
     const PolicySuggestion suggestion = suggest_policy(snapshot.nodes);
     std::string text(ready_policy(suggestion.policy));
     replace_all(text, "nvidia.com/gpu", suggestion.device);

@@ -2,10 +2,13 @@
 #include "kube/byte_source.hpp"
 
 #include <fcntl.h>
-#include <sys/prctl.h>
+#include <poll.h>
 #include <sys/wait.h>
 #include <unistd.h>
 #include <zlib.h>
+#ifdef __linux__
+#include <sys/prctl.h>
+#endif
 
 #include <algorithm>
 #include <array>
@@ -204,15 +207,27 @@ std::string joined(const std::vector<std::string>& command) {
   return text;
 }
 
-// Starts the command with its standard output in `output`. Returns 0 or an errno. The command ends
-// together with this process, however that ends: otherwise a kubectl that waits for a server would
-// keep running.
-int start(const std::vector<std::string>& command, int output, pid_t& process) {
+// A pipe that commands do not inherit. Only one thread starts commands, so none can start between
+// the calls.
+bool open_pipe(int (&ends)[2]) {
+  if (pipe(ends) != 0) return false;
+  for (const int end : ends) fcntl(end, F_SETFD, FD_CLOEXEC);
+  return true;
+}
+
+void close_end(int& end) {
+  if (end >= 0) close(std::exchange(end, -1));
+}
+
+// Starts the command with its standard output in `output` and its standard error in `errors`.
+// Returns 0 or an errno. On Linux the command ends together with this process, however that ends.
+// Elsewhere a kubectl that waits for a server outlives a killed process until it writes.
+int start(const std::vector<std::string>& command, int output, int errors, pid_t& process) {
   std::vector<char*> words;
   for (const std::string& word : command) words.push_back(const_cast<char*>(word.c_str()));
   words.push_back(nullptr);
   int report[2];  // closed when the command starts; otherwise it gets the errno
-  if (pipe2(report, O_CLOEXEC) != 0) return errno;
+  if (!open_pipe(report)) return errno;
   const pid_t parent = getpid();
   process = fork();
   if (process < 0) {
@@ -222,11 +237,14 @@ int start(const std::vector<std::string>& command, int output, pid_t& process) {
     return error;
   }
   if (process == 0) {  // only system calls from here on
+#ifdef __linux__
     prctl(PR_SET_PDEATHSIG, SIGTERM);
+#endif
     if (getppid() != parent) _exit(1);
     // A closed pipe must end the command, even if this process ignores the signal.
     signal(SIGPIPE, SIG_DFL);
     dup2(output, STDOUT_FILENO);
+    dup2(errors, STDERR_FILENO);
     execvp(words[0], words.data());
     const int error = errno;
     [[maybe_unused]] const ssize_t told = write(report[1], &error, sizeof error);
@@ -247,16 +265,17 @@ int start(const std::vector<std::string>& command, int output, pid_t& process) {
 
 }  // namespace
 
-CommandSource::CommandSource(std::vector<std::string> command, Progress* progress)
-    : command_(std::move(command)), progress_(progress) {
-  int ends[2];
-  if (pipe2(ends, O_CLOEXEC) != 0) {
-    error_ = std::generic_category().message(errno);
-    return;
-  }
-  const int error = start(command_, ends[1], process_);
-  close(ends[1]);
-  output_ = ends[0];
+CommandSource::CommandSource(std::vector<std::string> command,
+                             std::function<void(std::string_view)> on_errors, Progress* progress)
+    : command_(std::move(command)), on_errors_(std::move(on_errors)), progress_(progress) {
+  int output[2] = {-1, -1};
+  int errors[2] = {-1, -1};
+  const bool piped = open_pipe(output) && open_pipe(errors);
+  const int error = piped ? start(command_, output[1], errors[1], process_) : errno;
+  close_end(output[1]);
+  close_end(errors[1]);
+  output_ = output[0];
+  errors_ = errors[0];
   if (error != 0) {
     process_ = -1;
     error_ = "cannot run " + command_[0] + ": " + std::generic_category().message(error);
@@ -265,10 +284,26 @@ CommandSource::CommandSource(std::vector<std::string> command, Progress* progres
 
 CommandSource::~CommandSource() {
   if (process_ > 0) kill(process_, SIGTERM);
+  close_end(errors_);
   finish();
 }
 
+bool CommandSource::pass_errors(int milliseconds) {
+  if (errors_ < 0) return false;
+  pollfd ends[] = {{errors_, POLLIN, 0}, {output_, POLLIN, 0}};
+  while (poll(ends, 2, milliseconds) < 0 && errno == EINTR) {
+  }
+  if (ends[0].revents == 0) return false;
+  char piece[4096];
+  const std::size_t count = FileSource(errors_).read(piece, sizeof piece);
+  if (count == 0) close_end(errors_);
+  on_errors_({piece, count});
+  return count > 0;
+}
+
 std::size_t CommandSource::read(char* buffer, std::size_t size) {
+  while (pass_errors(-1)) {
+  }
   FileSource output(output_, progress_);
   const std::size_t count = process_ < 0 ? 0 : output.read(buffer, size);
   if (count == 0 && error_.empty()) error_ = output.error();
@@ -277,11 +312,16 @@ std::size_t CommandSource::read(char* buffer, std::size_t size) {
 }
 
 std::string CommandSource::finish() {
-  if (output_ >= 0) close(output_);
-  output_ = -1;
+  close_end(output_);
   if (process_ < 0) return error_;
   int status = 0;
-  while (waitpid(process_, &status, 0) < 0 && errno == EINTR) {
+  // A browser that a credential plugin has opened may keep standard error open for ever.
+  for (pid_t ended = 0; ended == 0 || (ended < 0 && errno == EINTR);) {
+    constexpr int kPause = 20;  // ms
+    pass_errors(kPause);
+    ended = waitpid(process_, &status, errors_ < 0 ? 0 : WNOHANG);
+  }
+  while (pass_errors(0)) {
   }
   process_ = -1;
   if (WIFEXITED(status) && WEXITSTATUS(status) == 0) return error_;
@@ -295,21 +335,24 @@ namespace {
 
 namespace fs = std::filesystem;
 
-bool is_input(fs::path path) {
-  if (path.extension() == ".gz") path = path.stem();
-  const fs::path extension = path.extension();
-  return extension == ".json" || extension == ".yaml" || extension == ".yml";
-}
-
 template <typename Iterator>
 void add_inputs(const fs::path& folder, std::vector<std::string>& files, std::error_code& error) {
   for (Iterator it(folder, error); !error && it != Iterator(); it.increment(error)) {
     std::error_code no_file;  // for broken links, which some editors make for open files
-    if (is_input(it->path()) && it->is_regular_file(no_file)) files.push_back(it->path().string());
+    if (is_input_name(it->path().filename().string()) && it->is_regular_file(no_file)) {
+      files.push_back(it->path().string());
+    }
   }
 }
 
 }  // namespace
+
+bool is_input_name(std::string_view name) {
+  fs::path path = lower_case(name);
+  if (path.extension() == ".gz") path = path.stem();
+  const fs::path extension = path.extension();
+  return extension == ".json" || extension == ".yaml" || extension == ".yml";
+}
 
 Result<std::vector<std::string>> input_files(const std::string& name, bool recursive) {
   std::error_code error;

@@ -5,6 +5,7 @@
 
 #include <array>
 #include <cstddef>
+#include <functional>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -88,10 +89,11 @@ std::unique_ptr<ByteSource> as_utf8(std::unique_ptr<ByteSource> text);
 std::unique_ptr<ByteSource> as_objects(std::unique_ptr<ByteSource> text);
 
 // The output of a command while it runs. The command is found in PATH and started without a shell.
-// It shares standard input and standard error with this process.
+// It shares standard input with this process. `on_errors` gets its standard error, piece by piece.
 class CommandSource : public ByteSource {
  public:
-  explicit CommandSource(std::vector<std::string> command, Progress* progress = nullptr);
+  CommandSource(std::vector<std::string> command, std::function<void(std::string_view)> on_errors,
+                Progress* progress = nullptr);
   // Ends the command if it is still running.
   ~CommandSource() override;
 
@@ -103,12 +105,21 @@ class CommandSource : public ByteSource {
   std::string finish();
 
  private:
+  // Waits up to `milliseconds` (-1: no limit) for the command to write. Passes on a piece of its
+  // standard error and returns true, if that is what came.
+  bool pass_errors(int milliseconds);
+
   std::vector<std::string> command_;
+  std::function<void(std::string_view)> on_errors_;
   pid_t process_ = -1;
   int output_ = -1;
+  int errors_ = -1;
   bool ended_ = false;
   Progress* progress_;
 };
+
+// Whether input_files() takes a file of this name from a folder.
+bool is_input_name(std::string_view name);
 
 // The files that a name on the command line stands for: the file itself, or the files in a folder
 // that end in .json, .yaml or .yml, optionally followed by .gz, sorted by name. With `recursive`

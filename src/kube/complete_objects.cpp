@@ -213,8 +213,7 @@ void ObjectReader::add_pod(ReadObject object, bool listed) {
   if (created) pod.pod.refused_fields.clear();  // a newer API server knows them
   const bool complete = object.admission.has_priority || object.admission.priority_class.empty();
   if (created && complete) {
-    set_default_requests(pod.pod, semantics_);
-    set_requests(pod.pod, semantics_, pod);
+    stored_pods_.push_back(&pod);
     return;
   }
   NewPod& added = new_pods_.emplace_back(NewPod{&pod, std::move(object.admission), created, {}});
@@ -245,6 +244,10 @@ void ObjectReader::find_replica_set(const NewPod& added) {
 }
 
 void ObjectReader::complete_pods() {
+  for (SnapshotPod* pod : std::exchange(stored_pods_, {})) {
+    set_default_requests(pod->pod, semantics_);
+    set_requests(pod->pod, semantics_, *pod);
+  }
   for (const NewPod& added : new_pods_) {
     SnapshotPod& pod = *added.pod;
     // A Deployment of another API group may control its pods itself.

@@ -103,7 +103,12 @@ class ObjectFields {
   // schedulerName, may contain them.
   std::string_view name(const Node& node, const FieldPath& path) {
     const std::string_view name = text(node, path);
-    if (has_control_character(name)) report_.wrong(node, path, kPlainName);
+    if (has_control_character(name)) {
+      report_.wrong(node, path, kPlainName);
+    } else if (name.find(' ') != name.npos) {
+      // xargs would make a second argument of it, such as --force.
+      report_.wrong(node, path, "a name without spaces");
+    }
     return name;
   }
 

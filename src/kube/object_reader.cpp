@@ -9,6 +9,8 @@
 #include <vector>
 
 #include "document/document.hpp"
+#include "kube/cluster_release.hpp"
+#include "kube/input_gaps.hpp"
 #include "kube/object_stream.hpp"
 #include "kube/pod.hpp"
 #include "kube/pod_request.hpp"
@@ -18,7 +20,6 @@ namespace tightfit {
 namespace {
 
 constexpr std::size_t kMaxErrors = 100;
-constexpr std::size_t kMaxKinds = 100;  // of skipped objects, counted separately
 constexpr std::size_t kMaxObjects =
     1'000'000;  // nodes and pods, several times those of the largest clusters
 
@@ -52,8 +53,27 @@ bool is_for_people(std::string_view text) {
 
 }  // namespace
 
+void ObjectReader::read_files(const std::vector<std::string>& names, bool recursive,
+                              Progress* progress) {
+  for_each_input(
+      names, recursive, snapshot_.errors,
+      [&](ByteSource& source, const std::string& name) {
+        read(source, name, std::find(names.begin(), names.end(), name) != names.end());
+      },
+      progress);
+  if (!recursive) find_unread_folders(names, snapshot_.record);
+}
+
+void ObjectReader::read_manifests(const std::vector<std::string>& names, bool recursive) {
+  manifests_ = true;
+  read_files(names, recursive, nullptr);
+  manifests_ = false;
+}
+
 void ObjectReader::read(ByteSource& source, const std::string& name, bool chosen) {
   name_ = name;
+  chosen_ = chosen;
+  damaged_ = false;
   const std::size_t errors = snapshot_.errors.size();
   const std::size_t objects = objects_;
   const InputEnd end = read_objects(source, *this);
@@ -62,17 +82,23 @@ void ObjectReader::read(ByteSource& source, const std::string& name, bool chosen
     snapshot_.errors.resize(errors);
     fail(end.position, end.cut);
   } else if (!chosen && objects_ == objects && snapshot_.errors.size() > errors) {
-    const Finding& first = snapshot_.errors[errors];
-    snapshot_.warnings.push_back({first.place, "left out the file: " + field_and_message(first)});
+    leave_out_file(snapshot_.errors[errors]);
     snapshot_.errors.resize(errors);
+  } else if (end.position.line == 1 && end.position.column == 1) {
+    note_empty_file();
   }
   end_ = end.position;
 }
 
 void ObjectReader::finish(bool complete) {
+  find_release(snapshot_);
+  const InputRecord& record = snapshot_.record;
+  if (own_release_) semantics_ = nearest_semantics(record.version).value_or(semantics_);
+  const bool all_allowed =
+      !has_gap(record, GapReason::kForbiddenKinds) && !has_gap(record, GapLevel::kProvable);
   KindsPresent& present = snapshot_.present;
   // Every cluster has objects of these kinds, so their command has listed the others, too.
-  const bool has_all = complete || (present.namespaces && present.priority_classes &&
+  const bool has_all = complete || (all_allowed && present.namespaces && present.priority_classes &&
                                     !snapshot_.surroundings.storage.csi_nodes.empty());
   if (has_all) present.limit_ranges = present.runtime_classes = present.disruption_budgets = true;
   complete_pods();
@@ -81,15 +107,9 @@ void ObjectReader::finish(bool complete) {
   snapshot_.surroundings.storage.unknown.attachments =
       !complete && snapshot_.surroundings.storage.attachments.empty();
   warn_of_unreadable();
-  for (auto& [kind, skipped] : skipped_) {
-    snapshot_.warnings.push_back(
-        {std::move(skipped.first), "skipped " + std::to_string(skipped.count) +
-                                       (skipped.count == 1 ? " object" : " objects") + " of kind " +
-                                       kind});
-  }
-  skipped_.clear();
+  record_left_out();
   // As in kubectl, one of several files may be empty or contain only comments.
-  if (objects_ == 0 && snapshot_.errors.empty()) {
+  if (objects_ == 0 && snapshot_.errors.empty() && all_allowed) {
     fail(end_, "expected at least one Kubernetes object, got none");
   }
   // If an input could not be read, objects are missing.
@@ -124,6 +144,8 @@ void ObjectReader::warn_of_unreadable() {
 
 std::optional<bool> ObjectReader::json_if_whole(std::string_view text, const ObjectExtent& place) {
   if (text.size() > kMaxObjectBytes || !text.starts_with('{')) return std::nullopt;
+  // check_list() and check_skipped() need the values.
+  if (place.resumes != text.npos || manifests_) return std::nullopt;
   std::optional<ReadObject> object = dom_.read(text, place.kind, semantics_);
   // A list within a list, or without items.
   const bool is_list = object && object->kind == ObjectKind::kList;
@@ -138,9 +160,9 @@ bool ObjectReader::json(std::string_view text, const ObjectExtent& place) {
 }
 
 bool ObjectReader::yaml(std::string_view text, const ObjectExtent& place) {
-  if (!place.is_item && is_for_people(text)) {
-    report(place.position,
-           "expected JSON or YAML, got kubectl's text output; use kubectl get -o json");
+  if (!place.is_item && is_for_people(trimmed(text))) {
+    fail(place.position,
+         "expected JSON or YAML, got kubectl's text output; use kubectl get -o json");
     return false;
   }
   return read_exactly(read_yaml(text.substr(0, kMaxObjectBytes), kObjectLimits), text, place);
@@ -157,6 +179,11 @@ bool ObjectReader::has_kind(std::string_view kind) const {
 }
 
 bool ObjectReader::leave_out(UnreadableObject object) {
+  if (manifests_ && !object.kind.empty()) {
+    ++objects_;  // so that the file is refused in a folder, too
+    for (const Finding& finding : object.findings) report(finding);
+    return true;
+  }
   constexpr std::size_t kMaxKept = 10'000;
   if (++unreadable_ <= kMaxKept) snapshot_.unreadable.push_back(std::move(object));
   return true;
@@ -191,8 +218,7 @@ bool ObjectReader::read_exactly(const Document& document, std::string_view text,
   const bool too_long = text.size() > kMaxObjectBytes &&
                         (!document.error || document.error_offset + 1 >= kMaxObjectBytes);
   if (too_long) {
-    report(place.position,
-           "an object longer than " + std::to_string(kMaxObjectBytes >> 20) + " MiB");
+    fail(place.position, "an object longer than " + std::to_string(kMaxObjectBytes >> 20) + " MiB");
     return false;
   }
   if (document.error) {
@@ -200,7 +226,7 @@ bool ObjectReader::read_exactly(const Document& document, std::string_view text,
     if (place.whole && (document.beyond_limits || place.is_item)) {
       return leave_out(ReadObject(), {{place_of(position), *document.error}});
     }
-    report(position, *document.error);
+    fail(position, *document.error);
     return false;
   }
   const bool empty = document.root->kind == ValueKind::kNull && !place.is_item;
@@ -230,6 +256,7 @@ bool ObjectReader::read_value(const TextObject& object, bool listed) {
     return true;
   }
   if (listed && value.kind == ValueKind::kNull) return true;  // as jq leaves it behind
+  if (!check_list(object, listed)) return false;
   std::vector<Finding> errors;
   ReadObject read = read_document(document, value, path, kind, semantics_, errors);
   const bool no_object = value.kind != ValueKind::kMap && !listed;
@@ -238,7 +265,19 @@ bool ObjectReader::read_value(const TextObject& object, bool listed) {
     return std::all_of(found.begin(), found.end(),
                        [&](const Finding& error) { return report(error); });
   }
+  if (!errors.empty() && !read.kind && is_unrelated(value)) {
+    const std::string none = "<none>";
+    check_skipped(value, none);
+    skip(none, places->at(value.offset));
+    return true;
+  }
   if (!errors.empty()) return leave_out(read, located(std::move(errors), *places));
+  if (!read.kind) check_skipped(value, read.other_kind);
+  // Its controller stands for it, but only if that is of a kind that is read.
+  const bool is_workload = !read.pod.workload_kind.empty();
+  if (is_workload && read.owner && !object_kind(read.owner->api_version, read.owner->kind)) {
+    check_skipped(value, kind_for_message(read.owner->api_version, read.owner->kind));
+  }
   if (read.kind == ObjectKind::kList) return read_list(object);
   if (read.kind) look_at(object);
   if (read.kind || read.refusal || !reads_others()) {
@@ -439,12 +478,6 @@ void ObjectReader::add_storage(ReadObject object, bool listed) {
   add(all.csi_drivers, object.storage.csi_drivers);
   add(all.capacities, object.storage.capacities);
   add(all.attachments, object.storage.attachments);
-}
-
-void ObjectReader::skip(const std::string& kind, TextPosition position) {
-  const bool one_more = skipped_.size() < kMaxKinds || skipped_.contains(kind);
-  Skipped& skipped = skipped_[one_more ? kind : "other than those above"];
-  if (skipped.count++ == 0) skipped.first = place_of(position);
 }
 
 }  // namespace tightfit

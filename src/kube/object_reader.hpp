@@ -8,7 +8,6 @@
 #include <optional>
 #include <string>
 #include <string_view>
-#include <unordered_map>
 #include <utility>
 #include <vector>
 
@@ -16,6 +15,7 @@
 #include "document/document.hpp"
 #include "kube/admission.hpp"
 #include "kube/byte_source.hpp"
+#include "kube/list_ledger.hpp"
 #include "kube/object_document.hpp"
 #include "kube/object_kinds.hpp"
 #include "kube/object_stream.hpp"
@@ -61,11 +61,18 @@ class ObjectReader : public ObjectSink {
   // Manifests in the next inputs that name no namespace get this one instead of "default".
   void set_namespace(const std::string& name) { namespace_ = name; }
 
+  // Lets finish() apply the rules of the cluster's release, if the input tells it.
+  void use_own_release() { own_release_ = true; }
+
+  // Reads files, folders and "-", as for_each_input() finds them.
+  void read_files(const std::vector<std::string>& names, bool recursive, Progress* progress);
+  // The same for the workloads that a question is about, of which none may be left out.
+  void read_manifests(const std::vector<std::string>& names, bool recursive);
   // Reads the objects of the next input; `name` is for FilePosition::file. `chosen`: the user named
   // this file, so it must contain objects. Other files in a folder may contain something else.
   void read(ByteSource& source, const std::string& name, bool chosen = true);
   // Call it after the last input. It completes pods with data from other objects. It adds a warning
-  // for each kind of object that was skipped, for objects that cannot be read and for repeated
+  // for the objects that were skipped, for objects that cannot be read and for repeated
   // ones, and an error if there was no object at all. `complete`: an object that is not in the
   // input does not exist; otherwise it may just not have been listed.
   void finish(bool complete = false);
@@ -74,6 +81,7 @@ class ObjectReader : public ObjectSink {
   bool json(std::string_view text, const ObjectExtent& place) override;
   bool yaml(std::string_view text, const ObjectExtent& place) override;
   void fail(TextPosition position, std::string message) override {
+    damaged_ = true;
     report(position, std::move(message));
   }
 
@@ -112,6 +120,7 @@ class ObjectReader : public ObjectSink {
   struct Skipped {
     std::size_t count = 0;
     FilePosition first;
+    std::vector<std::string> kinds;  // the first few
   };
 
   // A pod that other objects of the input may change.
@@ -154,7 +163,18 @@ class ObjectReader : public ObjectSink {
   // Finds the ReplicaSet that the Deployment's pods belong to.
   void find_replica_set(const NewPod& added);
   void complete_pods();
+
+  // These are in left_out_objects.cpp.
+  // Notes what a value says around its items, if it is a list. False after an error.
+  bool check_list(const TextObject& list, bool listed);
+  // Notes if a value that is skipped would have made pods.
+  void check_skipped(const Value& value, const std::string& kind);
+  // Whether a value that cannot be read is just other data in a folder.
+  bool is_unrelated(const Value& value) const;
+  void leave_out_file(const Finding& why);
+  void note_empty_file();
   void skip(const std::string& kind, TextPosition position);
+  void record_left_out();
 
   Semantics semantics_;
   Snapshot& snapshot_;
@@ -163,9 +183,17 @@ class ObjectReader : public ObjectSink {
   std::string namespace_;    // for manifests that name none; "": default
   TextPosition end_;         // of this input
   std::size_t objects_ = 0;  // of all inputs
-  std::map<std::string, Skipped> skipped_;
+  bool chosen_ = true;       // the user named this input
+  bool damaged_ = false;     // this input is not valid JSON or YAML
+  bool manifests_ = false;   // within read_manifests()
+  bool own_release_ = false;
+  ListLedger lists_;
+  Skipped skipped_;
+  std::size_t left_out_files_ = 0;
+  Finding first_left_out_;
   std::size_t unreadable_ = 0;  // of all inputs, also those that are not kept
   Admission admission_;
+  std::vector<SnapshotPod*> stored_pods_;  // their requests wait until the release is known
   std::vector<NewPod> new_pods_;
   std::map<std::pair<std::string, std::string>, std::vector<ReplicaSet>>
       replica_sets_;  // by Deployment
@@ -173,35 +201,14 @@ class ObjectReader : public ObjectSink {
   std::string default_class_;  // the StorageClass for claims without one
 };
 
-// Objects reduced to the fields that are read here.
-
-// Replaces names by made-up ones. The same name always gets the same replacement, so that
-// references still work. Kubernetes' own words stay: kinds, operators, quantities, resources, and
-// label keys of its domains.
-class Redaction {
- public:
-  // Replaces the value of `field`, or an item if the value is a list.
-  std::string text(std::string_view field, std::string_view text);
-  // Replaces the name of a member of the object at `field`.
-  std::string member(std::string_view field, std::string_view name);
-
- private:
-  std::string label_key(std::string_view key);
-  // Replaces word by word, so that "web-7f" and "web" still share their first word.
-  std::string name(std::string_view text);
-
-  std::unordered_map<std::string, std::string> words_;
-};
-
-// Which parts are wanted, and the result.
+// Objects reduced to the fields that are read here, each as a line of JSON.
 struct ObjectParts {
-  Redaction* redaction = nullptr;  // without it names stay
-  std::string items;               // as JSON, an object a line
-  std::string manifests;           // the same: pods and claims that the API server has not seen
-
-  // The text of a List with all items, followed by the manifests.
-  std::string list() const;
+  std::vector<std::string> items;
+  std::vector<std::string> manifests;  // pods and claims that the API server has not seen
 };
+
+// The text of a List with the record and all items, followed by the manifests.
+std::string snapshot_text(ObjectParts parts, const InputRecord& record, bool redacted);
 
 // Reads objects and keeps the text of the fields that it reads. Reading that text gives the same
 // snapshot.

@@ -147,6 +147,38 @@ std::string shown(std::string_view text) {
   return quoted(front) + (front.size() < line.size() ? "..." : "");
 }
 
+// kubectl cluster-info dump prints the log of each container after the list of pods.
+constexpr std::string_view kLogBegins = "==== START logs for ";
+
+// The line at the front of the window, without its line break. Empty if it is beyond the bound.
+std::string_view front_line(TextWindow& window) {
+  const auto end = find_growing(window, [](std::string_view text) {
+    const std::size_t at = text.find('\n');
+    return at == text.npos ? std::nullopt : std::optional(at);
+  });
+  const std::string_view line = window.text().substr(0, end.value_or(window.text().size()));
+  return line.size() > kMaxObjectBytes ? std::string_view() : line;
+}
+
+// Skips the log at the front of the window, whatever it contains and however long it is.
+bool skip_log(TextWindow& window, ObjectSink& sink) {
+  // It need not begin a line: a log may end without a line break.
+  const std::string last =
+      "==== END logs for " + std::string(trimmed(front_line(window).substr(kLogBegins.size())));
+  do {
+    const std::string_view text = window.text();
+    if (const std::size_t at = text.find(last); at != text.npos) {
+      window.advance(at + last.size());
+      return true;
+    }
+    window.advance(text.size() - std::min(text.size(), last.size()));
+  } while (window.more());
+  window.advance(window.text().size());
+  sink.fail(window.position(),
+            "the input ends within a log; run kubectl cluster-info dump -A again");
+  return false;
+}
+
 // The offset behind the value at the front of the text, which is not an object. Empty if the text
 // ends before.
 std::optional<std::size_t> find_value_end(std::string_view text) {
@@ -203,6 +235,8 @@ class JsonStream {
         more = read_object();
       } else if (first == '[') {
         more = read_bare_list();
+      } else if (first == '=' && front_line(window_).starts_with(kLogBegins)) {
+        more = skip_log(window_, sink_);
       } else {
         more = stop(window_.position(), "expected an object, got " + shown(window_.text()));
       }
@@ -298,7 +332,7 @@ class JsonStream {
     window_.advance(tail_size);
     const std::size_t size = rest.size();
     rest.append(TextWindow::kPadding, ' ');
-    const ObjectExtent place{begin, false, 0, {}, head_size, tail_begin};
+    const ObjectExtent place{begin, false, items_, {}, head_size, tail_begin};
     return sink_.json(std::string_view(rest).substr(0, size), place) && tail.has_value();
   }
 
@@ -312,7 +346,7 @@ class JsonStream {
   bool read_items(const std::string& kind) {
     ObjectExtent place{{}, true, 0, kind, std::string_view::npos, {}};
     bool as_printed = true;  // until an item is formatted differently
-    for (;; ++place.item) {
+    for (items_ = 0;; ++place.item) {
       if (!window_.skip_space()) return cut();
       const char first = window_.text().front();
       if (first == ']' && place.item == 0) return true;
@@ -331,6 +365,7 @@ class JsonStream {
         more = hand_over(end.value_or(0), place);
       }
       if (!*more) return false;
+      ++items_;
       if (!window_.skip_space()) return cut();
       const char next = window_.text().front();
       if (next == ']') return true;
@@ -346,6 +381,7 @@ class JsonStream {
 
   TextWindow& window_;
   ObjectSink& sink_;
+  std::size_t items_ = 0;  // of the last list
 };
 
 }  // namespace
@@ -378,7 +414,8 @@ class YamlStream {
 
   void read() {
     while (!window_.text().empty() || window_.more()) {
-      if (!read_document()) return;
+      const bool is_log = front_line(window_).starts_with(kLogBegins);
+      if (!(is_log ? skip_log(window_, sink_) : read_document())) return;
     }
   }
 
@@ -402,7 +439,8 @@ class YamlStream {
     for (;;) {
       const std::string_view line = line_at(size);
       const bool start = is_marker(line, "---");
-      if (line.empty() || is_marker(line, "...") || (start && size > 0 && !directives)) {
+      const bool next = (start && !directives) || line.starts_with(kLogBegins);
+      if (line.empty() || is_marker(line, "...") || (next && size > 0)) {
         return hand_over_before_marker(size);
       }
       directives = !start && (directives ? is_idle(line) || line.front() == '%'
@@ -426,16 +464,21 @@ class YamlStream {
     return more;
   }
 
-  // Reads a document beyond the bound. The text around the items is not needed and not kept.
+  // Reads a document beyond the bound: its items, then the text around them.
   bool read_large() {
+    std::size_t indent = std::string_view::npos;  // of the document
     for (std::size_t at = 0;;) {
       const std::string_view line = line_at(at);
       if (line.empty() || at > kMaxObjectBytes / 2) return too_large();
       at += line.size();
-      if (without_break(line) == "items:") {
-        window_.advance(at);
-        return read_items();
-      }
+      if (is_idle(line) || is_marker(line, "---")) continue;
+      indent = std::min(indent, line.find_first_not_of(' '));
+      if (without_break(line.substr(indent)) != "items:") continue;
+      const std::string head = std::string(without_break(window_.text().substr(0, at))) + " []\n";
+      ObjectExtent list;
+      list.position = window_.position();
+      window_.advance(at);
+      return read_items(list.item) && read_rest(head, list);
     }
   }
 
@@ -454,7 +497,7 @@ class YamlStream {
     return false;
   }
 
-  bool read_items() {
+  bool read_items(std::size_t& count) {
     const std::string_view first = line_at(0);
     const std::size_t indent = std::min(first.find('-'), first.size());
     const std::string dash = std::string(indent, ' ') + "- ";
@@ -469,7 +512,8 @@ class YamlStream {
       } while (belongs_to_item(line_at(size), indent));
       if (!hand_over(size, place)) return false;
     }
-    return skip_rest();
+    count = place.item;
+    return true;
   }
 
   static bool belongs_to_item(std::string_view line, std::size_t indent) {
@@ -478,13 +522,17 @@ class YamlStream {
     return first > indent || is_idle(line);
   }
 
-  // Skips what follows the items, such as kind and metadata.
-  bool skip_rest() {
+  // Passes on the list without its items. What follows them tells whether they are all there.
+  bool read_rest(std::string text, ObjectExtent list) {
+    list.resumes = text.size();
+    list.resumes_at = window_.position();
     for (std::string_view line = line_at(0); !line.empty(); line = line_at(0)) {
-      if (is_marker(line, "---")) return true;
+      if (is_marker(line, "---") || is_marker(line, "...") || line.starts_with(kLogBegins)) break;
+      if (text.size() + line.size() > kMaxObjectBytes) return no_list();
+      text += line;
       window_.advance(line.size());
     }
-    return true;
+    return sink_.yaml(text, list);
   }
 
   TextWindow& window_;
@@ -533,8 +581,29 @@ bool is_message(std::string_view text) {
           date.size() == kDate && date.find_first_not_of("0123456789") == date.npos);
 }
 
+// Skips white space, but not the indentation of the next line, which YAML needs. False at the end.
+bool skip_blank_lines(TextWindow& window) {
+  constexpr std::size_t kMostIndent = 1024;
+  do {
+    const std::string_view text = window.text();
+    const std::string_view blank = text.substr(0, text.find_first_not_of(kSpace));
+    const std::size_t indent = blank.size() - (blank.find_last_not_of(' ') + 1);
+    window.advance(blank.size() - std::min(indent, kMostIndent));
+    if (blank.size() < text.size()) return true;
+  } while (window.more());
+  return window.skip_space();
+}
+
+// Skips spaces before the first line if the second has none, as in a text that was pasted.
+void skip_stray_indent(TextWindow& window) {
+  const std::string_view text = window.text();
+  const std::string_view second = text.substr(text.find('\n') + 1);
+  const bool flush = !second.empty() && std::isalpha(static_cast<unsigned char>(second[0])) != 0;
+  if (flush || is_marker(trimmed(text, " "), "---")) window.skip_space();
+}
+
 void skip_messages(TextWindow& window) {
-  while (window.skip_space() && is_message(window.text())) {
+  while (skip_blank_lines(window) && is_message(window.text())) {
     std::size_t end = window.text().find('\n');
     while (end == std::string_view::npos && window.more()) end = window.text().find('\n');
     window.advance(std::min(end, window.text().size()));
@@ -544,9 +613,8 @@ void skip_messages(TextWindow& window) {
 // YAML also has objects in braces, but their keys need no quotes: {kind: Pod}. A list of anything
 // but objects also goes to the YAML reader, which refuses it.
 bool begins_json(TextWindow& window) {
-  if (!window.skip_space()) return false;
   std::size_t at = 0;
-  char first = window.text().front();
+  char first = next_character(window, at);
   if (first == '[') first = next_character(window, ++at);
   if (first != '{') return false;
   const auto key = static_cast<unsigned char>(next_character(window, ++at));
@@ -562,6 +630,7 @@ InputEnd read_objects(ByteSource& source, ObjectSink& sink) {
   if (begins_json(window)) {
     read_json_stream(window, sink);
   } else {
+    skip_stray_indent(window);
     read_yaml_stream(window, sink);
   }
   return {window.position(), text->error()};

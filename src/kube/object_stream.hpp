@@ -29,7 +29,7 @@ struct ObjectExtent {
   std::size_t item = 0;
   std::string_view kind;
   // For a list without its items: the offset in the text after which the positions in the input
-  // continue at resumes_at.
+  // continue at resumes_at. `item` is then the number of its items.
   std::size_t resumes = std::string_view::npos;
   TextPosition resumes_at;
   // The text has the whole object. False: the input ends before, or the object is beyond the bound.

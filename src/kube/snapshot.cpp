@@ -15,38 +15,11 @@
 #include "base/names.hpp"
 #include "kube/autoscaler_names.hpp"
 #include "kube/byte_source.hpp"
+#include "kube/live_cluster.hpp"
 #include "kube/object_reader.hpp"
 #include "kube/object_stream.hpp"
 
 namespace tightfit {
-
-std::string read_kubectl(const SnapshotInputs& inputs, const std::vector<std::string>& words,
-                         ObjectReader& reader, Progress* progress) {
-  std::vector<std::string> command = {"kubectl"};
-  const auto hand_on = [&](const char* flag, const std::string& value) {
-    if (!value.empty()) command.push_back(flag + value);
-  };
-  hand_on("--kubeconfig=", inputs.kubeconfig);
-  hand_on("--context=", inputs.context);
-  hand_on("--request-timeout=", inputs.request_timeout);
-  command.insert(command.end(), words.begin(), words.end());
-  CommandSource source(std::move(command), progress);
-  reader.read(source, "kubectl");
-  // If kubectl is still running, it is not the reason why its output cannot be read.
-  return source.ended() ? source.finish() : "";
-}
-
-void add_kubectl_failure(const std::string& failure, bool enough, Snapshot& snapshot) {
-  if (failure.empty()) return;
-  const FilePosition place{"kubectl", 0, 0};
-  if (enough && snapshot.errors.empty()) {
-    snapshot.warnings.push_back(
-        {place, failure + ": the answer does not include what kubectl cannot list"});
-  } else {
-    // If the command failed, that explains why its output cannot be read.
-    snapshot.errors = {{place, failure}};
-  }
-}
 
 namespace {
 
@@ -84,22 +57,15 @@ Snapshot read_snapshot(const SnapshotInputs& inputs, Semantics semantics, Progre
   }
   ObjectReader& reader = *own;
   reader.set_namespace(inputs.namespace_name);
-  std::string failure;
-  if (inputs.files.empty()) {
-    failure = read_kubectl(inputs,
-                           {"get", std::string(kClusterKinds), "--all-namespaces", "--output=json"},
-                           reader, progress);
-    add_kubectl_failure(failure, !snapshot.nodes.empty(), snapshot);
+  if (inputs.own_release) reader.use_own_release();
+  const bool live = inputs.files.empty();
+  const bool complete = live && read_live_cluster(inputs, reader, snapshot, progress);
+  if (live && snapshot.errors.empty() && (inputs.own_release || inputs.parts != nullptr)) {
+    read_server_release(inputs, snapshot.record);
   }
-  std::vector<std::string> files = inputs.files;
-  files.insert(files.end(), inputs.manifests.begin(), inputs.manifests.end());
-  for_each_input(
-      files, inputs.recursive, snapshot.errors,
-      [&](ByteSource& source, const std::string& name) {
-        reader.read(source, name, std::find(files.begin(), files.end(), name) != files.end());
-      },
-      progress);
-  if (inputs.files.empty() && snapshot.errors.empty() && request_devices(snapshot.pods)) {
+  reader.read_files(inputs.files, inputs.recursive, progress);
+  reader.read_manifests(inputs.manifests, inputs.recursive);
+  if (live && snapshot.errors.empty() && request_devices(snapshot.pods)) {
     const std::string problem =
         read_kubectl(inputs, {"get", "deviceclasses", "--output=json"}, reader, progress);
     snapshot.errors.clear();
@@ -108,12 +74,11 @@ Snapshot read_snapshot(const SnapshotInputs& inputs, Semantics semantics, Progre
           {FilePosition{"kubectl", 0, 0}, problem + ": DeviceClasses are not considered"});
     }
   }
-  if (inputs.files.empty() && snapshot.errors.empty() && has_karpenter_nodes(snapshot.nodes)) {
+  if (live && snapshot.errors.empty() && has_karpenter_nodes(snapshot.nodes)) {
     // If this fails, the answers that need a NodePool say that it is missing.
     read_kubectl(inputs, {"get", "nodepools.karpenter.sh", "--output=json"}, reader, progress);
     snapshot.errors.clear();
   }
-  const bool complete = inputs.files.empty() && failure.empty();
   reader.finish(complete);
   if (complete) snapshot.present = {true, true, true, true, true, true, true, true, true};
   return snapshot;

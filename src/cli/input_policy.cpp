@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "cli/input_policy.hpp"
+
+#include <fmt/format.h>
+
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "cli/log.hpp"
+#include "kube/cluster_release.hpp"
+#include "kube/input_gaps.hpp"
+#include "report/input_notice.hpp"
+
+namespace tightfit::cli {
+namespace {
+
+// The value of -o, with one name for all texts for people. "" if the answer is for programs,
+// whatever -o says.
+std::string answer_format(const CLI::App& app) {
+  const CLI::Option* const option = app.get_option_no_throw("--output");
+  if (option == nullptr || has_flag(app, "--shard") || has_flag(app, "--suggest")) return "";
+  std::string format = option->count() > 0 ? option->results().back() : "table";
+  if (format == "wide" || format == "text" || format == "terminal") format = "table";
+  return format == "table" && has_flag(app, "--no-headers") ? "" : format;
+}
+
+std::string way_out(const InputRecord& record) {
+  return has_gap(record, GapLevel::kDropped) ? ""
+                                             : "; if nothing is missing, use --assume-complete";
+}
+
+}  // namespace
+
+std::optional<Failure> accept_input(const Snapshot& snapshot, Scope scope, Invocation& invocation) {
+  InputRecord record = snapshot.record;
+  if (invocation.assume_complete) {
+    std::erase_if(record.gaps, [](const InputGap& gap) {
+      return gap_traits(gap.reason).level == GapLevel::kProbable;
+    });
+  }
+  const bool nothing =
+      has_gap(record, GapReason::kForbidden) && snapshot.pods.empty() && snapshot.nodes.empty();
+  if ((scope >= Scope::kNewPods || nothing) && has_gap(record, GapLevel::kProvable)) {
+    return Failure{ExitCode::kUnreadable, {gaps_text(record)}};
+  }
+  if (scope != Scope::kObjects && !invocation.assume_complete &&
+      !has_gap(record, GapLevel::kProvable)) {
+    if (std::optional<InputGap> guess = guess_missing_pods(snapshot)) {
+      if (!record.gaps.empty()) guess->remedy.clear();  // that gap is the likely cause
+      const bool may_be_empty = scope == Scope::kNewPods && guess->reason == GapReason::kNoPods;
+      if (!may_be_empty) add_gap(record, std::move(*guess));
+    }
+  }
+
+  if (invocation.semantics_chosen) record.version.clear();
+  if (const std::optional<Semantics> own = nearest_semantics(record.version)) {
+    invocation.semantics = *own;
+    log_info(1, fmt::format("release version={} from={} semantics={}", record.version,
+                            record.version_source, semantics_name(*own)));
+  }
+  invocation.input = std::move(record);
+  return std::nullopt;
+}
+
+Outcome qualify_outcome(Outcome outcome, const CLI::App& app, Invocation& invocation) {
+  const InputRecord& record = invocation.input;
+  if (!outcome.ok()) {
+    // It may be why a pod or a node was not found.
+    if (!record.gaps.empty()) log_warning(gaps_text(record));
+    return outcome;
+  }
+  if (!record.gaps.empty() && invocation.gated && outcome.value() == ExitCode::kFine) {
+    return Failure{ExitCode::kUnreadable,
+                   {"--fail-on cannot pass: " + gaps_text(record) + way_out(record)}};
+  }
+  std::string notice = input_notice(record, invocation.semantics);
+  for (const std::string& caveat : invocation.caveats) {
+    notice.append(notice.empty() ? "" : "; ").append(caveat);
+  }
+  if (notice.empty()) return outcome;
+  const std::string format = answer_format(app);
+  add_input_notice(record, notice, format, invocation.width, invocation.out);
+  // Other formats go to a file or a program, where nobody may see it.
+  if (format != "table") log_warning(notice);
+  return outcome;
+}
+
+bool withhold_if_incomplete(OutputFormat format, Invocation& invocation) {
+  if (invocation.input.gaps.empty()) return false;
+  if (format == OutputFormat::kName) {
+    invocation.out.clear();
+    log_warning("-o name lists nothing for an incomplete input" + way_out(invocation.input));
+  }
+  return true;
+}
+
+}  // namespace tightfit::cli

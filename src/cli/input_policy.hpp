@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <cstdint>
+#include <optional>
+
+#include "cli/command.hpp"
+#include "kube/snapshot.hpp"
+
+// What a command may answer if its input is incomplete. docs/cli/input.md has the rules.
+
+namespace tightfit::cli {
+
+// What the answer of a command is about.
+enum class Scope : std::uint8_t {
+  kObjects,    // single objects, whatever else the cluster has
+  kPlacement,  // where single pods go
+  kNewPods,    // room for new pods in the whole cluster, which may be empty
+  kCluster,    // the whole cluster as it is
+};
+
+// Call it after reading: puts the record of the input into the invocation, and takes the rules of
+// the cluster's release unless the user chose some. Fails if too much is missing for `scope`.
+std::optional<Failure> accept_input(const Snapshot& snapshot, Scope scope, Invocation& invocation);
+
+// Call it after the command, whose options `app` has: makes the answer say why it is not sure, and
+// keeps --fail-on from passing.
+Outcome qualify_outcome(Outcome outcome, const CLI::App& app, Invocation& invocation);
+
+// For an answer that scripts act on. Returns whether the input is incomplete; if so, a list of
+// names is withheld.
+bool withhold_if_incomplete(OutputFormat format, Invocation& invocation);
+
+}  // namespace tightfit::cli

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+#include <utility>
+
+#include "cli/cluster_input.hpp"
+#include "cli/command.hpp"
+#include "kube/object_reader.hpp"
+
+namespace tightfit::cli {
+namespace {
+
+class SnapshotCommand final : public Command {
+ public:
+  CommandText text() const override {
+    return {"snapshot",
+            CommandGroup::kPlacement,
+            "Save what scheduling needs to know about a cluster in one small file",
+            "Reads nodes, pods and other objects, and prints only the fields that can change an\n"
+            "answer. Keep or send this file: all commands give the same answers with it as with\n"
+            "the cluster itself.",
+            "# The cluster as it is now.\n"
+            "{tightfit} snapshot > cluster.json\n"
+            "\n"
+            "# To share: without your names, labels and images.\n"
+            "{tightfit} snapshot -f cluster.json --redact > redacted.json\n",
+            ""};
+  }
+
+  void define(CLI::App& app) override {
+    input_.define_source(app, "what is piped in, else the live cluster through kubectl");
+    app.add_flag("--redact", redact_, "Replace names, labels and images with made-up words")
+        ->group("Output");
+  }
+
+  Outcome run(Invocation& invocation) override {
+    ObjectParts parts;
+    InputOptions input = input_;
+    input.inputs.parts = &parts;
+    input.ask_about(Scope::kObjects);
+    RETURN_IF_FAILED(input.check());
+    ASSIGN_OR_RETURN(snapshot, keep_until_exit(input.read(invocation)));
+    InputRecord record = snapshot.record;
+    record.gaps = invocation.input.gaps;  // without those that --assume-complete has dismissed
+    invocation.input.version.clear();     // a snapshot follows the rules of no release
+    invocation.out = snapshot_text(std::move(parts), record, redact_);
+    return ExitCode::kFine;
+  }
+
+ private:
+  InputOptions input_;
+  bool redact_ = false;
+};
+
+const Registered<SnapshotCommand> kSnapshotCommand;
+
+}  // namespace
+}  // namespace tightfit::cli
