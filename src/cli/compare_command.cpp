@@ -9,6 +9,7 @@
 #include "kube/byte_source.hpp"
 #include "report/cluster_report.hpp"
 #include "simulate/comparison.hpp"
+#include "simulate/shard.hpp"
 #include "simulate/simulation.hpp"
 
 namespace tightfit::cli {

@@ -55,21 +55,6 @@ struct ComparisonOptions {
 Comparison compare(const Measurer& measurer, const std::vector<Configuration>& configurations,
                    const ComparisonOptions& options);
 
-// Splits comparisons that are too large for one machine: each machine makes some of the runs.
-
-// "3/64": the fourth of 64 shards.
-std::optional<Shard> parse_shard(std::string_view text);
-
-// The finished runs of a comparison, with a text that identifies the comparison.
-std::string shard_text(const Measurer& measurer, const std::vector<Configuration>& configurations,
-                       const Comparison& comparison);
-
-// Adds the runs of such a text to the known ones. Returns an error, in one line with its position,
-// if the text is invalid or belongs to another comparison.
-Status add_shard(std::string_view text, const Measurer& measurer,
-                 const std::vector<Configuration>& configurations, std::size_t orders,
-                 KnownRuns& known);
-
 // A condition that makes a comparison fail if it is true: "nodesUsed > today", "podsLost > 0",
 // "stranded.cpu >= 10%".
 struct Condition {

@@ -1,0 +1,204 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "simulate/shard.hpp"
+
+#include <algorithm>
+#include <charconv>
+#include <cstdint>
+#include <utility>
+
+#include "base/text.hpp"
+#include "document/document.hpp"
+#include "document/findings.hpp"
+
+namespace tightfit {
+
+namespace {
+
+constexpr std::string_view kKind = "ComparisonShard";
+constexpr std::string_view kShardVersion = "tightfit.dev/v1alpha1";
+constexpr std::string_view kJsonBlanks = " \t\r\n";
+
+std::string numbers_text(const std::vector<std::int64_t>& numbers) {
+  std::string text = "[";
+  for (const std::int64_t number : numbers) {
+    if (text.size() > 1) text += ",";
+    text += std::to_string(number);
+  }
+  return text + "]";
+}
+
+// A text that is the same for all shards of one comparison.
+std::string comparison_key(const Measurer& measurer,
+                           const std::vector<Configuration>& configurations, std::size_t orders) {
+  std::uint64_t fingerprint = 0;
+  for (const ScenePod& pod : measurer.scene().pods()) {
+    fingerprint = schedule::mix(schedule::mix(fingerprint, pod.before), pod.load);
+  }
+  std::string key = std::to_string(orders) + " orders, " +
+                    std::to_string(measurer.scene().node_count()) + " nodes, " +
+                    std::to_string(measurer.scene().asked_count()) + " pods";
+  for (const Configuration& configuration : configurations) {
+    key += ", " + configuration.name;
+    fingerprint = schedule::mix(fingerprint, configuration.fingerprint);
+  }
+  for (const Measure& measure : measurer.measures()) key += ", " + measure.name;
+  for (const std::int64_t value : measurer.measure(nodes_now(measurer.scene()))) {
+    key += ", " + std::to_string(value);
+  }
+  return key + ", fingerprint " + std::to_string(fingerprint);
+}
+
+std::vector<std::int64_t> numbers_of(const Value* list) {
+  std::vector<std::int64_t> numbers;
+  if (list == nullptr) return numbers;
+  for (const Value* item : list->items) {
+    if (item->integral) numbers.push_back(item->integer);
+  }
+  return numbers;
+}
+
+// How many bytes at the start of a line are not part of a shard: a message from stderr, or what
+// `kubectl logs` adds with --prefix and --timestamps.
+std::size_t log_bytes(std::string_view line) {
+  std::string_view rest = line;
+  const auto skip_word = [&rest] {
+    rest.remove_prefix(std::min(rest.find(' '), rest.size() - 1) + 1);
+  };
+  if (rest.starts_with(kByteOrderMark)) rest.remove_prefix(kByteOrderMark.size());
+  if (rest.starts_with("[pod/")) skip_word();
+  if (rest.size() > 10 && rest[4] == '-' && rest[10] == 'T') skip_word();
+  const char first = rest.empty() ? ' ' : lower_case(rest.front());
+  const bool is_message = (first >= 'a' && first <= 'z') || first == '\x1b' ||
+                          (first == '{' && rest.find("\"level\":") != rest.npos);
+  return is_message ? line.size() : line.size() - rest.size();
+}
+
+// With spaces in place of these bytes, so that positions stay.
+std::string without_log(std::string_view text) {
+  std::string json(text);
+  for (std::size_t begin = 0; begin < text.size();) {
+    const std::size_t end = std::min(text.find('\n', begin), text.size());
+    const std::size_t count = log_bytes(text.substr(begin, end - begin));
+    json.replace(begin, count, count, ' ');
+    begin = end + 1;
+  }
+  return json;
+}
+
+// Where the JSON object at `begin` ends, or the text.
+std::size_t object_end(std::string_view json, std::size_t begin) {
+  int depth = 0;
+  bool in_string = false;
+  for (std::size_t at = begin; at < json.size(); ++at) {
+    if (json[at] == '"') in_string = !in_string;
+    if (in_string) {
+      if (json[at] == '\\') ++at;
+    } else if (json[at] == '{') {
+      ++depth;
+    } else if (json[at] == '}' && --depth == 0) {
+      return at + 1;
+    }
+  }
+  return json.size();
+}
+
+// Adds the part that goes from `begin` to the end of the text.
+Status add_part(std::string_view text, std::size_t begin, const std::string& key,
+                std::size_t measures, KnownRuns& known) {
+  const Document document = read_json(text.substr(begin), {text.size(), text.size()});
+  const auto fail = [&](std::size_t offset, std::string message) {
+    const TextPosition position = TextLines(text).position(begin + offset);
+    return Status{StatusCode::kInvalidArgument, position.line, position.column, std::move(message)};
+  };
+  if (document.error) return fail(document.error_offset, *document.error);
+  const Value* const version = document.root->find("apiVersion");
+  if (version != nullptr && version->text != kShardVersion) {
+    return fail(version->offset, "apiVersion: must be " + tightfit::quoted(kShardVersion) +
+                                     ", got " + tightfit::quoted(version->text));
+  }
+  const Value* const kind = document.root->find("kind");
+  const Value* const comparison = document.root->find("comparison");
+  const Value* const runs = document.root->find("runs");
+  if (kind == nullptr || kind->text != kKind || comparison == nullptr || runs == nullptr) {
+    return fail(0, "expected output of compare --shard");
+  }
+  if (comparison->text != key) {
+    return fail(comparison->offset,
+                "belongs to another comparison, with other configurations, pods, nodes, prices, "
+                "--semantics or --orders");
+  }
+  for (const Value* run : runs->items) {
+    const Value* const place = run->find("configuration");
+    const Value* const order = run->find("order");
+    std::vector<std::int64_t> values = numbers_of(run->find("values"));
+    const auto is_below = [](const Value* number, std::size_t limit) {
+      return number != nullptr && number->integral && number->integer >= 0 &&
+             static_cast<std::size_t>(number->integer) < limit;
+    };
+    if (!is_below(place, known.size()) || !is_below(order, known.front().size()) ||
+        values.size() != measures) {
+      return fail(run->offset, "expected a run of the comparison, got " + describe(*run));
+    }
+    known[static_cast<std::size_t>(place->integer)][static_cast<std::size_t>(order->integer)] =
+        std::move(values);
+  }
+  return {};
+}
+
+}  // namespace
+
+std::optional<Shard> parse_shard(std::string_view text) {
+  Shard shard;
+  const char* const end = text.data() + text.size();
+  const auto [slash, error] = std::from_chars(text.data(), end, shard.index);
+  if (error != std::errc() || slash == end || *slash != '/') return std::nullopt;
+  const auto [last, second_error] = std::from_chars(slash + 1, end, shard.count);
+  if (second_error != std::errc() || last != end || shard.index >= shard.count) return std::nullopt;
+  return shard;
+}
+
+std::string shard_text(const Measurer& measurer, const std::vector<Configuration>& configurations,
+                       const Comparison& comparison) {
+  const std::size_t orders = comparison.configurations.front().runs.size();
+  std::string text = R"({"apiVersion": ")" + std::string(kShardVersion) + R"(", "kind": ")";
+  text.append(kKind).append("\",\n \"comparison\": ");
+  append_json_string(text, comparison_key(measurer, configurations, orders));
+  text += ",\n \"runs\": [";
+  const char* separator = "\n";
+  for (std::size_t place = 0; place < configurations.size(); ++place) {
+    for (std::size_t order = 0; order < orders; ++order) {
+      const std::vector<std::int64_t>& run = comparison.configurations[place].runs[order];
+      if (run.empty()) continue;
+      text += separator;
+      text += "  {\"configuration\": " + std::to_string(place) +
+              ", \"order\": " + std::to_string(order) + ", \"values\": " + numbers_text(run) + "}";
+      separator = ",\n";
+    }
+  }
+  return text + "\n ]}\n";
+}
+
+Status add_shard(std::string_view text, const Measurer& measurer,
+                 const std::vector<Configuration>& configurations, std::size_t orders,
+                 KnownRuns& known) {
+  known.resize(configurations.size());
+  for (auto& by_order : known) by_order.resize(orders);
+  const std::string key = comparison_key(measurer, configurations, orders);
+  const std::string json = without_log(text);
+  std::size_t begin = json.find_first_not_of(kJsonBlanks);
+  if (begin == json.npos) {
+    return {
+        StatusCode::kInvalidArgument, 1, 1,
+        "expected output of compare --shard, got " + tightfit::quoted(trimmed(text, kJsonBlanks))};
+  }
+  while (begin != json.npos) {
+    const std::size_t end = object_end(json, begin);
+    Status status = add_part(std::string_view(json).substr(0, end), begin, key,
+                             measurer.measures().size(), known);
+    if (!status.ok()) return status;
+    begin = json.find_first_not_of(kJsonBlanks, end);
+  }
+  return {};
+}
+
+}  // namespace tightfit

@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: Apache-2.0
+// Splits comparisons that are too large for one machine: each machine makes some of the runs.
+#pragma once
+
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "simulate/comparison.hpp"
+
+namespace tightfit {
+
+// "3/64": the fourth of 64 shards.
+std::optional<Shard> parse_shard(std::string_view text);
+
+// The finished runs of a comparison, with a text that identifies the comparison.
+std::string shard_text(const Measurer& measurer, const std::vector<Configuration>& configurations,
+                       const Comparison& comparison);
+
+// Adds the runs of such a text to the known ones. The text may be the log of one or more pods.
+// Returns an error, in one line with its position, if the text is invalid or belongs to another
+// comparison.
+Status add_shard(std::string_view text, const Measurer& measurer,
+                 const std::vector<Configuration>& configurations, std::size_t orders,
+                 KnownRuns& known);
+
+}  // namespace tightfit
