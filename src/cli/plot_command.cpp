@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "cli/cluster_input.hpp"
 #include "cli/command.hpp"
+#include "cli/log.hpp"
 #include "explain/curve.hpp"
 #include "report/explain_report.hpp"
 
@@ -61,7 +62,7 @@ class PlotCommand final : public Command {
 
     SnapshotCluster cluster(snapshot, {});
     warn_of_lost_pods(cluster.lost_pods());
-    invocation.out = drawn(curves_of(profile, cluster, pod), profile.scheduler_name, invocation);
+    invocation.out = drawn(curves_of(profile, cluster, pod), profile, invocation);
     return ExitCode::kFine;
   }
 
@@ -73,15 +74,22 @@ class PlotCommand final : public Command {
     return resource_curves(cluster, place(cluster, *pod, waiting_pod(*pod), profile));
   }
 
-  std::string drawn(const std::vector<Curve>& curves, const std::string& profile,
+  std::string drawn(const std::vector<Curve>& curves, const schedule::Profile& profile,
                     const Invocation& invocation) const {
-    if (format_ == "json") return curves_document(curves, OutputFormat::kJson);
-    if (format_ == "yaml") return curves_document(curves, OutputFormat::kYaml);
+    const bool scored = score_weight(profile, schedule::Plugin::kNodeResourcesFit).has_value();
+    const std::string unused =
+        "NodeResourcesFit does not score in this profile: the curves have no effect";
+    if (!scored && format_ != "terminal") log_note(unused);
+    if (format_ == "json") return curves_document(curves, scored, OutputFormat::kJson);
+    if (format_ == "yaml") return curves_document(curves, scored, OutputFormat::kYaml);
     const std::vector<Chart> charts = curve_charts(curves);
     if (format_ == "svg") {
-      return svg_charts(charts, "NodeResourcesFit" + (profile.empty() ? "" : " of " + profile));
+      const std::string& name = profile.scheduler_name;
+      return svg_charts(charts,
+                        scored ? "NodeResourcesFit" + (name.empty() ? "" : " of " + name) : unused);
     }
-    return terminal_charts(charts, OutputOptions().style(invocation));
+    return (scored ? "" : unused + ".\n\n") +
+           terminal_charts(charts, OutputOptions().style(invocation));
   }
 
   std::vector<std::string> pods_;

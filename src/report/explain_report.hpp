@@ -56,8 +56,8 @@ ResourceColumnChoice resources_of(const std::vector<PodRequests>& pods);
 // A chart for each curve, with the nodes on it.
 std::vector<Chart> curve_charts(const std::vector<Curve>& curves);
 
-// The curves as kJson or kYaml.
-std::string curves_document(const std::vector<Curve>& curves, OutputFormat format);
+// The curves as kJson or kYaml. `scored`: the profile scores by them.
+std::string curves_document(const std::vector<Curve>& curves, bool scored, OutputFormat format);
 
 struct ScoreListing {
   OutputStyle style;

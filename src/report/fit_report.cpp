@@ -240,8 +240,9 @@ std::vector<Chart> curve_charts(const std::vector<Curve>& curves) {
   return charts;
 }
 
-std::string curves_document(const std::vector<Curve>& curves, OutputFormat format) {
+std::string curves_document(const std::vector<Curve>& curves, bool scored, OutputFormat format) {
   Json document = make_document("CurveList");
+  document["scored"] = scored;
   document["items"] = Json::array();
   for (const Curve& curve : curves) {
     Json item;
