@@ -15,6 +15,7 @@
 #include "lint/migrate.hpp"
 #include "report/amount_text.hpp"
 #include "report/lint_report.hpp"
+#include "report/policy_migration.hpp"
 
 namespace tightfit::cli {
 
@@ -34,8 +35,8 @@ class ValidateCommand final : public Command {
             "NodeResourcesFitArgs alone), then what it accepts but is probably a mistake.\n"
             "One line per problem: FILE:LINE:COLUMN: LEVEL: MESSAGE [RULE].\n"
             "\n"
-            "FILE may also be a ConfigMap, an AKS SchedulerConfiguration or Helm values that\n"
-            "contain configurations, or a folder: its .yaml, .yml and .json files are checked\n"
+            "FILE may also be a ConfigMap, Helm values, a file of AKS, kops, kubespray or Talos\n"
+            "with configurations, or a folder: its .yaml, .yml and .json files are checked\n"
             "if they contain one (-R: also in subfolders).\n"
             "\n"
             "Exits with 4 if a file would be refused, with 0 otherwise; with --strict, a\n"
@@ -193,7 +194,7 @@ class MigrateCommand final : public Command {
             "Turns v1beta1, v1beta2 and v1beta3 into kubescheduler.config.k8s.io/v1, and plugins\n"
             "that used to score resources into NodeResourcesFit with a strategy.\n"
             "Comments, order and spacing stay. Prints to stderr what it changed, and what is\n"
-            "left to do by hand.\n"
+            "left to do by hand. A Policy file (up to Kubernetes 1.22) is written anew.\n"
             "\n"
             "Writes the files and prints the warnings that validate has for them, or with -\n"
             "standard input's text to standard output. If kube-scheduler would refuse a\n"
@@ -225,7 +226,9 @@ class MigrateCommand final : public Command {
     for (const std::string& name : files_) {
       Result<std::string> read = read_text_file(name);
       if (!read.ok()) return Failure{ExitCode::kUnreadable, {read.status().message}};
-      migrations.emplace_back(name, migrate_configuration(read.value(), options));
+      std::optional<Migration> policy = migrate_policy(read.value(), options);
+      migrations.emplace_back(
+          name, policy ? std::move(*policy) : migrate_configuration(read.value(), options));
     }
     for (const auto& [name, migration] : migrations) tell(name, migration);
     if (const auto refusal = refused(migrations)) return *refusal;

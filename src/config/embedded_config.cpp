@@ -2,10 +2,13 @@
 #include "config/embedded_config.hpp"
 
 #include <algorithm>
+#include <numeric>
+#include <optional>
 #include <set>
 #include <utility>
 
 #include "config/fit_args.hpp"
+#include "config/installer_config.hpp"
 #include "config/profile_reader.hpp"
 #include "document/document.hpp"
 
@@ -99,23 +102,34 @@ std::vector<EmbeddedConfig> find_configs(std::string_view file, int depth);
 class Search {
  public:
   // `depth`: in how many texts the file stands.
-  explicit Search(int depth) : depth_(depth) {}
+  // `of_documents`: what a whole document that is a configuration counts as, if it counts.
+  Search(int depth, std::optional<EmbeddedConfig::Origin> of_documents)
+      : depth_(depth), of_documents_(of_documents) {}
 
   // Searches one document of the file, which begins at `begin`.
   void search(std::string_view document_text, std::size_t begin) {
     const Document document = parse_document(document_text);
+    // One with a syntax error counts too, so that the error is reported.
+    if (of_documents_ &&
+        (document.root != nullptr
+             ? is_config(*document.root)
+             : document_text.find("\nkind: " + std::string(kKind)) != document_text.npos)) {
+      std::vector<std::uint32_t> offsets(document_text.size() + 1);
+      std::iota(offsets.begin(), offsets.end(), static_cast<std::uint32_t>(begin));
+      found.push_back({std::string(document_text), "", std::move(offsets), *of_documents_});
+    }
     if (document.root == nullptr) return;
     text_ = document_text;
     begin_ = begin;
     json_ = document.json;
     seen_.clear();
-    if (!is_config(*document.root)) walk(*document.root, FieldPath());
+    if (!is_config(*document.root)) walk(document, *document.root, FieldPath());
   }
 
   std::vector<EmbeddedConfig> found;
 
  private:
-  void walk(const Value& value, const FieldPath& path) {
+  void walk(const Document& document, const Value& value, const FieldPath& path) {
     if (!seen_.insert(&value).second) return;  // an alias
     if (value.kind == ValueKind::kString) {
       if (is_config(value.text)) {
@@ -127,14 +141,19 @@ class Search {
     }
     // The kind decides, because a plugin's arguments have an apiVersion of the same group.
     if (begins(value, "kind", kKind)) return add_mapping(value, path);
+    if (auto config = installer_config(value, path, document, text_)) {
+      for (std::uint32_t& offset : config->offsets) offset += static_cast<std::uint32_t>(begin_);
+      return found.push_back(std::move(*config));
+    }
     for (std::size_t i = 0; i < value.items.size(); ++i) {
-      walk(*value.items[i], path.index(i));
+      walk(document, *value.items[i], path.index(i));
     }
     for (const Member& entry : value.members) {
       const bool plain = entry.key.find_first_of("./ ") == std::string::npos;
       // A copy of the whole object.
       if (entry.key == "kubectl.kubernetes.io/last-applied-configuration") continue;
-      if (!entry.shadowed) walk(*entry.value, plain ? path.child(entry.key) : path.key(entry.key));
+      if (entry.shadowed) continue;
+      walk(document, *entry.value, plain ? path.child(entry.key) : path.key(entry.key));
     }
   }
 
@@ -151,7 +170,7 @@ class Search {
     const std::vector<std::uint32_t> outer = offsets_of(value);
     for (EmbeddedConfig& config : inner) {
       for (std::uint32_t& offset : config.offsets) offset = outer[offset];
-      config.field = path.str() + "." + config.field;
+      config.field = path.str() + (config.field.empty() ? "" : ".") + config.field;
       found.push_back(std::move(config));
     }
   }
@@ -180,6 +199,7 @@ class Search {
   }
 
   int depth_;
+  std::optional<EmbeddedConfig::Origin> of_documents_;
   std::string_view text_;
   std::size_t begin_ = 0;
   bool json_ = false;
@@ -198,13 +218,26 @@ std::size_t next_document(std::string_view file, std::size_t begin) {
 
 std::vector<EmbeddedConfig> find_configs(std::string_view file, int depth) {
   if (file.size() > kMaxTextBytes) return {};
-  if (file.find(kGroup) == file.npos && file.find(kKind) == file.npos) return {};
+  if (file.find("scheduler") == file.npos && file.find("Scheduler") == file.npos) return {};
   const Document first = parse_document(file);
-  if (first.root != nullptr && is_config(*first.root)) return {};
-  Search search(depth);
+  std::optional<EmbeddedConfig::Origin> of_documents;
+  if (first.root != nullptr) {
+    if (begins(*first.root, "apiVersion", "kops.k8s.io/") ||
+        file.find("\napiVersion: kops.k8s.io/") != file.npos) {
+      of_documents = EmbeddedConfig::Origin::kInstaller;
+    } else if (is_config(*first.root)) {
+      return {};
+    } else if (const Value* kind = first.root->find("kind");
+               kind != nullptr && !kind->text.ends_with("Args")) {
+      of_documents = EmbeddedConfig::Origin::kLaterDocument;
+    }
+  }
+  Search search(depth, of_documents);
   for (std::size_t begin = 0; begin < file.size();) {
     const std::size_t end = first.json ? file.size() : next_document(file, begin);
-    search.search(file.substr(begin, end - begin), begin);
+    std::string_view document = file.substr(begin, end - begin);
+    if (document.ends_with("\n---")) document.remove_suffix(3);
+    search.search(document, begin);
     begin = end;
   }
   return std::move(search.found);

@@ -10,12 +10,19 @@
 namespace tightfit {
 
 // A scheduler configuration within another file: in the data of a ConfigMap, the rawConfig of an
-// AKS SchedulerConfiguration, Helm values. It is either a string or a mapping there.
+// AKS SchedulerConfiguration, Helm values, the files of an installer.
 struct EmbeddedConfig {
+  enum class Origin : std::uint8_t {
+    kNested,         // a string or a mapping in another object
+    kInstaller,      // kops, kubespray or Talos completes it for the cluster's own scheduler
+    kLaterDocument,  // a YAML document behind objects of other kinds
+  };
+
   std::string text;   // the configuration alone, as kube-scheduler would read it
-  std::string field;  // its path in the file, such as data[scheduler.yaml]
+  std::string field;  // its path in the file, such as data[scheduler.yaml]; may be empty
   // For each byte of `text`, and for its end, the offset in the file that it comes from.
   std::vector<std::uint32_t> offsets;
+  Origin origin = Origin::kNested;
 };
 
 // The configurations within a file of YAML documents or JSON, in order. None if the file itself is

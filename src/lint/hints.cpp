@@ -558,10 +558,7 @@ Hint kind_hint(const RuleInput& input, const Finding&, std::size_t offset) {
   const Value* value = string_member(input, "kind");
   if (value == nullptr) return missing(input, "kind", kConfiguration);
   if (value->text == "Policy") {
-    return {
-        "the Policy format ended with Kubernetes 1.22: write a profile with the plugins that do "
-        "what its predicates and priorities did",
-        {}};
+    return {"the Policy format ended with Kubernetes 1.22: `tightfit migrate` rewrites it", {}};
   }
   if (value->text == "SchedulerConfiguration") {
     return {"the text of its spec.rawConfig is the configuration", {}};

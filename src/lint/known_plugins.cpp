@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <algorithm>
+#include <span>
 #include <string_view>
 #include <vector>
 
@@ -41,9 +42,7 @@ std::string nearest_plugin(const LintOptions& options, std::string_view name) {
 namespace {
 
 constexpr std::string_view kLimits = "NodeVolumeLimits";
-constexpr std::string_view kInter = "InterPodAffinity";
 constexpr std::string_view kMost = "MostAllocated";
-constexpr std::string_view kRatio = "RequestedToCapacityRatio";
 
 constexpr std::string_view kUseLeast =
     "use NodeResourcesFit with scoringStrategy.type LeastAllocated";
@@ -72,7 +71,9 @@ constexpr RetiredPlugin kRetired[] = {
     {"CinderLimits", kLimits, {}, kUseLimits},
     {"EBSLimits", kLimits, {}, kUseLimits},
     {"GCEPDLimits", kLimits, {}, kUseLimits},
-    // Predicates of a Policy.
+};
+
+constexpr RetiredPlugin kPredicates[] = {
     {"CheckNodeUnschedulable", "NodeUnschedulable", {}, kSame},
     {"CheckVolumeBinding", "VolumeBinding", {}, kSame},
     {"EvenPodsSpread", kSpread, {}, kSame},
@@ -93,7 +94,9 @@ constexpr RetiredPlugin kRetired[] = {
     {"CheckNodeLabelPresence", {}, {}, kUseNodeAffinity},
     {"CheckServiceAffinity", {}, {}, kUseInter},
     {"GeneralPredicates", {}, {}, "use NodeResourcesFit, NodeName, NodePorts and NodeAffinity"},
-    // Priorities of a Policy.
+};
+
+constexpr RetiredPlugin kPriorities[] = {
     {"BalancedResourceAllocation", "NodeResourcesBalancedAllocation", {}, kSame},
     {"EvenPodsSpreadPriority", kSpread, {}, kSame},
     {"ImageLocalityPriority", "ImageLocality", {}, kSame},
@@ -109,6 +112,13 @@ constexpr RetiredPlugin kRetired[] = {
     {"EqualPriority", {}, {}, "nothing replaces it"},
 };
 
+const RetiredPlugin* find_retired(std::span<const RetiredPlugin> table, std::string_view name) {
+  for (const RetiredPlugin& plugin : table) {
+    if (plugin.name == name) return &plugin;
+  }
+  return nullptr;
+}
+
 }  // namespace
 
 std::string advice_on(const RetiredPlugin& retired) {
@@ -116,11 +126,18 @@ std::string advice_on(const RetiredPlugin& retired) {
   return "use " + std::string(retired.successor);
 }
 
+const RetiredPlugin* find_predicate(std::string_view name) {
+  return find_retired(kPredicates, name);
+}
+
+const RetiredPlugin* find_priority(std::string_view name) {
+  return find_retired(kPriorities, name);
+}
+
 const RetiredPlugin* find_retired_plugin(std::string_view name) {
-  const auto* found =
-      std::find_if(std::begin(kRetired), std::end(kRetired),
-                   [name](const RetiredPlugin& plugin) { return plugin.name == name; });
-  return found == std::end(kRetired) ? nullptr : found;
+  const RetiredPlugin* found = find_retired(kRetired, name);
+  if (found == nullptr) found = find_predicate(name);
+  return found != nullptr ? found : find_priority(name);
 }
 
 namespace {

@@ -10,6 +10,7 @@
 #include "config/embedded_config.hpp"
 #include "core/semantics.hpp"
 #include "kube/pod_request.hpp"
+#include "lint/deployment_rules.hpp"
 #include "lint/rules.hpp"
 
 namespace tightfit {
@@ -57,7 +58,9 @@ std::size_t LintReport::count(Severity severity) const {
 
 namespace {
 
-LintReport lint_text(std::string_view text, const LintOptions& options) {
+LintReport lint_text(std::string_view file, const EmbeddedConfig* embedded,
+                     const LintOptions& options) {
+  const std::string_view text = embedded != nullptr ? std::string_view(embedded->text) : file;
   CheckedConfig config = check_scheduler_config(text, options.target.semantics, true);
   Problems problems(text);
   const RuleInput input{text, config, options, problems};
@@ -66,6 +69,7 @@ LintReport lint_text(std::string_view text, const LintOptions& options) {
   // empty file.
   if (text.empty()) problems.add(rules::kObjectKind, 0, "kind", "the file is empty");
   if (config.decoded) lint_all(input);
+  if (!problems.has_error()) lint_deployment(input, embedded, file);
   lint_later_documents(input);
   LintReport report;
   report.problems = problems.take();
@@ -82,7 +86,8 @@ void add_embedded(const EmbeddedConfig& config, LintReport found, const TextLine
   for (Finding& problem : found.problems) {
     problem.offset = config.offsets[std::min(problem.offset, config.text.size())];
     file.locate(problem);
-    problem.field = config.field + (problem.field.empty() ? "" : "." + problem.field);
+    problem.field =
+        config.field + (config.field.empty() || problem.field.empty() ? "" : ".") + problem.field;
     problem.fix.clear();  // its edits are for the text alone
     report.problems.push_back(std::move(problem));
   }
@@ -93,11 +98,11 @@ void add_embedded(const EmbeddedConfig& config, LintReport found, const TextLine
 
 LintReport lint_configuration(std::string_view text, const LintOptions& options) {
   const std::vector<EmbeddedConfig> embedded = find_embedded_configs(text);
-  if (embedded.empty()) return lint_text(text, options);
+  if (embedded.empty()) return lint_text(text, nullptr, options);
   LintReport report;
   const TextLines lines(text);
   for (const EmbeddedConfig& config : embedded) {
-    add_embedded(config, lint_text(config.text, options), lines, report);
+    add_embedded(config, lint_text(text, &config, options), lines, report);
   }
   sort_problems(report.problems);
   return report;

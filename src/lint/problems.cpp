@@ -22,6 +22,8 @@ const std::vector<const Rule*>& all_rules() {
         &kForbidden,
         &kDuplicate,
         &kStartUp,
+        &kNoKubeconfig,
+        &kSharedLease,
         &kUnknownPlugin,
         &kUnknownPluginIgnored,
         &kRetiredPlugin,
@@ -97,6 +99,12 @@ bool Problems::full(const Rule& rule) const {
 bool Problems::has(const Rule& rule, std::size_t offset) const {
   return std::any_of(problems_.begin(), problems_.end(), [&](const Finding& problem) {
     return problem.rule == &rule && problem.offset == offset;
+  });
+}
+
+bool Problems::has_error() const {
+  return std::any_of(problems_.begin(), problems_.end(), [](const Finding& problem) {
+    return problem.rule->severity == Severity::kError;
   });
 }
 

@@ -121,6 +121,12 @@ inline constexpr Rule kRuleWithoutEffect{"rule-without-effect", kWarning,
 inline constexpr Rule kLargestNode{"largest-node", kWarning,
                                    "largestNode is not the size of the largest node"};
 
+// How the scheduler is deployed.
+inline constexpr Rule kNoKubeconfig{"no-kubeconfig", kNote,
+                                    "A scheduler in a static pod could not reach the API server"};
+inline constexpr Rule kSharedLease{"shared-lease", kNote,
+                                   "A second scheduler uses the Lease of the default one"};
+
 // The text and its comments.
 inline constexpr Rule kLaterDocument{"later-document", kWarning,
                                      "Only the first document of a file is read"};
@@ -157,6 +163,7 @@ class Problems {
   bool full(const Rule& rule) const;
 
   bool has(const Rule& rule, std::size_t offset) const;
+  bool has_error() const;
 
   const TextLines& lines() const { return lines_; }
   // Returns them in the order of the text, without the duplicates that aliases cause.

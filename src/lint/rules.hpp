@@ -120,6 +120,8 @@ Hint value_hint(const RuleInput& input, const FindingDetail& detail, std::size_t
 
 inline constexpr std::string_view kFit = "NodeResourcesFit";
 inline constexpr std::string_view kLeast = "LeastAllocated";  // its strategy unless one is named
+inline constexpr std::string_view kRatio = "RequestedToCapacityRatio";
+inline constexpr std::string_view kInter = "InterPodAffinity";
 inline constexpr std::string_view kSpread = "PodTopologySpread";
 inline constexpr std::string_view kBalanced = "NodeResourcesBalancedAllocation";
 inline constexpr std::string_view kTightFit = "TightFit";
@@ -144,5 +146,7 @@ std::string advice_on(const RetiredPlugin& retired);
 
 // Null for other names.
 const RetiredPlugin* find_retired_plugin(std::string_view name);
+const RetiredPlugin* find_predicate(std::string_view name);
+const RetiredPlugin* find_priority(std::string_view name);
 
 }  // namespace tightfit

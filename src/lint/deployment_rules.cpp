@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "lint/deployment_rules.hpp"
+
+#include <algorithm>
+#include <cstddef>
+
+namespace tightfit {
+
+namespace {
+
+std::size_t offset_or_kind(const RuleInput& input, std::string_view key) {
+  const Member* member = input.root()->member(key);
+  return member != nullptr ? member->offset : field_offset(*input.root(), "kind");
+}
+
+// Source: Options.ApplyTo of cmd/kube-scheduler applies deprecated flags only without --config.
+void lint_kubeconfig(const RuleInput& input, const EmbeddedConfig* embedded) {
+  // A static pod cannot mount a ConfigMap. cloud-init, Cluster API and Butane write files to hosts.
+  if (embedded != nullptr && !embedded->field.ends_with(".content") &&
+      !embedded->field.ends_with(".contents.inline")) {
+    return;
+  }
+  const Value* connection = input.root()->find("clientConnection");
+  if (connection != nullptr && connection->find("kubeconfig") != nullptr) return;
+  input.problems.add(rules::kNoKubeconfig, offset_or_kind(input, "clientConnection"),
+                     "clientConnection.kubeconfig",
+                     "not set, and --kubeconfig is ignored with --config; a static pod needs it "
+                     "(kubeadm: /etc/kubernetes/scheduler.conf), a Deployment does not");
+}
+
+// Source: SetDefaults_KubeSchedulerConfiguration. The --leader-elect flags override the file.
+void lint_lease(const RuleInput& input) {
+  const Value* election = field(input.root(), "leaderElection", input.findings());
+  const auto is_default = [&](std::string_view key, std::string_view usual) {
+    const std::string_view value = string_field(election, key, "", input.findings()).value_or("");
+    return value.empty() || value == usual;
+  };
+  if (!bool_field(election, "leaderElect", true, input.findings()).value_or(false) ||
+      !is_default("resourceName", "kube-scheduler") ||
+      !is_default("resourceNamespace", "kube-system")) {
+    return;
+  }
+  input.problems.add(
+      rules::kSharedLease, offset_or_kind(input, "leaderElection"), "leaderElection.resourceName",
+      "no profile is default-scheduler, but the Lease is kube-system/kube-scheduler, so only one "
+      "of the two schedulers would run; name a Lease of its own");
+}
+
+}  // namespace
+
+void lint_deployment(const RuleInput& input, const EmbeddedConfig* embedded,
+                     std::string_view file) {
+  using Origin = EmbeddedConfig::Origin;
+  const TargetKind target = input.options.target.kind;
+  if (input.root() == nullptr || input.config.bare_args || target == TargetKind::kEks ||
+      target == TargetKind::kAks) {
+    return;
+  }
+  bool flags_choose_lease = false;
+  if (embedded != nullptr) {
+    if (embedded->origin == Origin::kInstaller || embedded->field.ends_with("rawConfig")) return;
+    if (embedded->origin == Origin::kLaterDocument) {
+      input.problems.add(rules::kLaterDocument, input.root()->offset, "",
+                         "kube-scheduler reads only the first document of a file; give it this one "
+                         "in a file of its own");
+    }
+    flags_choose_lease = file.find("--leader-elect=false") != file.npos ||
+                         file.find("--leader-elect-resource-name") != file.npos;
+  }
+  const auto& profiles = input.config.profiles;
+  if (std::any_of(profiles.begin(), profiles.end(), [](const DecodedProfile& profile) {
+        return profile.name == "default-scheduler";
+      })) {
+    lint_kubeconfig(input, embedded);
+  } else if (!flags_choose_lease) {
+    lint_lease(input);
+  }
+}
+
+}  // namespace tightfit
