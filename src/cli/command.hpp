@@ -67,6 +67,7 @@ struct Invocation {
   InputRecord input;   // what the answer has to say about its input
   // Other reasons why the answer is not sure, each without a capital and a full stop.
   std::vector<std::string> caveats;
+  std::string unpriced;  // the caveat about nodes without a price, if there is one
   int verbosity = 0;
   bool color = false;   // whether stdout (not stderr) may have colors
   bool unicode = true;  // whether the locale supports Unicode

@@ -89,7 +89,7 @@ class CompareCommand final : public Command {
     ComparisonListing listing;
     listing.style = output_.style(invocation);
     listing.semantics = invocation.semantics;
-    warn_of_unpriced(scene, prices);
+    warn_of_unpriced(scene, prices, invocation);
     const Measurer measurer(scene, prices);
     std::vector<std::string> names;
     for (Configuration& configuration : configurations) {

@@ -73,7 +73,7 @@ class DrainCommand final : public Command {
     listing.style = output_.style(invocation);
     listing.semantics = invocation.semantics;
     listing.prices = prices;
-    warn_of_unpriced(scene, listing.prices);
+    warn_of_unpriced(scene, listing.prices, invocation);
     const std::vector<DrainedNode> drained = [&] {
       ProgressLine line("draining nodes", false);
       return drain_nodes(scene, configuration, nodes, rules_, line.counter());

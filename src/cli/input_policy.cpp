@@ -74,6 +74,12 @@ Outcome qualify_outcome(Outcome outcome, const CLI::App& app, Invocation& invoca
     return Failure{ExitCode::kUnreadable,
                    {"--fail-on cannot pass: " + gaps_text(record) + way_out(record)}};
   }
+  if (!invocation.unpriced.empty() && invocation.gated && outcome.value() == ExitCode::kFine) {
+    for (const std::string& condition : app.get_option("--fail-on")->results()) {
+      if (condition.find("monthlyPrice") == condition.npos) continue;
+      return Failure{ExitCode::kUnreadable, {"--fail-on cannot pass: " + invocation.unpriced}};
+    }
+  }
   std::string notice = input_notice(record, invocation.semantics);
   for (const std::string& caveat : invocation.caveats) {
     notice.append(notice.empty() ? "" : "; ").append(caveat);

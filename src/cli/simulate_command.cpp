@@ -85,7 +85,7 @@ class SimulateCommand final : public Command {
     listing.configuration = configuration.name;
     listing.not_considered = not_considered(scene, configuration);
     listing.top = all_ || listing.style.format != OutputFormat::kTable ? 0 : 10;
-    warn_of_unpriced(scene, prices);
+    warn_of_unpriced(scene, prices, invocation);
     const Measurer measurer(scene, prices);
     ASSIGN_OR_RETURN(conditions, fail_on_.parse(measurer.measures(), {}));
     if (scene_.trace) {

@@ -10,7 +10,7 @@
 #include "cli/text_file.hpp"
 #include "kube/input_gaps.hpp"
 #include "report/cluster_report.hpp"
-#include "simulate/price_table.hpp"
+#include "simulate/price_text.hpp"
 
 namespace tightfit::cli {
 namespace {
@@ -88,6 +88,23 @@ void PriceOptions::define(CLI::App& app) {
                 "File with lines NAME,PRICE: a node or an instance type, and its price per hour")
              ->type_name("FILE")
              ->group(kPrices));
+  filled(app.add_option("--price-column", choices.column,
+                        "Heading or number of the column of --prices to use")
+             ->type_name("COLUMN")
+             ->needs("--prices")
+             ->group(kPrices));
+  app.add_option(
+         "--price-period", choices.period,
+         "What a price of --prices pays for, if the file does not say: hour, day, month, year")
+      ->type_name("PERIOD")
+      ->needs("--prices")
+      ->group(kPrices);
+  filled(app.add_option("--price-filter", choices.filters,
+                        "Use only the rows of --prices with this value; may be repeated")
+             ->type_name("COLUMN=VALUE")
+             ->allow_extra_args(false)
+             ->needs("--prices")
+             ->group(kPrices));
   filled(app.add_option("--price-label", label, "The label of nodes that contains their price")
              ->type_name("LABEL")
              ->group(kPrices));
@@ -104,9 +121,14 @@ Result<Prices, Failure> PriceOptions::load() const {
     }
   }
   if (file.empty()) return prices;
+  if (!choices.period.empty() && period_hours(choices.period).value_or(0) == 0) {
+    return Failure{
+        ExitCode::kUsage,
+        {"--price-period: must be hour, day, month or year, got " + quoted(choices.period)}};
+  }
   const FileText table = read_file(file, kMostTableBytes);
   if (!table.problem.empty()) return Failure{ExitCode::kUnreadable, {table.problem}};
-  RETURN_IF_FAILED(unreadable(read_prices(table.text, file, prices.by_name)));
+  RETURN_IF_FAILED(unreadable(read_prices(table.text, file, prices.by_name, choices)));
   return prices;
 }
 
@@ -146,14 +168,18 @@ void adopt_pods(const Scene& scene, Configuration& configuration) {
   }
 }
 
-void warn_of_unpriced(const Scene& scene, const Prices& prices) {
+void warn_of_unpriced(const Scene& scene, const Prices& prices, Invocation& invocation) {
   std::size_t count = 0;
+  std::string example;
   for (const SnapshotNode& node : scene.snapshot().nodes) {
-    if (!prices.empty() && !prices.of(node)) ++count;
+    if (!prices.empty() && !prices.of(node) && ++count == 1) example = node.name;
   }
   if (count == 0) return;
-  log_warning(std::to_string(count) + (count == 1 ? " node has" : " nodes have") +
-              " no price and count" + (count == 1 ? "s" : "") + " as free");
+  invocation.unpriced = (count == 1 ? "node " + example + " has no price and counts"
+                                    : std::to_string(count) + " nodes, such as " + example +
+                                          ", have no price and count") +
+                        " as free (--price sets one)";
+  invocation.caveats.push_back(invocation.unpriced);
 }
 
 Comparison run_all(const Measurer& measurer, const std::vector<Configuration>& configurations,

@@ -8,6 +8,7 @@
 #include "cli/cluster_input.hpp"
 #include "cli/command.hpp"
 #include "simulate/comparison.hpp"
+#include "simulate/price_table.hpp"
 
 // Shared by commands that place many pods.
 
@@ -31,6 +32,7 @@ struct PriceOptions {
   std::string flat;
   std::string file;
   std::string label;
+  PriceChoices choices;
 
   void define(CLI::App& app);
   Result<Prices, Failure> load() const;
@@ -44,8 +46,8 @@ Result<Configuration, Failure> load_configuration(const std::string& file,
 // If no pod uses the only profile, lets it place all pods, and logs this.
 void adopt_pods(const Scene& scene, Configuration& configuration);
 
-// Warns of nodes without a price, which count as free.
-void warn_of_unpriced(const Scene& scene, const Prices& prices);
+// Makes the answer begin with the nodes without a price, which count as free.
+void warn_of_unpriced(const Scene& scene, const Prices& prices, Invocation& invocation);
 
 // compare() with a progress line on the terminal.
 Comparison run_all(const Measurer& measurer, const std::vector<Configuration>& configurations,

@@ -10,10 +10,16 @@
 
 namespace tightfit {
 
-// Reads a table of names and prices. With a heading in which one title has "price", that column
-// may be anywhere, and there may be others. Returns the errors; if there are any, do
-// not use `prices`.
+// How the user settles what a table leaves open. Empty: the table must say it.
+struct PriceChoices {
+  std::string column;                // of the price: its heading, or its number from 1
+  std::string period;                // that a price pays for, such as "month"
+  std::vector<std::string> filters;  // COLUMN=VALUE: only such rows count
+};
+
+// Reads a table of names and prices, and converts them to prices per hour. Returns the errors,
+// among them that the table has two readings; if there are any, do not use `prices`. Thread-safe.
 std::vector<Finding> read_prices(std::string_view text, const std::string& file,
-                                 PricesByName& prices);
+                                 PricesByName& prices, const PriceChoices& choices = {});
 
 }  // namespace tightfit
