@@ -50,7 +50,7 @@ std::optional<StatedRequest> stated_request(const Pod& pod, Requester requester,
   request.counted = counted_amount(name, counted);
   // Where the pod as a whole is scored, containers that say nothing have no defaults of their own.
   const bool whole_is_scored = !request_options(RequestUse::kScore, semantics).skip_pod_level;
-  if (whole_is_scored && follows_containers(pod, name)) {
+  if (whole != nullptr && whole_is_scored && follows_containers(pod, name)) {
     request.counted = request.stated ? request.amount : counted_amount(name, *whole);
   }
   return request;

@@ -5,3 +5,4 @@ profiles:
 - pluginConfig:
   - name: NodeResourcesFit
     args: {scoringStrategy: {type: MostAllocated, resources: [{name: cpu, weight: 1}, {name: memory, weight: 1}]}}
+clientConnection: {kubeconfig: /etc/kubernetes/scheduler.conf}

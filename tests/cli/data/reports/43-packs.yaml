@@ -11,3 +11,4 @@ profiles:
     args: {scoringStrategy: {type: MostAllocated, resources: [{name: cpu, weight: 1}, {name: memory, weight: 1}]}}
   - name: PodTopologySpread
     args: {defaultingType: List}
+clientConnection: {kubeconfig: /etc/kubernetes/scheduler.conf}

@@ -18,3 +18,4 @@ profiles:
         resources: [{name: "Gerät, groß"}, {name: cpu}]  # üben
         requestedToCapacityRatio:
           shape: [{utilization: 0, score: 10}, {utilization: 100, score: 2}]
+clientConnection: {kubeconfig: /etc/kubernetes/scheduler.conf}
