@@ -1,0 +1,88 @@
+# SPDX-License-Identifier: Apache-2.0
+"""usage: compatibility_test.py BIN_FOLDER
+
+What a release offered is still there, and what it stored still opens.
+
+data/released/002764be.txt is the output of interface.py; 9bfbd0bf.txt has what that release had besides, except
+where the two collide (docs/upgrade.md). stored/ has files and answers that 002764be wrote. Never edit any of them.
+"""
+
+import json
+import os
+import shutil
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+import interface
+
+BINARIES = Path(sys.argv.pop(1)).resolve()
+RELEASED = Path(__file__).resolve().parent / "data/released"
+STORED = RELEASED / "stored"
+
+
+def run(command, folder=STORED):
+    environment = {**os.environ, "PATH": f"{BINARIES}:{os.environ['PATH']}"}
+    return subprocess.run(
+        command.split(), cwd=folder, env=environment, stdin=subprocess.DEVNULL, capture_output=True, text=True,
+        check=False,
+    )
+
+
+def documents(text):
+    return [json.loads(part) for part in ([text] if text.startswith("{\n") else text.splitlines())]
+
+
+def lost(old, new, path=""):
+    """Members may be added and sentences reworded; everything else stays."""
+    if type(old) is not type(new):
+        yield f"{path}: {old} became {new}"
+    elif isinstance(old, dict):
+        for name in old:
+            yield from lost(old[name], new[name], f"{path}.{name}") if name in new else [f"{path}.{name} is gone"]
+    elif isinstance(old, list) and len(old) == len(new):
+        for index, item in enumerate(old):
+            yield from lost(item, new[index], f"{path}[{index}]")
+    elif old != new and not (isinstance(old, str) and " " in old):
+        yield f"{path}: {old} became {new}"
+
+
+class Compatibility(unittest.TestCase):
+    maxDiff = None
+
+    def test_released_names_remain(self):
+        released = {line for file in RELEASED.glob("*.txt") for line in file.read_text().splitlines()}
+        self.assertIn("tightfit explain --all", released)
+        self.assertEqual(sorted(released - interface.interface(BINARIES)), [])
+
+    def test_stored_files_give_the_same_answers(self):
+        for line in (STORED / "commands.txt").read_text().splitlines():
+            command, expected = line.split(" > ")
+            with self.subTest(command):
+                done = run(command)
+                self.assertEqual(done.returncode, 0, done.stderr)
+                old, new = documents((STORED / expected).read_text()), documents(done.stdout)
+                if old[0].get("kind") == "ValidationReport":  # a new rule may add a note
+                    old[0]["files"][0].pop("problems")
+                    old[0]["summary"].pop("notes")
+                self.assertEqual(list(lost(old, new)), [])
+
+    def test_unknown_versions_are_refused_by_name(self):
+        merge = "compare today.yaml pack.yaml -f snapshot.json --orders 3 --merge parts"
+        for name, version, command, status in (
+            ("snapshot.json", "v1", "nodes -f snapshot.json", 3),
+            ("parts/0.json", "v1alpha1", merge, 3),
+            ("replay.json", "v1alpha1", "simulate -f snapshot-compare.json --trace replay.json", 3),
+            ("tightfitargs.yaml", "v1alpha1", "score web-7f -f snapshot.json -c tightfitargs.yaml", 4),
+        ):
+            with self.subTest(name), tempfile.TemporaryDirectory() as folder:
+                shutil.copytree(STORED, folder, dirs_exist_ok=True)
+                Path(folder, name).write_text((STORED / name).read_text().replace(version, "v9", 1))
+                done = run(f"tightfit {command}", folder)
+                self.assertEqual((done.returncode, done.stdout), (status, ""))
+                self.assertRegex(done.stderr, f"{name}.*v9")
+
+
+unittest.main()
