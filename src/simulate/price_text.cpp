@@ -75,7 +75,7 @@ std::optional<double> period_hours(std::string_view text) {
   std::string before;
   for (const std::string& word : price_words(text)) {
     const double own = hours_of_word(word);
-    const bool counted = before.find_first_of(kPriceDigits) == 0 && !(before == "1" && own == 1);
+    const bool counted = before.find_first_of(kPriceDigits) == 0 && !(before == "1" && own <= kHoursAMonth);
     before = word;
     if (own == 0) continue;
     if (counted || (hours != 0 && hours != own)) return std::nullopt;

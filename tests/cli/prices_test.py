@@ -1,0 +1,89 @@
+# SPDX-License-Identifier: Apache-2.0
+"""usage: prices_test.py BIN_FOLDER
+
+A price table gives the right sum, or a message that names the ambiguity and the flag that settles it.
+"""
+
+import json
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+PROGRAM = Path(sys.argv.pop(1)).resolve() / "tightfit"
+EXAMPLE = Path(__file__).resolve().parents[2] / "configs/examples/compare"
+MONTHLY = (9 * 0.428 + 3 * 0.379) * 730
+
+CLEAR = [
+    "{m},0.428\n{i},0.379",
+    "instance type,price per month\n{m},312.44\n{i},276.67",
+    "type,PricePerDay\n{m},10.272\n{i},9.096",
+    'type,annual cost\n{m},"$3,749.28"\n{i},"$3,320.04"',
+    "type;price\n{m};3.749,28 EUR/year\n{i};0,379 €",
+    "type,price,unit\n{m},312.44,1/Month\n{i},0.379,1 Hour",
+    "Instance name\tOn-Demand hourly rate\tvCPU\tMemory\n{m}\t$0.428\t8\t32 GiB\n{i}\t$0.379\t4\t32 GiB",
+    "Name,API Name,vCPUs,On Demand\nM6I,{m},8 vCPUs,$0.428 hourly\nI4I,{i},4 vCPUs,$0.379 hourly",
+    "region,instance type,price\nwest,{m},0.428 USD\nwest,{i},USD 0.379\nwest,huge,unavailable",
+    "Our prices,\n\ntype,cost\n{m},0.428\n{i},0.379\n{m},0.428",
+]
+# The table, what its message names, and the flag after which it is clear.
+AMBIGUOUS = [
+    ("type,Spot,On-demand\n{m},0.1,0.428\n{i},0.1,0.379", '"Spot" or "On-demand"', "--price-column=on-demand"),
+    ("{m},8,0.428\n{i},4,0.379", "2 or 3", "--price-column=3"),
+    ("type,zone,price\n{m},a,0.428\n{i},a,0.379\n{m},b,0.6", '"0.6" here and "0.428"', "--price-filter=zone=a"),
+    ("type,1 yr reserved\n{m},0.428\n{i},0.379", "1 yr reserved", "--price-period=hour"),
+    ("Monthly bill,\ntype,cost\n{m},312.44\n{i},276.67", "Monthly bill", "--price-period=month"),
+]
+WRONG = [
+    ("type,vCPU\n{m},8", "vCPU"),
+    ("type,price\n{m},$1\n{i},1 EUR", "currency"),
+    ("type,hourly price\n{m},300/month", "different periods"),
+    ("type,price\n{m},-1", '"-1"'),
+    ("type,price\n{m},43 cents", '"43 cents"'),
+]
+
+
+def compare(table, *flags):
+    with tempfile.NamedTemporaryFile("w", encoding="utf-8") as file:
+        print(table.format(m="m6i.2xlarge", i="i4i.xlarge"), file=file, flush=True)
+        command = [PROGRAM, "compare", "today.yaml", "-f", "cluster.json", "--prices", file.name, *flags]
+        return subprocess.run(command, cwd=EXAMPLE, capture_output=True, text=True, check=False)
+
+
+class Prices(unittest.TestCase):
+    def assert_sum(self, table, *flags):
+        done = compare(table, "-o", "json", *flags)
+        self.assertEqual(done.returncode, 0, done.stderr)
+        self.assertAlmostEqual(float(json.loads(done.stdout)["now"]["monthlyPrice"]), MONTHLY, places=2)
+
+    def assert_refused(self, table, pattern, *flags):
+        done = compare(table, *flags)
+        self.assertEqual((done.returncode, done.stdout), (3, ""))
+        self.assertRegex(done.stderr, pattern)
+
+    def test_clear(self):
+        for table in CLEAR:
+            with self.subTest(table):
+                self.assert_sum(table)
+
+    def test_ambiguous(self):
+        for table, named, flag in AMBIGUOUS:
+            with self.subTest(table):
+                self.assert_refused(table, f"{named}.*{flag.split('=')[0]}")
+                self.assert_sum(table, flag)
+
+    def test_wrong(self):
+        for table, named in WRONG:
+            with self.subTest(table):
+                self.assert_refused(table, rf":\d+:\d+: .*{named}")
+
+    def test_nodes_without_a_price_come_first(self):
+        self.assertRegex(compare("{m},0.428").stdout, "^Not sure: 3 nodes, such as ssd-1, have no price")
+        self.assertIn("no price", json.loads(compare("{m},0.428", "-o", "json").stdout)["input"]["warning"])
+        self.assertIn("no price", compare("{m},0.428", "-o", "csv").stderr)
+        self.assert_refused("{m},0.428", "cannot pass.*no price", "--fail-on", "monthlyPrice > 3000")
+        self.assert_sum("{m},0.428", "--price=0.379")
+
+
+unittest.main()
