@@ -3,3 +3,4 @@ kind: KubeSchedulerConfiguration
 profiles:
 - plugins:
     score: {disabled: [{name: NodePorts}]}
+clientConnection: {kubeconfig: /etc/kubernetes/scheduler.conf}

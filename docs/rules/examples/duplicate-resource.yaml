@@ -11,3 +11,4 @@ profiles:
       scoringStrategy:
         type: MostAllocated
         resources: [{name: cpu, weight: 1}, {name: cpu, weight: 5}, {name: memory}]
+clientConnection: {kubeconfig: /etc/kubernetes/scheduler.conf}

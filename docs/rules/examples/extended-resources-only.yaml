@@ -4,3 +4,4 @@ profiles:
 - pluginConfig:
   - name: NodeResourcesFit
     args: {scoringStrategy: {type: LeastAllocated, resources: [{name: nvidia.com/gpu}]}}
+clientConnection: {kubeconfig: /etc/kubernetes/scheduler.conf}

@@ -1,3 +1,4 @@
 apiVersion: kubescheduler.config.k8s.io/v1
 kind: KubeSchedulerConfiguration
 parallelism: 16  # tightfit: ignore weight-zero
+clientConnection: {kubeconfig: /etc/kubernetes/scheduler.conf}

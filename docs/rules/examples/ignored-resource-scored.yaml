@@ -8,3 +8,4 @@ profiles:
       scoringStrategy:
         type: LeastAllocated
         resources: [{name: example.com/foo, weight: 1}]
+clientConnection: {kubeconfig: /etc/kubernetes/scheduler.conf}

@@ -5,3 +5,4 @@ profiles:
   - name: NodeResourcesFit
     args:
       ignoredResources: [cpu, hugepages-2Mi]
+clientConnection: {kubeconfig: /etc/kubernetes/scheduler.conf}

@@ -6,3 +6,4 @@ profiles:
     args:
       apiVersion: kubescheduler.config.k8s.io/__internal
       HardPodAffinityWeight: 5
+clientConnection: {kubeconfig: /etc/kubernetes/scheduler.conf}

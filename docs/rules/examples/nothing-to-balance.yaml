@@ -4,3 +4,4 @@ profiles:
 - pluginConfig:
   - name: NodeResourcesBalancedAllocation
     args: {resources: [{name: cpu, weight: 1}]}
+clientConnection: {kubeconfig: /etc/kubernetes/scheduler.conf}

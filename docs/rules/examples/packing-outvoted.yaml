@@ -5,3 +5,4 @@ profiles:
 - pluginConfig:
   - name: NodeResourcesFit
     args: {scoringStrategy: {type: MostAllocated}}
+clientConnection: {kubeconfig: /etc/kubernetes/scheduler.conf}

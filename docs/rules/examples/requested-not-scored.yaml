@@ -10,3 +10,4 @@ profiles:
         - name: cpu
         - name: nvidia.com/gpus
         - name: example.com/fpga
+clientConnection: {kubeconfig: /etc/kubernetes/scheduler.conf}

@@ -4,3 +4,4 @@ profiles:
 - pluginConfig:
   - name: NodeResourcesMostAllocated
     args: {resources: [{name: cpu}]}
+clientConnection: {kubeconfig: /etc/kubernetes/scheduler.conf}

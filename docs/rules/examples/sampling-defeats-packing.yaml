@@ -6,3 +6,4 @@ profiles:
   pluginConfig:
   - name: NodeResourcesFit
     args: {scoringStrategy: {type: MostAllocated}}
+clientConnection: {kubeconfig: /etc/kubernetes/scheduler.conf}

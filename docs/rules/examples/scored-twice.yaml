@@ -5,3 +5,4 @@ profiles:
     score:
       enabled:
       - name: TightFit
+clientConnection: {kubeconfig: /etc/kubernetes/scheduler.conf}

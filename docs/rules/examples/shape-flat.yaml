@@ -11,3 +11,4 @@ profiles:
       scoringStrategy:
         type: RequestedToCapacityRatio
         requestedToCapacityRatio: {shape: [{utilization: 0, score: 5}, {utilization: 100, score: 5}]}
+clientConnection: {kubeconfig: /etc/kubernetes/scheduler.conf}

@@ -12,3 +12,4 @@ profiles:
         type: RequestedToCapacityRatio
         requestedToCapacityRatio:
           shape: [{utilization: 20, score: 2}, {utilization: 80, score: 10}]
+clientConnection: {kubeconfig: /etc/kubernetes/scheduler.conf}

@@ -16,3 +16,4 @@ profiles:
           - {utilization: 0, score: 1}
           - {utilization: 50, score: 10}
           - {utilization: 100, score: 10}
+clientConnection: {kubeconfig: /etc/kubernetes/scheduler.conf}

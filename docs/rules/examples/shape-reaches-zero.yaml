@@ -16,3 +16,4 @@ profiles:
           - {utilization: 0, score: 0}
           - {utilization: 85, score: 10}
           - {utilization: 100, score: 0}
+clientConnection: {kubeconfig: /etc/kubernetes/scheduler.conf}

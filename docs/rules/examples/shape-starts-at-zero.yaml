@@ -16,3 +16,4 @@ profiles:
             score: 0
           - utilization: 100
             score: 10
+clientConnection: {kubeconfig: /etc/kubernetes/scheduler.conf}

@@ -5,3 +5,4 @@ profiles:
   pluginConfig:
   - name: NodeResourcesFitPlus
     args: {resources: {cpu: {type: MostAllocated}}}
+clientConnection: {kubeconfig: /etc/kubernetes/scheduler.conf}

@@ -5,3 +5,4 @@ profiles:
     score:
       disabled:
       - name: PodTopologySpreed
+clientConnection: {kubeconfig: /etc/kubernetes/scheduler.conf}

@@ -7,3 +7,4 @@ profiles:
       scoringStrategy:
         type: LeastAllocated
         resources: [{name: hugepages}, {name: pods}, {name: cpu}]
+clientConnection: {kubeconfig: /etc/kubernetes/scheduler.conf}

@@ -10,3 +10,4 @@ profiles:
       scoringStrategy:
         type: Most
         resources: [{name: cpu, weight: 500}]
+clientConnection: {kubeconfig: /etc/kubernetes/scheduler.conf}

@@ -5,3 +5,4 @@ profiles:
   pluginConfig:
   - name: NodeResourcesFit
     args: {scoringStrategy: {type: LeastAllocated}}
+clientConnection: {kubeconfig: /etc/kubernetes/scheduler.conf}

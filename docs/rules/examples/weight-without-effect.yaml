@@ -4,3 +4,4 @@ profiles:
 - plugins:
     filter:
       enabled: [{name: NodeResourcesFit, weight: 5}]
+clientConnection: {kubeconfig: /etc/kubernetes/scheduler.conf}

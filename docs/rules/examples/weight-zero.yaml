@@ -4,3 +4,4 @@ profiles:
 - plugins:
     score:
       enabled: [{name: NodeResourcesFit, weight: 0}]
+clientConnection: {kubeconfig: /etc/kubernetes/scheduler.conf}

@@ -1,0 +1,5 @@
+version: v1alpha1
+cluster:
+  scheduler:
+    config:
+      percentageOfNodesToScore: 101
