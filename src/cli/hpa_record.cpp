@@ -7,7 +7,7 @@
 #include "cli/command.hpp"
 #include "cli/hpa_inputs.hpp"
 #include "cli/log.hpp"
-#include "hpa/live_autoscaler.hpp"
+#include "hpa/record_replay.hpp"
 #include "report/hpa_report.hpp"
 #include "report/table.hpp"
 
@@ -27,7 +27,8 @@ std::string report(const std::string& path, const hpa::RecordSummary& summary) {
   if (summary.different > 0) {
     log_warning(path + ": " + std::to_string(summary.different) + " of " +
                 std::to_string(summary.syncs) +
-                " decisions differ from the recorded ones: the flags or the release are others");
+                " decisions differ from the recorded ones: other flags, another release, or lines "
+                "are missing");
   }
   return "";
 }

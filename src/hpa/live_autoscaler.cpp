@@ -2,11 +2,9 @@
 #include "hpa/live_autoscaler.hpp"
 
 #include <limits>
-#include <unordered_map>
 #include <utility>
 
 #include "document/document.hpp"
-#include "hpa/explain.hpp"
 
 namespace tightfit::hpa {
 
@@ -50,9 +48,6 @@ void LiveAutoscaler::complete_rescale(const ControllerConfig& config, const std:
 }
 
 namespace {
-
-// A record may hold a large workload: 50,000 pods with three metrics are 1.2 million values.
-constexpr DocumentLimits kRecordLimits{.text_bytes = std::size_t{64} << 20, .values = 5'000'000};
 
 // Reads values and keeps the first problem; after one, what it returns does not matter.
 class LineReader {
@@ -306,10 +301,23 @@ std::string take_sync(std::string_view line, const RecordOptions& options,
                       LiveAutoscaler& autoscaler, RecordedOutcome* outcome) {
   const Document document = read_json(line, kRecordLimits);
   if (document.error) return *document.error;
-  const Value& root = *document.root;
+  return take_sync(line, *document.root, options, autoscaler, outcome);
+}
+
+std::string unknown_record_version(const Value& line) {
+  const Value* const version = line.find("version");
+  if (version == nullptr || (version->integral && version->integer == 1)) return "";
+  return "version: unknown record version " +
+         (version->integral ? std::to_string(version->integer) : describe(*version)) +
+         ": this release reads version 1";
+}
+
+std::string take_sync(std::string_view line, const Value& root, const RecordOptions& options,
+                      LiveAutoscaler& autoscaler, RecordedOutcome* outcome) {
   if (root.kind != ValueKind::kMap) return "must be a JSON object";
   std::optional<LiveAutoscaler> loaded;
-  std::string problem = load_object(line, root, options.load, loaded);
+  std::string problem = unknown_record_version(root);
+  if (problem.empty()) problem = load_object(line, root, options.load, loaded);
   if (!problem.empty()) return problem;
   if (!loaded && autoscaler.name.empty())
     return "object: must be in the first line of an autoscaler";
@@ -342,60 +350,6 @@ std::string take_sync(std::string_view line, const RecordOptions& options,
   if (memory) autoscaler.memory = std::move(*memory);
   if (outcome != nullptr) *outcome = std::move(result);
   return "";
-}
-
-namespace {
-
-// The autoscaler of a line, which always begins with it; "" if it does not.
-std::string_view autoscaler_of(std::string_view line) {
-  constexpr std::string_view kBegin = R"({"autoscaler":")";
-  if (!line.starts_with(kBegin)) return "";
-  line.remove_prefix(kBegin.size());
-  return line.substr(0, line.find('"'));
-}
-
-}  // namespace
-
-RecordSummary replay_record(std::string_view text, const ControllerConfig& config,
-                            Semantics semantics,
-                            const std::function<void(const RecordedSync&)>& visit) {
-  const RecordOptions options{.load = {.semantics = semantics, .rules = config.rules},
-                              .names = true};
-  RecordSummary summary;
-  std::unordered_map<std::string, LiveAutoscaler> autoscalers;
-  for (std::size_t number = 1; !text.empty(); ++number) {
-    const std::size_t end = text.find('\n');
-    const std::string_view line = text.substr(0, end);
-    const bool cut_off = end == text.npos;
-    text.remove_prefix(cut_off ? text.size() : end + 1);
-    const std::string name(autoscaler_of(line));
-    LiveAutoscaler& autoscaler = autoscalers[name];
-    const bool unknown = autoscaler.name.empty();
-    RecordedOutcome outcome;
-    const std::string problem = name.empty() ? "must begin with {\"autoscaler\":"
-                                             : take_sync(line, options, autoscaler, &outcome);
-    if (!problem.empty()) {
-      const bool no_object = unknown && line.find("\"object\":") == line.npos;
-      if (cut_off || (!name.empty() && no_object)) {
-        ++summary.skipped;
-        continue;
-      }
-      summary.problem = "line " + std::to_string(number) + ": " + problem;
-      return summary;
-    }
-    autoscaler.decide(config, true, outcome.at);
-    if (outcome.written && autoscaler.decision.rescale) {
-      autoscaler.complete_rescale(config, outcome.written->error, true, outcome.written->at);
-    }
-    const RecordedSync sync{
-        autoscaler,
-        explain_json(autoscaler.decision, autoscaler.name, {autoscaler.status.conditions, {}}),
-        outcome.decision};
-    ++summary.syncs;
-    if (!sync.before.empty() && sync.decision != sync.before) ++summary.different;
-    visit(sync);
-  }
-  return summary;
 }
 
 }  // namespace tightfit::hpa

@@ -3,7 +3,6 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -78,27 +77,18 @@ struct RecordOptions {
 std::string take_sync(std::string_view line, const RecordOptions& options,
                       LiveAutoscaler& autoscaler, RecordedOutcome* outcome = nullptr);
 
+// The same for a line that is parsed already.
+std::string take_sync(std::string_view line, const Value& root, const RecordOptions& options,
+                      LiveAutoscaler& autoscaler, RecordedOutcome* outcome);
+
+// Names the format version of a line if this release does not know it; otherwise "".
+std::string unknown_record_version(const Value& line);
+
+// A record may hold a large workload: 50,000 pods with three metrics are 1.2 million values.
+inline constexpr DocumentLimits kRecordLimits{.text_bytes = std::size_t{64} << 20,
+                                              .values = 5'000'000};
+
 // The memory as a line has it.
 std::string memory_json(const ControllerMemory& memory);
-
-// A sync of a record that was decided again.
-struct RecordedSync {
-  const LiveAutoscaler& autoscaler;
-  std::string decision;     // as JSON
-  std::string_view before;  // the decision in the record; "" if there is none
-};
-
-struct RecordSummary {
-  std::size_t syncs = 0;
-  std::size_t different = 0;  // whose decision in the record is another, byte for byte
-  // Lines before an autoscaler's object, and a last line that is cut off.
-  std::size_t skipped = 0;
-  std::string problem;  // what ended the reading: "line 3: ..."; empty if nothing did
-};
-
-// Decides again on each line of a record of tightfit-autoscaler (docs/autoscaler.md), in its order.
-RecordSummary replay_record(std::string_view text, const ControllerConfig& config,
-                            Semantics semantics,
-                            const std::function<void(const RecordedSync&)>& visit);
 
 }  // namespace tightfit::hpa
