@@ -92,11 +92,19 @@ func (o *Options) Run(ctx context.Context) error {
 		return err
 	}
 	ready.Store(true)
-	if !o.Leader.LeaderElect || o.DryRun {
+	work := func(ctx context.Context) {
+		if !o.DryRun && !o.TakeOver {
+			detector := &builtinDetector{client: client}
+			detector.start(ctx, o.SyncPeriod)
+			controller.syncer.Withhold = detector.guard(controller.syncer.Withhold)
+		}
 		controller.Run(ctx)
+	}
+	if !o.Leader.LeaderElect || o.DryRun {
+		work(ctx)
 		return nil
 	}
-	return o.lead(ctx, client, controller.Run)
+	return o.lead(ctx, client, work)
 }
 
 // lastSyncs is how long syncs may go on that have begun before the end. They cannot write any more.

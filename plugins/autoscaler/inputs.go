@@ -87,7 +87,7 @@ func (in *inputs) object(l line) (line, error) {
 		opens = in.state.file != in.file
 		in.state.file = in.file
 	}
-	if !opens && sameSpec(in.state, in.hpa, in.basis) {
+	if !opens && !in.state.takesOver && sameSpec(in.state, in.hpa, in.basis) {
 		return l, nil
 	}
 	in.tells = true
@@ -105,8 +105,13 @@ func (in *inputs) object(l line) (line, error) {
 	}
 	l = l.raw("object", text)
 	memory := in.state.memory
-	if opens && in.state.spec != nil {
+	if (opens || in.state.takesOver) && in.state.spec != nil {
 		if memory, err = in.state.desk.Memory(); err != nil {
+			return nil, err
+		}
+	}
+	if memory != nil && in.state.takesOver {
+		if memory, err = withRecommendation(memory, in.scale.Spec.Replicas, in.now); err != nil {
 			return nil, err
 		}
 	}

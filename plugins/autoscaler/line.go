@@ -15,10 +15,13 @@ import (
 // library decides by exactly this text, so a line that was kept gives the same decision again.
 type line []byte
 
+// recordVersion is in every line, because files are rotated, filtered and concatenated.
+const recordVersion = 1
+
 func newLine(autoscaler string, now time.Time) line {
 	l := line(`{"autoscaler":`)
 	l = l.quoted(autoscaler)
-	return l.number("atMs", now.UnixMilli())
+	return l.number("version", recordVersion).number("atMs", now.UnixMilli())
 }
 
 // key appends the name of the next member.

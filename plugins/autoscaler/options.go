@@ -43,6 +43,9 @@ type Options struct {
 	DryRun      bool
 	DryRunNotes bool
 	WhatIfFile  string
+
+	// TakeOver is the operator's word that the built-in controller is off.
+	TakeOver bool
 }
 
 // NewOptions returns the defaults, with the rules of the linked Kubernetes release.
@@ -98,6 +101,8 @@ func (o *Options) AddFlags(flags *pflag.FlagSet) {
 	flags.IntVar(&o.RecordFiles, "record-files", o.RecordFiles, "How many older files are kept, as FILE.1, FILE.2 and so on.")
 
 	flags.BoolVar(&o.Resume, "resume", o.Resume, "With --record, begin with the recommendations and scalings of the last hour that the file has.")
+
+	flags.BoolVar(&o.TakeOver, "take-over", o.TakeOver, "You confirm that the built-in controller is off. Without this nothing is scaled until the pods of kube-controller-manager show that it is.")
 
 	flags.BoolVar(&o.DryRun, "dry-run", o.DryRun, "Write nothing: only decide, beside the controller that scales.")
 	flags.BoolVar(&o.DryRunNotes, "dry-run-annotate", o.DryRunNotes, "With --dry-run, write the replicas that would be set to the autoscaler's annotation "+answerAnnotation+".")

@@ -3,12 +3,11 @@
 package autoscaler
 
 import (
-	"bufio"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"io"
 	"os"
-	"strings"
 	"time"
 
 	"tightfit.dev/plugins/internal/desk"
@@ -57,16 +56,17 @@ func resume(syncer *Syncer, path string) error {
 			of.Close()
 		}
 	}()
-	for lines := bufio.NewReaderSize(file, 1<<20); ; {
-		text, err := lines.ReadBytes('\n')
-		if errors.Is(err, io.EOF) {
-			break
-		} else if err != nil {
-			return err
-		}
+	for lines, number := json.NewDecoder(file), 1; ; number++ {
+		var text json.RawMessage
 		var recorded decidedLine
-		if err := json.Unmarshal(text, &recorded); err != nil {
-			return err
+		err := lines.Decode(&text)
+		if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
+			break
+		} else if err == nil {
+			err = json.Unmarshal(text, &recorded)
+		}
+		if err != nil {
+			return fmt.Errorf("%s: entry %d: %w", path, number, err)
 		}
 		of := autoscalers[recorded.Autoscaler]
 		if of == nil {
@@ -76,7 +76,7 @@ func resume(syncer *Syncer, path string) error {
 			autoscalers[recorded.Autoscaler] = of
 		}
 		if err := recorded.again(of, text); err != nil {
-			return err
+			return fmt.Errorf("%s: entry %d: %w", path, number, err)
 		}
 		latest[recorded.Autoscaler] = time.UnixMilli(recorded.AtMs)
 	}
@@ -88,10 +88,23 @@ func resume(syncer *Syncer, path string) error {
 		if err != nil {
 			return err
 		}
-		namespace, name, _ := strings.Cut(name, "/")
-		if err := syncer.Remember(namespace, name, append([]byte(nil), memory...)); err != nil {
+		resumed, err := syncer.state(name)
+		if err != nil {
 			return err
 		}
+		resumed.memory, resumed.takesOver = append([]byte(nil), memory...), true
 	}
 	return nil
+}
+
+// withRecommendation adds a recommendation to a memory. A controller without a memory begins with the current size,
+// which holds for one stabilization window. One that takes over needs the same, however young its memory is: the
+// previous leader may have recommended that size a moment ago.
+func withRecommendation(memory []byte, replicas int32, at time.Time) ([]byte, error) {
+	lists := map[string][][2]int64{}
+	if err := json.Unmarshal(memory, &lists); err != nil {
+		return nil, err
+	}
+	lists["recommendations"] = append(lists["recommendations"], [2]int64{int64(replicas), at.UnixMilli()})
+	return json.Marshal(lists)
 }

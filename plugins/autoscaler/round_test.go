@@ -4,6 +4,7 @@ package autoscaler
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"runtime"
 	"sync/atomic"
@@ -94,6 +95,7 @@ func (w *world) again() (changes []watch.Event) {
 type round struct {
 	wall, cpu time.Duration
 	reads     int
+	outcomes  map[string]string
 }
 
 // measure runs a controller, and measures rounds after the first one, which writes the statuses.
@@ -128,11 +130,40 @@ func measure(b *testing.B, w *world, run func(context.Context), synced func() in
 		w.mu.Lock()
 		took.reads = w.requests["scales"] + w.requests["resource metrics"] - reads
 		w.mu.Unlock()
+		took.outcomes = w.outcomes()
 		results = append(results, took)
 	}
+	// One more round is not timed. Its lower target makes the decisions differ from workload to workload.
+	before = synced()
+	w.mu.Lock()
+	for _, name := range sortedKeys(w.stored) {
+		w.change(name, func(spec *autoscaling.HorizontalPodAutoscalerSpec) { spec.Metrics[0] = cpuMetric(average("150m")) })
+	}
+	w.mu.Unlock()
+	await(before + count)
 	cancel()
 	<-done
-	return results
+	return append(results, round{outcomes: w.outcomes()})
+}
+
+// outcomes returns the replicas and the status of each autoscaler, without times and messages.
+func (w *world) outcomes() map[string]string {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	lines := map[string]string{}
+	for name, stored := range w.stored {
+		status := stored.Status.DeepCopy()
+		status.LastScaleTime = nil
+		for i := range status.Conditions {
+			status.Conditions[i].Message, status.Conditions[i].LastTransitionTime = "", metav1.Time{}
+		}
+		text, err := json.Marshal(status)
+		if err != nil {
+			panic(err)
+		}
+		lines[name] = fmt.Sprintf("replicas %d, status %s", w.workloads[name].replicas, text)
+	}
+	return lines
 }
 
 // BenchmarkRound syncs 5,000 autoscalers of 10 pods each, by the built-in controller with its default of 5 workers and by
@@ -169,6 +200,19 @@ func BenchmarkRound(b *testing.B) {
 		go w.autoscalers.Run(ctx.Done())
 		controller.Run(ctx)
 	}, counter.ended.Load, rounds)
+
+	for i := range builtin {
+		for name, want := range builtin[i].outcomes {
+			if got := ours[i].outcomes[name]; got != want {
+				b.Fatalf("round %d, %s: built-in %s, ours %s", i, name, want, got)
+			}
+		}
+	}
+	scalings := w.requests["scale writes"]
+	if scalings == 0 {
+		b.Fatal("no scaling was compared with the built-in controller")
+	}
+	b.Logf("replicas and statuses equal the built-in controller's in every round, with %d scalings", scalings)
 
 	b.ReportMetric(0, "ns/op")
 	compare := func(unit string, of func(round) float64) {

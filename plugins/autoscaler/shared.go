@@ -159,6 +159,21 @@ func (u *usageList) selected(selector labels.Selector) *metricsapi.PodMetricsLis
 type sharedUsage struct {
 	api   resourceclient.PodMetricsesGetter
 	lists *shared[*usageList]
+	// When the list of a whole namespace failed, by namespace.
+	failed sync.Map
+}
+
+// listBackoff is for how long a namespace is not listed as a whole after that failed. A list that is too large often
+// fails by a timeout, which would otherwise delay every sync.
+const listBackoff = 5 * time.Minute
+
+func (s *sharedUsage) failedLately(namespace string) bool {
+	at, failed := s.failed.Load(namespace)
+	if failed && time.Since(at.(time.Time)) >= listBackoff {
+		s.failed.CompareAndDelete(namespace, at)
+		return false
+	}
+	return failed
 }
 
 func (s *sharedUsage) PodMetricses(namespace string) resourceclient.PodMetricsInterface {
@@ -186,16 +201,20 @@ func (u usageOf) List(ctx context.Context, options metav1.ListOptions) (*metrics
 			return newUsageList(answer), nil
 		})
 	}
-	all, err := list(metav1.ListOptions{})
-	if err == nil && !all.labelled {
-		if all, err = list(options); err == nil {
-			return &metricsapi.PodMetricsList{Items: all.items}, nil
+	if !u.shared.failedLately(u.namespace) {
+		if all, err := list(metav1.ListOptions{}); err != nil || len(all.items) == 0 {
+			u.shared.failed.Store(u.namespace, time.Now())
+		} else if found := all.selected(selector); all.labelled && len(found.Items) > 0 {
+			return found, nil
 		}
 	}
+	// The shared list only saves requests. Whether a metric fails is decided by the built-in controller's own query:
+	// prometheus-adapter answers a query that is too large with an empty list.
+	own, err := list(options)
 	if err != nil {
 		return nil, err
 	}
-	return all.selected(selector), nil
+	return &metricsapi.PodMetricsList{Items: own.items}, nil
 }
 
 // customQuestion is a query to the custom metrics API. name is empty for all objects that are selected.

@@ -77,6 +77,8 @@ type state struct {
 	// The target's replicas at the last sync that wrote nothing, or -1.
 	replicas int32
 	withheld string // why the last decision was not written, or ""
+	// Another controller may have made recommendations that the memory lacks.
+	takesOver bool
 }
 
 // Known makes the autoscaler known before its first sync, and returns false if it was already.
@@ -174,8 +176,11 @@ func (s *Syncer) sync(ctx context.Context, cached *autoscaling.HorizontalPodAuto
 	if s.Withhold != nil {
 		out.withheld = s.Withhold(cached)
 		if out.withheld == withheldOther && of.withheld != withheldOther {
-			klog.InfoS("Another controller writes this autoscaler's status: nothing is written until it stops",
+			klog.InfoS("Another controller may be scaling this autoscaler: nothing is written",
 				"autoscaler", klog.KObj(cached), "manager", builtinManager)
+		}
+		if of.withheld != "" && out.withheld == "" {
+			of.takesOver = true
 		}
 		of.withheld = out.withheld
 	}
@@ -233,7 +238,7 @@ func (s *Syncer) decide(ctx context.Context, out *writer, found *target) (monito
 		return monitor.ActionLabelNone, fmt.Errorf("%s/%s: %w", hpa.Namespace, hpa.Name, err)
 	}
 	if in.tells {
-		of.spec, of.basis, of.memory = hpa.Spec.DeepCopy(), in.basis, nil
+		of.spec, of.basis, of.memory, of.takesOver = hpa.Spec.DeepCopy(), in.basis, nil, false
 	}
 	of.replicas = -1
 	if out.withheld != "" {

@@ -18,7 +18,7 @@ const (
 const builtinManager = "kube-controller-manager"
 
 // quietPeriods is for how many periods the built-in controller must not have written an autoscaler's status before
-// this one does. It writes whenever usage changes.
+// this one does. A write proves that it runs; silence proves nothing (see builtinDetector).
 const quietPeriods = 4
 
 // DryRun withholds every decision.

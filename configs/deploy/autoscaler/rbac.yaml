@@ -1,4 +1,4 @@
-# The permissions of kube-controller-manager's autoscaler, from the cluster's own role, and three more.
+# The permissions of kube-controller-manager's autoscaler, from the cluster's own role, and four more.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -58,6 +58,11 @@ rules:
     resources: [leases]
     resourceNames: [tightfit-autoscaler]
     verbs: [get, update]
+  # Which kube-controller-manager leads. Not needed with --take-over.
+  - apiGroups: [coordination.k8s.io]
+    resources: [leases]
+    resourceNames: [kube-controller-manager]
+    verbs: [get]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

@@ -89,7 +89,7 @@ func (d *demo) showAutoscaling(ctx context.Context) error {
 		return err
 	}
 	record := filepath.Join(d.dir, "decisions.jsonl")
-	command := exec.CommandContext(ctx, d.Autoscaler, "--kubeconfig="+d.kubeconfig, "--leader-elect=false",
+	command := exec.CommandContext(ctx, d.Autoscaler, "--kubeconfig="+d.kubeconfig, "--leader-elect=false", "--take-over",
 		"--record="+record, "--metrics-bind-address=127.0.0.1:0", "--metrics-age=100ms",
 		"--horizontal-pod-autoscaler-sync-period="+scaledEvery.String(), "--horizontal-pod-autoscaler-cpu-initialization-period=1ms")
 	command.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}

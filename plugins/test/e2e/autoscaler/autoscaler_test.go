@@ -71,6 +71,7 @@ func newScene(t *testing.T) *scene {
 	}
 	s.apply("../../../../configs/deploy/autoscaler/rbac.yaml")
 	s.apply("../../../../configs/deploy/autoscaler/autoscaler.yaml") // its pods only seem to run
+	s.showControllerManager(builtinOff)
 	return s
 }
 
