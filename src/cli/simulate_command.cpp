@@ -6,6 +6,7 @@
 #include "cli/command.hpp"
 #include "cli/log.hpp"
 #include "cli/simulate_options.hpp"
+#include "cli/time_format_option.hpp"
 #include "report/cluster_report.hpp"
 #include "simulate/simulation.hpp"
 
@@ -48,6 +49,7 @@ class SimulateCommand final : public Command {
                           "replay")
                ->type_name("FILE")
                ->group("Input"));
+    add_time_format(app, scene_.time_format);
     between(app.add_option("--seed", seed_,
                            "Shuffle the pods first; a number always gives the same order. Default: "
                            "the order in which they came")

@@ -20,6 +20,7 @@ struct SceneInputs {
   std::int64_t replicas = 0;  // 0: those of the workloads
   bool preemption = true;     // running pods can be preempted
   std::string trace_file;     // "": nothing changes over time
+  std::string time_format;    // of the trace; "": by its cells
   std::optional<Trace> trace;
 
   void define(CLI::App& app);

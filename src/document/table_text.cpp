@@ -5,7 +5,6 @@
 #include <cmath>
 
 #include "base/text.hpp"
-#include "base/time.hpp"
 #include "document/scalar_parsers.hpp"
 
 namespace tightfit {
@@ -22,6 +21,24 @@ bool is_blank(const TableRow& row) {
 
 TableText::TableText(std::string_view text) : text_(text) {
   if (text_.starts_with(kByteOrderMark)) at_ = line_start_ = kByteOrderMark.size();
+  find_separator();
+}
+
+TableText::TableText(std::string_view text, bool (*is_heading)(const TableRow&)) : TableText(text) {
+  constexpr int kMostLinesAbove = 30;
+  TableText start = *this;
+  for (int i = 0; i <= kMostLinesAbove && !start.done(); ++i) {
+    if (TableText probe = start; is_heading(probe.read_row())) {
+      *this = start;
+      return;
+    }
+    start.at_ = std::min(text_.find_first_of(kLineEnds, start.at_), text_.size());
+    start.skip_line_end();
+    start.find_separator();
+  }
+}
+
+void TableText::find_separator() {
   const std::string_view first = text_.substr(at_, text_.find_first_of(kLineEnds, at_) - at_);
   constexpr std::string_view kNamed = "sep=";  // written by spreadsheets
   if (first.starts_with(kNamed) && first.size() == kNamed.size() + 1) {
@@ -126,24 +143,11 @@ std::optional<std::int64_t> parse_unix_time(std::string_view text) {
   return std::llround(*seconds * 1000);
 }
 
-std::optional<std::int64_t> parse_table_time(std::string_view text) {
-  if (const auto time = parse_time(text)) return time;
-  if (const auto time = parse_unix_time(text)) return time;
-  constexpr double kMillis = 1e12;  // of September 2001; as seconds after the year 9999
-  if (const std::optional<double> millis = parse_real(text)) {
-    return *millis >= kMillis ? parse_unix_time(std::to_string(*millis / 1000)) : std::nullopt;
-  }
-  constexpr std::size_t kDate = 10;     // 2026-12-01
-  constexpr std::size_t kMinutes = 16;  // 2026-12-01T08:00
-  std::string time(text);
-  if (time.size() < kMinutes || (time[kDate] != ' ' && time[kDate] != 'T')) return std::nullopt;
-  if (time[4] == '/' && time[7] == '/') time[4] = time[7] = '-';
-  time[kDate] = 'T';
-  if (time.size() == kMinutes) time += ":00";
-  const std::size_t sign = time.find_first_of("+-", kMinutes);
-  if (sign != time.npos && time.size() - sign == 5) time.insert(sign + 3, ":");
-  if (const auto zoned = parse_time(time)) return zoned;
-  return parse_time(time + "Z");
+HeadingParts split_heading(std::string_view heading) {
+  const bool bracketed = heading.ends_with(')') || heading.ends_with(']');
+  const std::size_t last = heading.find_last_of(bracketed ? "([" : " _");
+  if (last == heading.npos) return {heading, {}, false};
+  return {trimmed(heading.substr(0, last)), trimmed(heading.substr(last + 1), " )]"), bracketed};
 }
 
 }  // namespace tightfit

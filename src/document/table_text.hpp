@@ -27,6 +27,10 @@ class TableText {
  public:
   explicit TableText(std::string_view text);
 
+  // Skips titles and remarks above the table: next() begins with the first of the top lines that
+  // `is_heading` accepts, which then decides the separator. Without one nothing is skipped.
+  TableText(std::string_view text, bool (*is_heading)(const TableRow&));
+
   // The next row in which any cell has a text, or an empty row at the end of the text. Empty cells
   // after the width of the first row are left out, because some tools end each line with a
   // separator.
@@ -42,6 +46,7 @@ class TableText {
  private:
   bool done() const { return at_ >= text_.size(); }
   std::uint32_t column() const { return static_cast<std::uint32_t>(at_ - line_start_ + 1); }
+  void find_separator();
   bool skip_line_end();
   TableCell read_cell();
   TableRow read_row();
@@ -59,10 +64,14 @@ class TableText {
 // neither do spaces in place of underscores.
 std::optional<std::size_t> find_column(const TableRow& heading, std::string_view name);
 
-// Reads the times that are common in tables, in milliseconds since 1970: RFC 3339, also with a
-// space in the middle, slashes in the date or an offset without a colon; without a zone it is UTC.
-// Seconds since 1970, with decimals, and milliseconds since 1970.
-std::optional<std::int64_t> parse_table_time(std::string_view text);
+// "memory (MiB)", "memory [MiB]" or "memory_mib" as its name and its last word, which may be a
+// unit. Both refer to the text. Without a second word `unit` is empty.
+struct HeadingParts {
+  std::string_view name;
+  std::string_view unit;
+  bool bracketed = false;
+};
+HeadingParts split_heading(std::string_view heading);
 
 // Seconds since 1970 with decimals, rounded to milliseconds; within the years 1 to 9999.
 std::optional<std::int64_t> parse_unix_time(std::string_view text);

@@ -12,6 +12,7 @@
 #include "document/document.hpp"
 #include "document/scalar_parsers.hpp"
 #include "document/table_text.hpp"
+#include "document/time_column.hpp"
 #include "explain/find_pods.hpp"
 
 namespace tightfit {
@@ -27,6 +28,11 @@ std::optional<std::int64_t> parse_count(std::string_view text) {
     return std::nullopt;
   }
   return static_cast<std::int64_t>(*number);
+}
+
+// 1.000 is one in English and a thousand in German.
+bool may_be_thousands(std::string_view text) {
+  return text.ends_with(".000") && text.size() <= 7 && !text.starts_with('0');
 }
 
 bool is_workload(std::string_view text) {
@@ -58,6 +64,10 @@ std::string text_of(const TableRow& row) {
   return text;
 }
 
+bool is_trace_heading(const TableRow& row) {
+  return find_time_column(row) && find_column(row, "workload") && find_column(row, "replicas");
+}
+
 class Reader {
  public:
   Reader(const std::string& file, Trace& trace) : file_(file), trace_(trace) {}
@@ -69,20 +79,20 @@ class Reader {
     return std::move(findings_);
   }
 
-  void read_table(std::string_view text) {
-    TableText table(text);
+  void read_table(std::string_view text, std::string_view time_format) {
+    TableText table(text, is_trace_heading);
     std::array<std::size_t, 3> columns{};  // of time, workload and replicas
-    bool has_heading = false;
+    std::optional<TimeColumn> times;
     while (findings_.size() < kMostTableFindings) {
       const TableRow row = table.next();
       if (table.broken()) return refuse(*table.broken(), "a quoted cell does not end");
       if (row.empty()) return;
       if (row.front().text.starts_with('#')) continue;
-      if (has_heading) {
-        read_row(table, row, columns);
+      if (times) {
+        read_row(table, *times, row, columns);
         continue;
       }
-      const auto time = find_column(row, "time");
+      const auto time = find_time_column(row);
       const auto workload = find_column(row, "workload");
       const auto replicas = find_column(row, "replicas");
       if (!time || !workload || !replicas) {
@@ -91,14 +101,26 @@ class Reader {
       }
       columns = {*time, *workload, *replicas};
       width_ = row.size();
-      has_heading = true;
+      times.emplace(table, row, *time, time_format);
+      if (const auto& cell = times->ambiguity()) return refuse(*cell, "time: " + cell->text);
     }
   }
 
   void read_replay(std::string_view text) {
     const Document document = read_json(text, kReplayLimits);
-    if (document.root == nullptr || text_in(*document.root, "kind") != "HPAReplay") {
+    if (document.error) {
+      const std::string_view read = text.substr(0, document.error_offset);
+      return refuse(static_cast<std::uint32_t>(1 + std::count(read.begin(), read.end(), '\n')),
+                    *document.error);
+    }
+    if (text_in(*document.root, "kind") != "HPAReplay") {
       return refuse(1, "expected CSV, or the JSON of tightfit hpa replay");
+    }
+    constexpr std::string_view kKnownVersion = "tightfit.dev/v1alpha1";
+    if (const Value* version = document.root->find("apiVersion");
+        version != nullptr && version->text != kKnownVersion) {
+      return refuse(1, "apiVersion: unknown version " + tightfit::quoted(version->text) +
+                           " of HPAReplay: this release reads " + std::string(kKnownVersion));
     }
     // The replicas of each workload before the first change.
     std::vector<std::pair<std::string, std::int64_t>> before;
@@ -132,7 +154,7 @@ class Reader {
     findings_.push_back({{file_, cell.line, cell.column}, std::move(message)});
   }
 
-  void read_row(const TableText& table, const TableRow& row,
+  void read_row(const TableText& table, const TimeColumn& times, const TableRow& row,
                 const std::array<std::size_t, 3>& columns) {
     if (row.size() > width_ || *std::max_element(columns.begin(), columns.end()) >= row.size()) {
       return refuse(row.front(), "expected " + std::to_string(width_) + " cells, got " +
@@ -141,7 +163,7 @@ class Reader {
     const TableCell& time_cell = row[columns[0]];
     const TableCell& workload = row[columns[1]];
     const TableCell& replicas_cell = row[columns[2]];
-    const auto time = parse_table_time(time_cell.text);
+    const auto time = times.read(time_cell.text);
     const auto replicas = parse_count(table.number_text(replicas_cell));
     if (!time) {
       refuse(time_cell, "time: must be such as 2026-12-01T08:00:00Z, or seconds since 1970, got " +
@@ -149,8 +171,14 @@ class Reader {
     } else if (!is_workload(workload.text)) {
       refuse(workload, "workload: must be NAMESPACE/NAME or NAMESPACE/KIND/NAME, got " +
                            quoted(workload.text));
+    } else if (may_be_thousands(table.number_text(replicas_cell))) {
+      refuse(replicas_cell,
+             "replicas: " + tightfit::quoted(replicas_cell.text) +
+                 " is ambiguous: write it without decimals or a thousands separator");
     } else if (!replicas) {
-      refuse(replicas_cell, "replicas: must be a number, got " + quoted(replicas_cell.text));
+      refuse(replicas_cell, "replicas: must be a whole number from 0 to " +
+                                std::to_string(kMostReplicas) + ", got " +
+                                quoted(replicas_cell.text));
     } else {
       add(*time, workload.text, *replicas, row.front().line);
     }
@@ -159,7 +187,8 @@ class Reader {
   void add(std::int64_t time, const std::string& workload, std::int64_t replicas,
            std::uint32_t line) {
     if (replicas < 0 || replicas > kMostReplicas) {
-      return refuse(line, "replicas: must be at most " + std::to_string(kMostReplicas));
+      return refuse(line,
+                    "replicas: must be a whole number from 0 to " + std::to_string(kMostReplicas));
     }
     const auto known = std::find(trace_.workloads.begin(), trace_.workloads.end(), workload);
     const auto place = static_cast<std::size_t>(known - trace_.workloads.begin());
@@ -175,14 +204,15 @@ class Reader {
 
 }  // namespace
 
-std::vector<Finding> read_trace(std::string_view text, const std::string& file, Trace& trace) {
+std::vector<Finding> read_trace(std::string_view text, const std::string& file, Trace& trace,
+                                std::string_view time_format) {
   Reader reader(file, trace);
   std::string_view start = text;
   if (start.starts_with(kByteOrderMark)) start.remove_prefix(kByteOrderMark.size());
   if (trimmed(start, " \t\r\n").starts_with('{')) {
     reader.read_replay(start);
   } else {
-    reader.read_table(text);
+    reader.read_table(text, time_format);
   }
   return reader.finish();
 }

@@ -23,8 +23,10 @@ struct Trace {
 };
 
 // Reads a table with the columns time, workload and replicas, or what `tightfit hpa replay -o json`
-// prints. Returns the errors; if there are any, do not use `trace`.
-std::vector<Finding> read_trace(std::string_view text, const std::string& file, Trace& trace);
+// prints. Returns the errors; if there are any, do not use `trace`. `time_format`: as TimeColumn
+// takes it.
+std::vector<Finding> read_trace(std::string_view text, const std::string& file, Trace& trace,
+                                std::string_view time_format = {});
 
 // The first workload without a pod or a template in the snapshot; "" if there is none.
 std::string missing_workload(const Snapshot& snapshot, const Trace& trace);

@@ -2,12 +2,10 @@
 #include "hpa/input/series.hpp"
 
 #include <array>
-#include <map>
 #include <optional>
 #include <set>
 #include <string>
 #include <string_view>
-#include <tuple>
 #include <utility>
 
 #include "base/text.hpp"
@@ -15,27 +13,11 @@
 #include "document/findings.hpp"
 #include "document/table_text.hpp"
 #include "hpa/autoscaler_model.hpp"
+#include "hpa/input/series_value.hpp"
 #include "kube/object_fields.hpp"
 #include "kube/quantity.hpp"
 
-// Shared by the readers of CSV and of Prometheus' answers.
-
 namespace tightfit::hpa {
-
-// The meaning of a cell: a value, a gap, or an error.
-struct SeriesValue {
-  std::optional<std::int64_t> milli{};
-  bool gap = false;
-  std::string expected{};  // for an error: "a quantity such as ..."
-};
-
-SeriesValue series_value(std::string_view text, Semantics semantics);
-
-// Sets the metric and the autoscaler of a series from METRIC or NAMESPACE/NAME:METRIC.
-void set_name(Series& series, std::string_view name);
-
-// Why `at` cannot follow the last point of the series, or "".
-std::string order_flaw(const Series& series, Millis at);
 
 namespace {
 
@@ -104,211 +86,6 @@ std::string order_flaw(const Series& series, Millis at) {
   const std::string last = time_text(series.points.back().at);
   if (series.points.back().at == at) return "must not set a time twice, got " + last + " again";
   return "must not go back in time, got " + time_text(at) + " after " + last;
-}
-
-namespace {
-
-class CsvReader {
- public:
-  CsvReader(std::string_view text, const std::string& file, std::string_view metric,
-            Semantics semantics, SeriesSet& set)
-      : table_(text), file_(file), metric_(metric), semantics_(semantics), set_(set) {}
-
-  std::vector<Finding> read() {
-    if (!read_header()) return std::move(findings_);
-    while (findings_.size() < kMostTableFindings) {
-      const TableRow cells = table_.next();
-      if (report_broken() || cells.empty()) break;
-      read_row(cells);
-    }
-    return std::move(findings_);
-  }
-
- private:
-  static constexpr std::size_t kNone = static_cast<std::size_t>(-1);
-
-  // The name of a column may have any length and contain line breaks.
-  void report(const TableCell& cell, const std::string& field, const std::string& message) {
-    if (findings_.size() >= kMostTableFindings) return;
-    const std::string shown = quoted(field);
-    const bool plain = shown == '"' + field + '"';
-    findings_.push_back({{file_, cell.line, cell.column}, message, plain ? field : shown});
-  }
-
-  // Reports an invalid quoted cell. Returns whether there was one.
-  bool report_broken() {
-    if (!table_.broken()) return false;
-    report(*table_.broken(), "", "must end with a closing quote and then a comma or a line end");
-    return true;
-  }
-
-  bool read_header() {
-    header_ = table_.next();
-    if (header_.empty()) header_.push_back({{}, 1, 1});
-    if (report_broken()) return false;
-    if (header_.size() > kMaxColumns) {
-      report(header_.front(), "", "must be a header of at most 10000 columns");
-      return false;
-    }
-    std::map<std::string, std::size_t> seen;
-    for (std::size_t i = 0; i < header_.size(); ++i) {
-      std::string& name = header_[i].text;
-      // These names are fixed, so their case does not matter. Those of other metrics are users'
-      // own.
-      for (const std::string_view fixed : {"time", "pod", "container", "cpu", "memory"}) {
-        if (equals_but_for_case(name, fixed)) name = fixed;
-      }
-      if (!seen.emplace(name, i).second) report(header_[i], name, "must not name two columns");
-      if (name == "time") {
-        time_ = i;
-      } else if (name == "pod") {
-        pod_ = i;
-      } else if (name == "container") {
-        container_ = i;
-      } else if (name.empty() && header_.size() > 1) {
-        report(header_[i], "", "must name a column, got nothing");
-      }
-    }
-    if (time_ == kNone) {
-      report(
-          header_.front(), "",
-          "must be CSV with a header that has a column \"time\", or Prometheus' answer to a range "
-          "query as JSON");
-    }
-    if (findings_.empty()) read_legends();
-    if (findings_.empty() && !metric_.empty()) name_column();
-    return findings_.empty();
-  }
-
-  // The value of a label in a series' legend such as {container="app", pod="web-1"}. "" without it.
-  static std::string label_of(std::string_view legend, std::string_view key) {
-    const std::string begin = std::string(key) + "=\"";
-    for (std::size_t at = legend.find(begin); at != legend.npos; at = legend.find(begin, at + 1)) {
-      if (at == 0 || std::string_view("{, ").find(legend[at - 1]) == legend.npos) continue;
-      const std::string_view value = legend.substr(at + begin.size());
-      return std::string(value.substr(0, value.find('"')));
-    }
-    return "";
-  }
-
-  // Grafana exports each result of a query as a column, whose name is the result's labels.
-  void read_legends() {
-    legends_.resize(header_.size());
-    std::set<std::array<std::string, 3>> seen;
-    for (std::size_t i = 0; i < header_.size(); ++i) {
-      std::string& name = header_[i].text;
-      const std::size_t brace = name.find('{');
-      if (i == time_ || brace == name.npos || name.back() != '}') continue;
-      legends_[i] = {label_of(name, "pod"), label_of(name, "container"), true};
-      const std::string own = brace == 0 ? label_of(name, "__name__") : name.substr(0, brace);
-      name = metric_.empty() ? own : metric_;
-      if (name.empty()) {
-        report(header_[i], "", "must name its metric, or a name be given with the file");
-      } else if (!seen.insert({name, legends_[i].pod, legends_[i].container}).second) {
-        report(header_[i], "",
-               "must differ from the other columns in the labels pod or container: aggregate in "
-               "the query");
-      }
-    }
-  }
-
-  void name_column() {
-    TableCell* only = nullptr;
-    for (std::size_t i = 0; i < header_.size(); ++i) {
-      if (i == time_ || i == pod_ || i == container_ || legends_[i].given) continue;
-      if (only != nullptr) {
-        report(header_[i], "", "must not be a second metric: NAME= names the only one of a file");
-        return;
-      }
-      only = &header_[i];
-    }
-    if (only != nullptr) only->text = metric_;
-  }
-
-  void read_row(const TableRow& cells) {
-    if (cells.size() != header_.size()) {
-      report(cells.front(), "",
-             "must have " + std::to_string(header_.size()) + " columns, got " +
-                 std::to_string(cells.size()));
-      return;
-    }
-    const std::string& written = cells[time_].text;
-    const std::optional<Millis> at = parse_table_time(written);
-    if (!at) {
-      report(cells[time_], "time",
-             "must be a time such as 2026-12-01T08:00:00Z or seconds since 1970, got " +
-                 quoted(written));
-      return;
-    }
-    for (std::size_t i = 0; i < cells.size(); ++i) {
-      if (i != time_ && i != pod_ && i != container_) read_value(cells, i, *at);
-    }
-  }
-
-  void read_value(const TableRow& cells, std::size_t column, Millis at) {
-    const std::string& name = header_[column].text;
-    const std::string text = table_.number_text(cells[column]);
-    const SeriesValue value = series_value(text, semantics_);
-    if (value.gap) {
-      ++set_.gaps;
-      return;
-    }
-    if (!value.milli) {
-      report(cells[column], name,
-             "must be " + value.expected + ", got " + quoted(cells[column].text));
-      return;
-    }
-    Series& series = series_of(cells, column);
-    if (std::string flaw = order_flaw(series, at); !flaw.empty()) {
-      report(cells[time_], name, flaw);
-    } else {
-      series.points.push_back({at, *value.milli});
-    }
-  }
-
-  Series& series_of(const TableRow& cells, std::size_t column) {
-    const Legend& legend = legends_[column];
-    const std::string pod = pod_ == kNone ? legend.pod : cells[pod_].text;
-    const std::string container = container_ == kNone ? legend.container : cells[container_].text;
-    const auto [slot, fresh] =
-        index_.try_emplace(std::tuple{column, pod, container}, set_.series.size());
-    if (fresh) {
-      Series& series = set_.series.emplace_back();
-      set_name(series, header_[column].text);
-      series.pod = pod;
-      series.container = container;
-    }
-    return set_.series[slot->second];
-  }
-
-  TableText table_;
-  const std::string& file_;
-  std::string_view metric_;
-  Semantics semantics_;
-  SeriesSet& set_;
-  struct Legend {
-    std::string pod;
-    std::string container;
-    bool given = false;
-  };
-
-  TableRow header_;
-  std::vector<Legend> legends_;  // of the columns
-  std::size_t time_ = kNone;
-  std::size_t pod_ = kNone;
-  std::size_t container_ = kNone;
-  std::map<std::tuple<std::size_t, std::string, std::string>, std::size_t> index_;
-  std::vector<Finding> findings_;
-};
-
-}  // namespace
-
-std::vector<Finding> read_csv_series(std::string_view text, const std::string& file,
-                                     std::string_view metric, Semantics semantics, SeriesSet& set) {
-  if (text.size() > kMaxSeriesBytes) {
-    return {{{file, 0, 0}, "the text is longer than 256 MiB"}};
-  }
-  return CsvReader(text, file, metric, semantics, set).read();
 }
 
 namespace {
@@ -458,7 +235,8 @@ std::vector<Finding> read_prometheus_series(std::string_view text, const std::st
 }
 
 std::vector<Finding> read_series(std::string_view text, const std::string& file,
-                                 std::string_view metric, Semantics semantics, SeriesSet& set) {
+                                 std::string_view metric, Semantics semantics, SeriesSet& set,
+                                 const CsvOptions& options) {
   if (text.starts_with(kByteOrderMark)) text.remove_prefix(kByteOrderMark.size());
   std::string_view begin = text;
   begin.remove_prefix(std::min(begin.find_first_not_of(" \t\r\n"), begin.size()));
@@ -468,7 +246,7 @@ std::vector<Finding> read_series(std::string_view text, const std::string& file,
   }
   const bool json = begin.starts_with('{') || begin.starts_with('[');
   return json ? read_prometheus_series(text, file, metric, semantics, set)
-              : read_csv_series(text, file, metric, semantics, set);
+              : read_csv_series(text, file, metric, semantics, set, options);
 }
 
 }  // namespace tightfit::hpa

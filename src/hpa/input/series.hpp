@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -51,15 +52,22 @@ inline constexpr std::size_t kMaxColumns = 10'000;
 inline constexpr DocumentLimits kPrometheusLimits{.text_bytes = std::size_t{64} << 20,
                                                   .values = 4'000'000};
 
-// CSV (RFC 4180) with a header. Columns: "time" (RFC 3339, without a zone UTC, or seconds or
-// milliseconds since 1970), optionally "pod" and "container", and one for each metric, named METRIC
-// or NAMESPACE/NAME:METRIC for one autoscaler. `metric` is the name for the column if the file has
-// only one. It also accepts semicolons or tabs instead of commas, as spreadsheets write them, and
-// Grafana's "Time". Values are quantities; empty cells and NaN are gaps. Infinities, repeated times
-// and times that go backwards are refused. Appends to `set`. Returns the errors; if there are any,
-// do not use `set`.
+// What settles the reading of a table that has several.
+struct CsvOptions {
+  std::string time_format{};          // as TimeColumn takes it
+  bool pod_columns = false;           // with `metric`, every column is a pod, whatever its name
+  std::set<std::string> metrics{};    // of the autoscalers: other columns may hold any text
+  std::set<std::string> workloads{};  // their targets, by whose names pods are recognized
+};
+
+// CSV (RFC 4180) with a header, in the forms that docs/hpa-replay.md lists. Columns: the time,
+// optionally "pod" and "container", and one for each metric, named METRIC or NAMESPACE/NAME:METRIC
+// for one autoscaler. `metric` names the only column, or all if they are pods. Infinities, repeated
+// times and times that change direction are refused. Appends to `set`. Returns the errors; if there
+// are any, do not use `set`.
 std::vector<Finding> read_csv_series(std::string_view text, const std::string& file,
-                                     std::string_view metric, Semantics semantics, SeriesSet& set);
+                                     std::string_view metric, Semantics semantics, SeriesSet& set,
+                                     const CsvOptions& options = {});
 
 // Reads Prometheus' answer to a range query, or the parts of it that tools print: "data", or only
 // the results. `metric` names the metric like a column of CSV; if it is empty, the label __name__
@@ -71,7 +79,8 @@ std::vector<Finding> read_prometheus_series(std::string_view text, const std::st
 
 // Reads either format.
 std::vector<Finding> read_series(std::string_view text, const std::string& file,
-                                 std::string_view metric, Semantics semantics, SeriesSet& set);
+                                 std::string_view metric, Semantics semantics, SeriesSet& set,
+                                 const CsvOptions& options = {});
 
 struct SeriesFile {
   std::string name;

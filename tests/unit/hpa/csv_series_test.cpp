@@ -101,7 +101,7 @@ TEST(CsvForm, TimesAreDatesOrSeconds) {
   EXPECT_EQ(read("time,cpu\n1970-01-01 00:00:01,1\n"), "cpu[]//: 1000=1000\n");
   EXPECT_EQ(read("time,cpu\n-1.5,1\n"), "cpu[]//: -1500=1000\n");
   for (const char* time :
-       {"", "NaN", "Inf", "1970-01-01", "1970-01-01 0:00", "1s", "0x10", "253402300800", "1e18"}) {
+       {"", "NaN", "Inf", "1970-01-01", "1970-01-01 24:61", "1s", "0x10", "253402300800", "1e18"}) {
     EXPECT_EQ(read(std::string("time,cpu\n") + time + ",1\n").substr(0, 12), "f:2:1: time:")
         << time;
   }
@@ -112,9 +112,9 @@ TEST(CsvForm, EachPodHasAClockOfItsOwn) {
   const std::string expected = "cpu[]/a/: 1000=1000 2000=2000\ncpu[]/b/: 1000=3000 2000=4000\n";
   EXPECT_EQ(read("time,pod,cpu\n1,a,1\n2,a,2\n1,b,3\n2,b,4\n"), expected);
   EXPECT_EQ(read("time,pod,cpu\n1,a,1\n1,b,3\n2,a,2\n2,b,4\n"), expected);
-  EXPECT_EQ(read("time,pod,cpu\n2,a,1\n2,b,3\n1,a,2\n"),
+  EXPECT_EQ(read("time,pod,cpu\n2,a,1\n2,b,3\n1,a,2\n3,b,3\n"),
             "f:4:1: cpu: must not go back in time, got 1970-01-01T00:00:01Z after "
-            "1970-01-01T00:00:02Z\ncpu[]/a/: 2000=1000\ncpu[]/b/: 2000=3000\n");
+            "1970-01-01T00:00:02Z\ncpu[]/a/: 2000=1000\ncpu[]/b/: 2000=3000 3000=3000\n");
   EXPECT_EQ(read("time,pod,cpu\n2,a,1\n2,a,3\n"),
             "f:3:1: cpu: must not set a time twice, got 1970-01-01T00:00:02Z again\n"
             "cpu[]/a/: 2000=1000\n");

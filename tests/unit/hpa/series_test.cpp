@@ -79,7 +79,7 @@ TEST(CsvSeries, NamesThePlaceOfWhatIsWrong) {
   EXPECT_EQ(csv_problems("time,cpu\n1,x\n").substr(0, 32), "f:2:3: cpu: must be a quantity (");
   EXPECT_EQ(csv_problems("time,cpu\n5,1\n5,1\n"),
             "f:3:1: cpu: must not set a time twice, got 1970-01-01T00:00:05Z again\n");
-  EXPECT_EQ(csv_problems("time,cpu\n5,1\n4,1\n"),
+  EXPECT_EQ(csv_problems("time,cpu\n5,1\n4,1\n6,1\n"),
             "f:3:1: cpu: must not go back in time, got 1970-01-01T00:00:04Z after "
             "1970-01-01T00:00:05Z\n");
   const std::string open = "must end with a closing quote and then a comma or a line end\n";
@@ -227,7 +227,8 @@ TEST(Series, SaysWhichFormItExpects) {
       "f:1:1: must be CSV with a header that has a column \"time\", or Prometheus' answer to a "
       "range query as JSON\n");
   EXPECT_EQ(problems("time,a,b\n1,2,3\n"),
-            "f:1:8: must not be a second metric: NAME= names the only one of a file\n");
+            "f:1:8: \"b\" is ambiguous: a second metric (leave out NAME=) or a pod to add up "
+            "(--pod-columns)\n");
   // A mistake in each of many rows is reported only a few times.
   std::string rows = "time,cpu\n";
   for (int i = 0; i < 1000; ++i) rows += "x,1\n";
