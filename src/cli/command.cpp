@@ -159,10 +159,11 @@ OutputStyle OutputOptions::style(const Invocation& invocation) const {
           .width = invocation.width};
 }
 
-void LintOutput::define(CLI::App& app) {
+void LintOutput::define(CLI::App& app, std::vector<std::string> more) {
+  more.insert(more.begin(), {"text", "json", "sarif", "junit", "github"});
   app.add_flag("--strict", strict_, "Exit with 1 if there are warnings");
   only(app.add_option("-o,--output", format_, "Output format")->type_name("FORMAT"),
-       {"text", "json", "sarif", "junit", "github"});
+       std::move(more));
 }
 
 namespace {

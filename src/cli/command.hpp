@@ -157,7 +157,9 @@ struct OutputOptions {
 // Shared by commands that find problems in files: formats and exit status.
 class LintOutput {
  public:
-  void define(CLI::App& app);
+  // `more`: formats that only this command has. text() takes them for "text".
+  void define(CLI::App& app, std::vector<std::string> more = {});
+  const std::string& format() const { return format_; }
 
   std::string text(const std::vector<LintedFile>& files, const Invocation& invocation,
                    const Linter& linter) const;

@@ -149,7 +149,7 @@ class HpaLintCommand final : public Command {
   CommandText text() const override {
     return {"hpa lint",
             CommandGroup::kAutoscaling,
-            "Find autoscalers that are valid but do not work as they seem to",
+            "Find autoscalers that are valid but misconfigured",
             "Checks each autoscaler against its target, pods, usage and nodes, if the input has\n"
             "them. Exits with 0 whatever it finds; with --strict, a warning makes it 1.\n"
             "Notes never count.",
@@ -164,20 +164,28 @@ class HpaLintCommand final : public Command {
 
   void define(CLI::App& app) override {
     inputs_.define(app);
-    output_.define(app);
+    output_.define(app, {"name", "csv", "yaml", "table", "wide"});
+    app.add_flag("--no-headers", no_headers_, "With -o csv, print no header");
   }
 
   Outcome run(Invocation& invocation) override {
     ASSIGN_OR_RETURN(cluster, inputs_.read(invocation));
     const auto findings = hpa::lint(cluster, inputs_.config(invocation.semantics), inputs_.basis());
     const auto files = linted_autoscalers(cluster, findings);
-    invocation.out = output_.text(files, invocation, autoscaler_linter());
+    const std::string& format = output_.format();
+    if (format == "name" || format == "csv" || format == "json" || format == "yaml") {
+      invocation.out = autoscaler_findings(files, findings,
+                                           OutputOptions{format, no_headers_}.style(invocation));
+    } else {
+      invocation.out = output_.text(files, invocation, autoscaler_linter());
+    }
     return output_.exit_code(files);
   }
 
  private:
   HpaInputs inputs_;
   LintOutput output_;
+  bool no_headers_ = false;
 };
 
 const Registered<HpaLintCommand> kHpaLint;

@@ -16,6 +16,7 @@
 #include "cli/command.hpp"
 #include "cli/log.hpp"
 #include "cli/text_file.hpp"
+#include "cli/time_format_option.hpp"
 #include "document/scalar_parsers.hpp"
 #include "hpa/autoscaler_model.hpp"
 #include "hpa/input/cluster_reader.hpp"
@@ -196,6 +197,13 @@ void HpaInputs::read_live(const SnapshotInputs& inputs, hpa::ClusterReader& read
   try_to_read({"get", "--raw",
                "/apis/metrics.k8s.io/v1beta1/" + (all ? "" : "namespaces/" + name + "/") + "pods"},
               "metrics of cpu and memory fail, as they do for the controller without this API");
+  if (std::ranges::any_of(cluster.autoscalers, [](const auto& each) {
+        return hpa::is_made_by_keda(each.loaded.spec);
+      })) {
+    try_to_read({"get", "scaledobjects.keda.sh", all ? "--all-namespaces" : "--namespace=" + name,
+                 "--output=json"},
+                "KEDA's scaling to and from zero is not known");
+  }
   std::set<std::string> asked;
   for (std::size_t i = 0; i < cluster.autoscalers.size(); ++i) {
     const hpa::AutoscalerObject& autoscaler = cluster.autoscalers[i];
@@ -209,7 +217,14 @@ void HpaInputs::read_live(const SnapshotInputs& inputs, hpa::ClusterReader& read
     }
     if (!all_metrics_) continue;
     for (const hpa::MetricSpec& metric : autoscaler.loaded.spec.metrics) {
-      const std::string path = hpa::metric_path(metric, autoscaler.namespace_name);
+      constexpr const char* kCustomGroup = "/apis/custom.metrics.k8s.io";
+      const bool custom = metric.type == hpa::MetricSourceType::kPods ||
+                          metric.type == hpa::MetricSourceType::kObject;
+      if (custom && asked.insert(kCustomGroup).second) {
+        try_to_read({"get", "--raw", kCustomGroup}, "the version of this API is not known");
+      }
+      const std::string path =
+          hpa::metric_path(metric, autoscaler.namespace_name, cluster.custom_metrics_version);
       if (path.empty() || !asked.insert(path).second) continue;
       const hpa::AnswersBefore before(cluster);
       try_to_read({"get", "--raw", path},
@@ -346,6 +361,10 @@ void HpaReplayOptions::define(CLI::App& app) {
       ->type_name("[NAME=]FILE")
       ->required()
       ->group(kHpaInput);
+  add_time_format(app, csv_.time_format);
+  app.add_flag("--pod-columns", csv_.pod_columns,
+               "With --series NAME=FILE, each column is a pod, and the demand is their sum")
+      ->group(kHpaInput);
   between(app.add_option("--replicas", replicas_, "Replicas at the beginning (those of the target)")
               ->type_name("N")
               ->group(kHpaInput),
@@ -381,6 +400,7 @@ void HpaReplayOptions::define(CLI::App& app) {
 
 std::vector<std::string> HpaReplayOptions::read_series(const std::string& option,
                                                        Semantics semantics,
+                                                       const hpa::CsvOptions& csv,
                                                        std::vector<hpa::SeriesFile>& files) {
   const std::size_t equals = end_of_name(option);
   const bool named = equals != option.npos;
@@ -391,7 +411,7 @@ std::vector<std::string> HpaReplayOptions::read_series(const std::string& option
     const FileText file = read_file(name, hpa::kMaxSeriesBytes);
     if (!file.problem.empty()) return {file.problem};
     hpa::SeriesSet& set = files.emplace_back(hpa::SeriesFile{name, {}}).set;
-    for (const Finding& finding : hpa::read_series(file.text, name, metric, semantics, set)) {
+    for (const Finding& finding : hpa::read_series(file.text, name, metric, semantics, set, csv)) {
       problems.push_back(to_string(finding));
     }
   }
@@ -411,8 +431,13 @@ Result<std::unique_ptr<ReplayScene>, Failure> HpaReplayOptions::read(Invocation&
   scene->cluster = std::move(cluster);
   Failure failure{ExitCode::kUnreadable, {}};
   std::vector<hpa::SeriesFile> files;
+  hpa::CsvOptions csv = csv_;
+  for (const hpa::AutoscalerObject& each : scene->cluster.autoscalers) {
+    csv.workloads.insert(each.loaded.spec.scale_target.name);
+    for (const hpa::MetricSpec& metric : each.loaded.spec.metrics) csv.metrics.insert(metric.name);
+  }
   for (const std::string& option : series_) {
-    for (std::string& problem : read_series(option, invocation.semantics, files)) {
+    for (std::string& problem : read_series(option, invocation.semantics, csv, files)) {
       failure.messages.push_back(std::move(problem));
     }
   }

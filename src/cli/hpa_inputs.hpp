@@ -104,10 +104,12 @@ class HpaReplayOptions {
  private:
   // Appends to `files`. Returns the errors.
   static std::vector<std::string> read_series(const std::string& option, Semantics semantics,
+                                              const hpa::CsvOptions& csv,
                                               std::vector<hpa::SeriesFile>& files);
 
   HpaInputs inputs_;
   std::vector<std::string> series_;
+  hpa::CsvOptions csv_;
   hpa::ReplayModel model_;
   std::int64_t replicas_ = -1;
 };

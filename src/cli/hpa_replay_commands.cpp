@@ -148,6 +148,9 @@ class HpaSweepCommand final : public Command {
   void define(CLI::App& app) override {
     options_.define(app);
     output_.define(app);
+    app.add_flag("--all")
+        ->description("Print every combination, which is the default")
+        ->group("Output");
     app.add_option("--target", targets_,
                    "Targets of the metric: percentages, or quantities such as 500m")
         ->type_name("TARGET,...")

@@ -393,7 +393,7 @@ std::string failed(const Decision& decision) {
   return text;
 }
 
-std::string outcome(const Decision& decision) {
+std::string outcome(const Decision& decision, std::string_view reason) {
   const std::string current = std::to_string(decision.current_replicas);
   std::string head = "stays at " + current;
   std::string why;
@@ -420,6 +420,7 @@ std::string outcome(const Decision& decision) {
   if (decision.rescale) {
     head = "scales from " + current + " to " + std::to_string(decision.desired_replicas);
   }
+  if (!reason.empty()) why = reason;
   return why.empty() ? head : head + ": " + why;
 }
 
@@ -441,11 +442,12 @@ std::string_view guard_name(Guard guard) noexcept {
   return "";
 }
 
-std::string explain_text(const Decision& decision, std::string_view autoscaler, bool sure) {
+std::string explain_text(const Decision& decision, std::string_view autoscaler, bool sure,
+                         std::string_view reason) {
   // Names come from outside and must not contain line breaks.
-  std::string out =
-      visible_text(std::string(autoscaler) + (sure ? ": " : ": probably ") + outcome(decision)) +
-      "\n";
+  std::string out = visible_text(std::string(autoscaler) + (sure ? ": " : ": probably ") +
+                                 outcome(decision, reason)) +
+                    "\n";
   for (const MetricOutcome& metric : decision.metrics) {
     out += visible_text(metric_line(metric, decision)) + "\n";
   }

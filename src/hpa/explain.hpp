@@ -29,7 +29,8 @@ std::string explain_json(const Decision& decision, std::string_view autoscaler,
                          const RecordContext& context = {});
 
 // The same for people, in some lines. The first one has the outcome and its reason; if `sure` is
-// false, it says that the outcome is only probable.
-std::string explain_text(const Decision& decision, std::string_view autoscaler, bool sure = true);
+// false, it says that the outcome is only probable. `reason` replaces the decision's own.
+std::string explain_text(const Decision& decision, std::string_view autoscaler, bool sure = true,
+                         std::string_view reason = {});
 
 }  // namespace tightfit::hpa

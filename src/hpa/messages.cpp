@@ -15,6 +15,9 @@ std::string count(std::int64_t replicas) {
 std::string cause_text(const Decision& decision) {
   switch (decision.cause) {
     case Cause::kNone:
+    case Cause::kKedaActivated:
+    case Cause::kKedaDeactivated:
+    case Cause::kKedaPaused:
       return "";
     case Cause::kAboveMaxReplicas:
       return "Current number of replicas above Spec.MaxReplicas";

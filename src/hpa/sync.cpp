@@ -136,6 +136,12 @@ std::string_view cause_name(Cause cause) noexcept {
       return "MetricAboveTarget";
     case Cause::kAllMetricsBelowTarget:
       return "AllMetricsBelowTarget";
+    case Cause::kKedaActivated:
+      return "KEDAActivated";
+    case Cause::kKedaDeactivated:
+      return "KEDADeactivated";
+    case Cause::kKedaPaused:
+      return "KEDAPaused";
   }
   return "";
 }

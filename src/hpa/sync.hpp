@@ -123,6 +123,10 @@ enum class Cause : std::uint8_t {
   kBelowMinReplicas,
   kMetricAboveTarget,
   kAllMetricsBelowTarget,
+  // Never of a sync: KEDA's operator scales the target itself.
+  kKedaActivated,
+  kKedaDeactivated,
+  kKedaPaused,
 };
 
 std::string_view cause_name(Cause cause) noexcept;

@@ -5,6 +5,7 @@
 #include <cmath>
 #include <cstdio>
 #include <optional>
+#include <set>
 #include <string>
 
 #include "hpa/autoscaler_model.hpp"
@@ -25,7 +26,18 @@ std::string hpa_explanation_text(const std::vector<hpa::Explanation>& explanatio
                                  int width) {
   std::string text = "At " + time_text(now) + ":\n";
   for (const hpa::Explanation& each : explanations) {
-    text += hpa::explain_text(each.decision, each.autoscaler, each.notes.empty());
+    const hpa::KedaExplanation keda = each.keda.value_or(hpa::KedaExplanation());
+    text += hpa::explain_text(each.decision, each.autoscaler, each.notes.empty(),
+                              keda.decides ? keda.message : "");
+    if (!keda.decides && !keda.message.empty())
+      text += "  KEDA: " + visible_text(keda.message) + "\n";
+    if (!each.foreign.empty()) {
+      std::string line = "  the selector also matches " + hpa::foreign_pods_text(each.foreign);
+      for (const auto& [resource, share] : each.foreign_usage) {
+        line += ", with " + decimal_text(100 * share, 0) + " % of the " + resource + " usage";
+      }
+      text += visible_text(line) + "\n";
+    }
     for (const std::string& line : each.equivalents) text += "  " + line + "\n";
   }
   // Lines that are too long continue with more indentation.
@@ -51,6 +63,18 @@ std::string hpa_explanation_document(const std::vector<hpa::Explanation>& explan
                                        .equivalents = each.equivalents,
                                        .assumptions = each.notes,
                                        .calendar = true})));
+    Json& entry = document["autoscalers"].back();
+    for (const hpa::ForeignPod& pod : each.foreign) {
+      entry["foreignPods"].push_back(
+          {{"name", pod.name}, {"owner", pod.owner.empty() ? Json() : Json(pod.owner)}});
+    }
+    for (const auto& [resource, share] : each.foreign_usage)
+      entry["foreignUsageShare"][resource] = share;
+    if (!each.keda) continue;
+    entry["keda"] = {{"scaledObject", each.keda->scaled_object},
+                     {"active", each.keda->active ? Json(*each.keda->active) : Json()},
+                     {"decides", each.keda->decides}};
+    if (!each.keda->message.empty()) entry["keda"]["message"] = each.keda->message;
   }
   return document_text(document, format);
 }
@@ -371,6 +395,38 @@ const Linter& autoscaler_linter() {
                               {std::begin(hpa::rules::kAll), std::end(hpa::rules::kAll)},
                               "docs/hpa-lint.md"};
   return kLinter;
+}
+
+std::string autoscaler_findings(const std::vector<LintedFile>& files,
+                                const std::vector<Finding>& findings, const OutputStyle& style) {
+  if (style.format == OutputFormat::kJson || style.format == OutputFormat::kYaml) {
+    Json report = Json::parse(lint_as_json(files));
+    report["findings"] = Json::array();  // deprecated: programs for the first release read it
+    for (const Finding& each : findings) {
+      report["findings"].push_back({{"autoscaler", each.object},
+                                    {"rule", each.rule->name},
+                                    {"file", each.place.file},
+                                    {"line", each.place.line},
+                                    {"column", each.place.column},
+                                    {"field", each.field},
+                                    {"message", each.message}});
+    }
+    return document_text(report, style.format);
+  }
+  std::set<std::string> names;
+  Table table({{"PLACE"}, {"AUTOSCALER"}, {"RULE"}, {"FIELD"}, {"MESSAGE"}});
+  for (const Finding& each : findings) {
+    names.insert(autoscaler_line(each.object));
+    table.add({{to_string(each.place)},
+               {each.object},
+               {std::string(each.rule->name)},
+               {each.field},
+               {each.message}});
+  }
+  if (style.format == OutputFormat::kCsv) return table.text(style);
+  std::string out;
+  for (const std::string& line : names) out += line;
+  return out;
 }
 
 std::vector<LintedFile> linted_autoscalers(const hpa::Cluster& cluster,

@@ -45,6 +45,11 @@ const Linter& autoscaler_linter();
 std::vector<LintedFile> linted_autoscalers(const hpa::Cluster& cluster,
                                            const std::vector<Finding>& findings);
 
+// The findings of `tightfit hpa lint` as JSON, YAML or CSV, or the names of the autoscalers that
+// have any.
+std::string autoscaler_findings(const std::vector<LintedFile>& files,
+                                const std::vector<Finding>& findings, const OutputStyle& style);
+
 // Two charts of a replay whose steps were kept. One has the replicas, what the metrics recommend,
 // and the limits; the other has the metric as a percentage of its target, and the tolerances.
 std::vector<Chart> replay_charts(const std::string& autoscaler, const hpa::AutoscalerSpec& spec,

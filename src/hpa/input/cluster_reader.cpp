@@ -3,7 +3,6 @@
 
 #include <array>
 #include <map>
-#include <set>
 #include <utility>
 
 #include "base/names.hpp"
@@ -144,6 +143,7 @@ void read_status(const ValueNode& root, const FieldPath& path, Fields& fields,
                    scaling_limited = reason;
                  }
                });
+  autoscaler.failed_get_scale = able_to_scale == "FailedGetScale";
   const auto size = fields.count(desired, within.child("desiredReplicas"));
   if (!size) return;
   const bool scaled_up = able_to_scale == reasons::kSucceededRescale && *size > count.value_or(0);
@@ -156,9 +156,28 @@ void read_status(const ValueNode& root, const FieldPath& path, Fields& fields,
   if (recommended && !too_fast) autoscaler.recommended = static_cast<std::int32_t>(*size);
 }
 
+// As the controller chooses: the preferred version if it knows that, else the first that it knows.
+void negotiate_custom_metrics(const Value& group, Cluster& cluster) {
+  const Value* const name = group.find("name");
+  if (name == nullptr || name->text != "custom.metrics.k8s.io") return;
+  std::vector<const Value*> offered{group.find("preferredVersion")};
+  if (const Value* all = group.find("versions"))
+    offered.insert(offered.end(), all->items.begin(), all->items.end());
+  for (const Value* each : offered) {
+    const Value* const version = each == nullptr ? nullptr : each->find("version");
+    if (version == nullptr || (version->text != "v1beta1" && version->text != "v1beta2")) continue;
+    cluster.custom_metrics_version = version->text;
+    return;
+  }
+}
+
 }  // namespace
 
 bool ClusterReader::read_other(const TextObject& object) {
+  if (object.kind == "APIGroup") {
+    negotiate_custom_metrics(object.value, cluster_);
+    return true;
+  }
   if (object.kind == kAutoscalerKind) return read_autoscaler(object);
   if (object.kind == kScaledObjectKind) return read_scaled_object(object);
   const bool metrics = object.kind == "PodMetrics" || object.kind == "MetricValue" ||
@@ -221,16 +240,23 @@ bool ClusterReader::read_scaled_object(const TextObject& object) {
   for (const Finding& note : made.notes) {
     warnings.push_back({place_of(object.places->at(note.offset)), "ScaledObject: " + note.message});
   }
-  if (made.root == nullptr) return true;
   std::vector<AutoscalerObject>& autoscalers = cluster_.autoscalers;
   const std::size_t before = autoscalers.size();
-  const bool more = read_autoscaler({object.document, *made.root, object.path, kAutoscalerKind,
+  const bool more = made.root == nullptr ||
+                    read_autoscaler({object.document, *made.root, object.path, kAutoscalerKind,
                                      object.item, object.text, object.places});
+  const std::string name_space =
+      made.namespace_name.empty() ? std::string(default_namespace()) : made.namespace_name;
+  Made& kept =
+      of_keda_.emplace_back(Made{name_space + '/' + made.name, made.scaled_object, {}, {}});
   if (autoscalers.size() > before) {
     autoscalers.back().lacks_trigger = !made.notes.empty();
-    of_keda_.push_back(
-        {std::move(autoscalers.back()), {warnings.begin() + first_note, warnings.end()}});
+    autoscalers.back().keda = made.scaled_object;
+    kept.autoscaler = std::move(autoscalers.back());
     autoscalers.pop_back();
+  }
+  if (kept.autoscaler || made.root == nullptr) {
+    kept.notes.assign(warnings.begin() + first_note, warnings.end());
     warnings.erase(warnings.begin() + first_note, warnings.end());
   }
   return more;
@@ -292,21 +318,22 @@ void ClusterReader::drop_repeated_autoscalers() {
 }
 
 void ClusterReader::finish() {
-  std::set<std::string> present;
-  for (const AutoscalerObject& each : cluster_.autoscalers) present.insert(full_name(each));
+  std::map<std::string, std::size_t> present;
+  for (std::size_t i = 0; i < cluster_.autoscalers.size(); ++i)
+    present[full_name(cluster_.autoscalers[i])] = i;
   std::vector<Finding>& warnings = cluster_.objects.warnings;
   for (Made& each : of_keda_) {
-    if (present.count(full_name(each.autoscaler)) != 0) continue;
-    cluster_.autoscalers.push_back(std::move(each.autoscaler));
+    if (const auto found = present.find(each.name); found != present.end()) {
+      cluster_.autoscalers[found->second].keda = std::move(each.scaled_object);
+      continue;
+    }
+    if (each.autoscaler) cluster_.autoscalers.push_back(std::move(*each.autoscaler));
     warnings.insert(warnings.end(), each.notes.begin(), each.notes.end());
   }
   ObjectReader::finish();
   drop_repeated_autoscalers();
 }
 
-namespace {
-
-// Escapes the text for a URL.
 std::string url_part(std::string_view text) {
   constexpr std::string_view kPlain =
       "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-._~";
@@ -322,6 +349,8 @@ std::string url_part(std::string_view text) {
   }
   return out;
 }
+
+namespace {
 
 // The API's name for objects of a kind, such as "ingresses.networking.k8s.io".
 std::string api_resource(const ObjectReference& object) {
@@ -346,7 +375,8 @@ std::string selector_parameter(std::string_view parameter, const MetricSpec& met
 
 }  // namespace
 
-std::string metric_path(const MetricSpec& metric, std::string_view namespace_name) {
+std::string metric_path(const MetricSpec& metric, std::string_view namespace_name,
+                        std::string_view custom_version) {
   const std::string within = "/namespaces/" + url_part(namespace_name) + "/";
   const std::string name = url_part(metric.name);
   if (metric.type == MetricSourceType::kExternal) {
@@ -364,7 +394,7 @@ std::string metric_path(const MetricSpec& metric, std::string_view namespace_nam
   } else {
     of = url_part(api_resource(object)) + "/" + url_part(object.name) + "/";
   }
-  return "/apis/custom.metrics.k8s.io/v1beta2" + within + of + name +
+  return "/apis/custom.metrics.k8s.io/" + std::string(custom_version) + within + of + name +
          selector_parameter("metricLabelSelector", metric);
 }
 

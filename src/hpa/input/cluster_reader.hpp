@@ -14,6 +14,7 @@
 #include "document/findings.hpp"
 #include "hpa/autoscaler_loader.hpp"
 #include "hpa/autoscaler_model.hpp"
+#include "hpa/keda_operator.hpp"
 #include "kube/object_reader.hpp"
 #include "kube/object_stream.hpp"
 #include "kube/snapshot.hpp"
@@ -24,8 +25,12 @@ namespace tightfit::hpa {
 // the position of the value in the ScaledObject that it comes from.
 struct KedaAutoscaler {
   std::deque<Value> values{};
-  const Value* root = nullptr;   // null: KEDA creates none, or it is not known which; see the notes
+  const Value* root = nullptr;   // null: it is not known; see the notes
   std::vector<Finding> notes{};  // about what is left out
+  // These are also set without a root.
+  std::string namespace_name{};  // "": not in the object
+  std::string name{};            // of the autoscaler
+  ScaledObject scaled_object{};
 };
 
 // `scaled_object` must outlive the result, which points into it.
@@ -48,6 +53,8 @@ struct AutoscalerObject {
   std::optional<Millis> last_scale{};
   // It stands for a ScaledObject, and a trigger of that is left out.
   bool lacks_trigger = false;
+  std::optional<ScaledObject> keda{};  // that it belongs to
+  bool failed_get_scale = false;       // the reason of the condition AbleToScale
 
   // The position of a field with that offset.
   FilePosition place(std::size_t offset) const {
@@ -104,6 +111,8 @@ struct Cluster {
   std::vector<std::string> answers{};
   std::optional<Millis> read_at{};  // of a live cluster
   bool complete = false;            // it has all workloads of a live cluster
+  // By the discovery document of the custom metrics API, if that was read.
+  std::string custom_metrics_version = "v1beta2";
 };
 
 inline constexpr std::string_view kAutoscalerKind = "HorizontalPodAutoscaler";
@@ -119,7 +128,7 @@ class ClusterReader : public ObjectReader {
       : ObjectReader(options.semantics, cluster.objects), options_(options), cluster_(cluster) {}
 
   // Call it at the end instead of ObjectReader::finish(). If the input has the autoscaler that KEDA
-  // has created for a ScaledObject, that one counts instead of the ScaledObject.
+  // has created for a ScaledObject, its spec counts.
   void finish();
 
  private:
@@ -143,15 +152,21 @@ class ClusterReader : public ObjectReader {
   std::deque<KedaAutoscaler> made_;  // findings_ knows values by their address
   // The autoscalers that KEDA creates for ScaledObjects, and the notes to report if they are used.
   struct Made {
-    AutoscalerObject autoscaler;
+    std::string name;  // namespace/name
+    ScaledObject scaled_object;
+    std::optional<AutoscalerObject> autoscaler;
     std::vector<Finding> notes;
   };
   std::vector<Made> of_keda_;
 };
 
+// Escapes the text for a URL.
+std::string url_part(std::string_view text);
+
 // The API path at which the controller gets a metric's values, in the custom or the external
 // metrics API. Empty for resource metrics, which one call returns for all pods.
-std::string metric_path(const MetricSpec& metric, std::string_view namespace_name);
+std::string metric_path(const MetricSpec& metric, std::string_view namespace_name,
+                        std::string_view custom_version = "v1beta2");
 
 // Adds to answers what many adapters omit. After a query of our own, new values get the queried
 // namespace and, if they have no selector, the metric's selector.

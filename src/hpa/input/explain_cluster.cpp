@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "hpa/controller_config.hpp"
+#include "hpa/input/explain_keda.hpp"
 #include "hpa/input/sync_view.hpp"
 #include "hpa/sync.hpp"
 
@@ -40,6 +41,8 @@ void note_missing_values(const AutoscalerObject& autoscaler, const Decision& dec
     }
     view.notes.push_back("the inputs have no value of " + metric_label(spec) +
                          "; to save it: kubectl get --raw \"" + path + "\" > FILE");
+    if (path.starts_with("/apis/custom."))
+      view.notes.back() += " (some adapters have only v1beta1)";
   }
 }
 
@@ -98,6 +101,25 @@ std::vector<std::string> equivalents_of(const AutoscalerObject& autoscaler, cons
   return lines;
 }
 
+std::map<std::string, double> foreign_usage(const AutoscalerSpec& spec, const SyncView& view) {
+  std::map<std::string, double> shares;
+  std::set<std::string_view> names;
+  for (const ForeignPod& pod : view.foreign) names.insert(pod.name);
+  for (const MetricSpec& metric : spec.metrics) {
+    if (names.empty() || metric.type != MetricSourceType::kResource) continue;
+    double all = 0;
+    double foreign = 0;
+    for (const ResourceSample& sample : view.resource_samples) {
+      const std::optional<PodSample> usage = resource_usage(sample, metric.name, "");
+      if (!usage) continue;
+      all += static_cast<double>(usage->value);
+      if (names.contains(sample.pod)) foreign += static_cast<double>(usage->value);
+    }
+    if (all > 0) shares[metric.name] = foreign / all;
+  }
+  return shares;
+}
+
 }  // namespace
 
 std::optional<Millis> latest_sample(const Cluster& cluster) {
@@ -131,7 +153,8 @@ std::vector<Explanation> explain_cluster(const Cluster& cluster, const Controlle
     AutoscalerStatus status = status_before(autoscaler, now);
     const SyncInput input = view.input(autoscaler);
     Decision decision = decide(input, config, memory, status, now);
-    if (!cluster.read_at) note_missing_values(autoscaler, decision, view);
+    const bool paused = autoscaler.keda && autoscaler.keda->paused;
+    if (!cluster.read_at && !paused) note_missing_values(autoscaler, decision, view);
     name_missing_containers(autoscaler, view, decision);
     if (!options.what_if) {
       if (auto note = last_scale_note(autoscaler, decision)) view.notes.push_back(std::move(*note));
@@ -142,7 +165,10 @@ std::vector<Explanation> explain_cluster(const Cluster& cluster, const Controlle
                   .conditions = std::move(status.conditions),
                   .equivalents = equivalents_of(autoscaler, view, config),
                   .notes = std::move(view.notes),
-                  .problems = std::move(view.problems)};
+                  .problems = std::move(view.problems),
+                  .foreign = view.foreign,
+                  .foreign_usage = foreign_usage(autoscaler.loaded.spec, view)};
+    explain_keda(autoscaler, view, results[i]);
   });
   return results;
 }

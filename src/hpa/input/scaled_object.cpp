@@ -3,11 +3,14 @@
 #include <charconv>
 #include <cstdint>
 #include <iterator>
+#include <limits>
 #include <optional>
 #include <string_view>
 #include <utility>
 
 #include "base/text.hpp"
+#include "base/time.hpp"
+#include "document/scalar_parsers.hpp"
 #include "hpa/input/cluster_reader.hpp"
 
 namespace tightfit::hpa {
@@ -22,7 +25,7 @@ struct TriggerType {
   std::string_view fallback;   // the target without that field; empty: the field is required
 };
 
-// Source: https://keda.sh/docs/latest/scalers
+// Source: pkg/scalers of KEDA 2.21
 constexpr TriggerType kTriggerTypes[] = {
     {"prometheus", "prometheus", "", "threshold", ""},
     {"kafka", "kafka-", "topic", "lagThreshold", "10"},
@@ -30,6 +33,11 @@ constexpr TriggerType kTriggerTypes[] = {
     {"redis", "redis-", "listName", "listLength", "5"},
     {"aws-sqs-queue", "aws-sqs-", "queueURL", "queueLength", "5"},
     {"azure-queue", "azure-queue-", "queueName", "queueLength", "5"},
+    {"azure-servicebus", "azure-servicebus-", "queueName", "messageCount", "5"},
+    {"aws-cloudwatch", "aws-cloudwatch", "", "targetMetricValue", ""},
+    {"postgresql", "postgresql", "", "targetQueryValue", ""},
+    {"metrics-api", "metric-api-", "valueLocation", "targetValue", ""},
+    {"loki", "loki", "", "threshold", ""},
     {"cron", "cron-", "timezone", "", "1"},  // its value is the number of replicas
 };
 
@@ -64,11 +72,105 @@ std::string schedule_name(std::string_view schedule) {
       name += "Sl";
     } else if (c == '?') {
       name += "Qm";
+    } else if (c == ',') {
+      name += "Cm";
     } else if (c != ' ') {
       name += c;
     }
   }
   return name;
+}
+
+const TriggerType* find_trigger_type(std::string_view type) {
+  const auto* const found = std::ranges::find(kTriggerTypes, type, &TriggerType::type);
+  return found == std::end(kTriggerTypes) ? nullptr : found;
+}
+
+std::optional<std::int32_t> count_in(const Value* map, std::string_view key) {
+  const std::optional<std::int64_t> number = whole_number(text_in(map, key));
+  if (!number || *number < 0 || *number > std::numeric_limits<std::int32_t>::max())
+    return std::nullopt;
+  return static_cast<std::int32_t>(*number);
+}
+
+// KEDA takes an annotation for true unless it is one of Go's words for false.
+bool flag_in(const Value* map, std::string_view key) {
+  const Value* const value = map == nullptr ? nullptr : map->find(key);
+  if (value == nullptr) return false;
+  if (value->kind == ValueKind::kBool) return value->boolean;
+  constexpr std::string_view kFalse[] = {"0", "f", "F", "false", "False", "FALSE"};
+  return std::ranges::find(kFalse, std::string_view(value->text)) == std::end(kFalse);
+}
+
+// A scaler's activation threshold is named after its target: activationLagThreshold.
+KedaTrigger activation_of(const Value& trigger, std::size_t index) {
+  const Value* const metadata = map_in(&trigger, "metadata");
+  const TriggerType* const known = find_trigger_type(text_in(&trigger, "type"));
+  const std::string_view mode = text_in(metadata, "mode");  // of rabbitmq
+  KedaTrigger result{.prefix = 's' + std::to_string(index) + '-',
+                     .exact = known != nullptr && (mode.empty() || mode == "QueueLength") &&
+                              !flag_in(metadata, "excludePersistentLag")};
+  if (metadata == nullptr) return result;
+  constexpr std::string_view kBegin = "activation";
+  for (const Member& member : metadata->members) {
+    if (!member.key.starts_with(kBegin)) continue;
+    if (known != nullptr &&
+        !equals_but_for_case(member.key.substr(kBegin.size()), known->threshold))
+      continue;
+    const std::optional<double> threshold = parse_real(text_in(metadata, member.key));
+    result.activation = threshold.value_or(0);
+    result.exact = result.exact && threshold.has_value();
+  }
+  return result;
+}
+
+std::vector<KedaTrigger> activations_of(const Value& spec) {
+  const Value* const modifiers = map_in(map_in(&spec, "advanced"), "scalingModifiers");
+  if (!text_in(modifiers, "formula").empty()) {
+    return {
+        {"composite-metric", parse_real(text_in(modifiers, "activationTarget")).value_or(0), true}};
+  }
+  std::vector<KedaTrigger> result;
+  const Value* const triggers = spec.find("triggers");
+  for (std::size_t i = 0; triggers != nullptr && i < triggers->items.size(); ++i) {
+    const std::string_view type = text_in(triggers->items[i], "type");
+    if (type != "cpu" && type != "memory") result.push_back(activation_of(*triggers->items[i], i));
+  }
+  return result;
+}
+
+// The fields that KEDA's operator acts on.
+ScaledObject operator_fields(const Value* metadata, const Value& spec, const Value* status) {
+  const Value* const annotations = map_in(metadata, "annotations");
+  const auto seconds = [&](std::string_view key, Millis& span) {
+    if (const auto count = count_in(&spec, key)) span = Millis{*count} * 1000;
+  };
+  ScaledObject object{.name = std::string(text_in(metadata, "name")),
+                      .triggers = activations_of(spec)};
+  object.min_replicas = count_in(&spec, "minReplicaCount").value_or(0);
+  object.idle_replicas = count_in(&spec, "idleReplicaCount");
+  seconds("pollingInterval", object.polling_interval);
+  object.polling_interval = std::max<Millis>(object.polling_interval, 1000);
+  seconds("cooldownPeriod", object.cooldown);
+  seconds("initialCooldownPeriod", object.initial_cooldown);
+  object.has_fallback = spec.find("fallback") != nullptr;
+  constexpr std::string_view kPausedReplicas = "autoscaling.keda.sh/paused-replicas";
+  object.paused_replicas = count_in(annotations, kPausedReplicas);
+  object.paused = flag_in(annotations, "autoscaling.keda.sh/paused") ||
+                  (annotations != nullptr && annotations->find(kPausedReplicas) != nullptr);
+  object.scale_in_paused = flag_in(annotations, "autoscaling.keda.sh/paused-scale-in");
+  object.scale_out_paused = flag_in(annotations, "autoscaling.keda.sh/paused-scale-out");
+  object.forced_active = flag_in(annotations, "autoscaling.keda.sh/force-activation");
+  object.created = parse_time(text_in(metadata, "creationTimestamp"));
+  object.last_active = parse_time(text_in(status, "lastActiveTime"));
+  const Value* const conditions = status == nullptr ? nullptr : status->find("conditions");
+  if (conditions == nullptr) return object;
+  for (const Value* condition : conditions->items) {
+    const std::string_view value = text_in(condition, "status");
+    if (text_in(condition, "type") == "Active" && (value == "True" || value == "False"))
+      object.active = value == "True";
+  }
+  return object;
 }
 
 class Builder {
@@ -81,13 +183,17 @@ class Builder {
   KedaAutoscaler build() {
     if (spec_ == nullptr) {
       note(object_.offset, "it has no spec");
-    } else if (const Value* annotations = map_in(metadata_, "annotations"); paused(annotations)) {
-      note(annotations->offset, "it is paused: KEDA keeps no autoscaler for it");
-    } else if (const Value* metrics = all_metrics(); metrics != nullptr) {
+      return std::move(result_);
+    }
+    const Value* const made_metadata = metadata();
+    result_.namespace_name = text_in(made_metadata, "namespace");
+    result_.name = text_in(made_metadata, "name");
+    result_.scaled_object = operator_fields(metadata_, *spec_, map_in(&object_, "status"));
+    if (const Value* metrics = all_metrics(); metrics != nullptr) {
       const std::size_t at = object_.offset;
       result_.root = map(at, {{"apiVersion", text(at, "autoscaling/v2")},
                               {"kind", text(at, "HorizontalPodAutoscaler")},
-                              {"metadata", metadata()},
+                              {"metadata", made_metadata},
                               {"spec", spec(metrics)}});
     }
     return std::move(result_);
@@ -95,13 +201,6 @@ class Builder {
 
  private:
   using Fields = std::vector<std::pair<std::string_view, const Value*>>;
-
-  static bool paused(const Value* annotations) {
-    if (annotations == nullptr) return false;
-    const std::string_view flag = text_in(annotations, "autoscaling.keda.sh/paused");
-    return (!flag.empty() && flag != "false") ||
-           annotations->find("autoscaling.keda.sh/paused-replicas") != nullptr;
-  }
 
   void note(std::size_t offset, std::string message) {
     result_.notes.push_back({.message = std::move(message), .offset = offset});
@@ -139,6 +238,22 @@ class Builder {
     return &value;
   }
 
+  // A copy of a mapping, which may be null, in which `key` has another value.
+  const Value* with(const Value* original, std::string_view key, const Value* value) {
+    Fields fields{{key, value}};
+    if (original == nullptr) return map(value->offset, fields);
+    for (const Member& member : original->members) {
+      if (member.key != key) fields.emplace_back(member.key, member.value);
+    }
+    return map(original->offset, fields);
+  }
+
+  // KEDA pauses one direction through the autoscaler's selectPolicy.
+  const Value* disabled(const Value* behavior, std::string_view direction) {
+    const Value* const policy = text(map_in(metadata_, "annotations")->offset, "Disabled");
+    return with(behavior, direction, with(map_in(behavior, direction), "selectPolicy", policy));
+  }
+
   const Value* metadata() {
     const Value* const config = map_in(map_in(spec_, "advanced"), "horizontalPodAutoscalerConfig");
     const Value* name = config == nullptr ? nullptr : config->find("name");
@@ -155,7 +270,9 @@ class Builder {
 
   const Value* spec(const Value* metrics) {
     const Value* const config = map_in(map_in(spec_, "advanced"), "horizontalPodAutoscalerConfig");
-    const Value* const behavior = config == nullptr ? nullptr : config->find("behavior");
+    const Value* behavior = config == nullptr ? nullptr : config->find("behavior");
+    if (result_.scaled_object.scale_in_paused) behavior = disabled(behavior, "scaleDown");
+    if (result_.scaled_object.scale_out_paused) behavior = disabled(behavior, "scaleUp");
     const Value* least = spec_->find("minReplicaCount");
     // KEDA itself scales between 0 and 1.
     if (least == nullptr || (least->integral && least->integer == 0)) {
@@ -242,13 +359,15 @@ class Builder {
   const Value* of_source(const Value& trigger, std::size_t index) {
     const std::string_view type = text_in(&trigger, "type");
     const Value* const metadata = map_in(&trigger, "metadata");
-    const auto known = std::find_if(std::begin(kTriggerTypes), std::end(kTriggerTypes),
-                                    [&](const TriggerType& each) { return each.type == type; });
-    if (known == std::end(kTriggerTypes)) {
-      note(trigger.offset, "left out the trigger " + quoted(type) + ": its target is not known");
+    const TriggerType* const known = find_trigger_type(type);
+    if (known == nullptr) {
+      note(trigger.offset, "left out the trigger " + tightfit::quoted(type) +
+                               ": its target is not known; add the HorizontalPodAutoscaler " +
+                               result_.name + " to the input");
       return nullptr;
     }
     std::string_view threshold = text_in(metadata, known->threshold);
+    if (threshold.empty() && type == "rabbitmq") threshold = text_in(metadata, "queueLength");
     if (threshold.empty()) threshold = known->fallback;
     if (threshold.empty()) {
       note(trigger.offset, "left out the trigger " + std::string(type) + ": it has no " +
@@ -267,6 +386,13 @@ class Builder {
     const std::string_view value = text_in(metadata, type.subject);
     // The name of the queue is the last part of its URL.
     if (type.subject == "queueURL") return std::string(value.substr(value.rfind('/') + 1));
+    if (type.type == "rabbitmq") {  // escaped as a query, where a space is a plus
+      std::string name;
+      for (const char& c : value) name += c == ' ' ? "+" : url_part({&c, 1});
+      return name;
+    }
+    if (type.type == "azure-servicebus" && value.empty())
+      return std::string(text_in(metadata, "topicName"));
     if (type.type == "cron") {
       return std::string(value) + '-' + schedule_name(text_in(metadata, "start")) + '-' +
              schedule_name(text_in(metadata, "end"));
@@ -278,9 +404,8 @@ class Builder {
   const Value* external(std::size_t at, std::string_view name, std::string_view type,
                         std::string_view threshold) {
     if (type.empty()) type = "AverageValue";
-    // KEDA's metrics server uses this label to find the ScaledObject.
     const Value* const labels =
-        map(at, {{"scaledobject.keda.sh/name", text(at, text_in(metadata_, "name"))}});
+        map(at, {{kScaledObjectLabel, text(at, text_in(metadata_, "name"))}});
     const Value* const metric =
         map(at, {{"name", text(at, name)}, {"selector", map(at, {{"matchLabels", labels}})}});
     const Value* const target =

@@ -14,6 +14,7 @@
 #include <utility>
 
 #include "base/names.hpp"
+#include "base/text.hpp"
 #include "hpa/controller_config.hpp"
 #include "hpa/sync.hpp"
 #include "kube/label_selector.hpp"
@@ -240,7 +241,10 @@ ClusterViews::ClusterViews(const Cluster& cluster, const ViewOptions& options)
       options_(options),
       rivals_(cluster.autoscalers.size() + cluster.others.size()) {
   for (const SnapshotPod& pod : cluster.objects.pods) {
-    if (pod.state == PodState::kTemplate) continue;
+    if (pod.state == PodState::kTemplate) {
+      templates_[pod.namespace_name].push_back(&pod);
+      continue;
+    }
     pods_[pod.namespace_name].push_back(&pod);
     metrics_[pod.namespace_name].pods.insert(pod.name);
   }
@@ -269,6 +273,9 @@ void ClusterViews::find_rivals() {
   std::unordered_map<const SnapshotPod*, std::size_t> owners;
   for (std::size_t i = 0; i < rivals_.size(); ++i) {
     const AutoscalerObject& autoscaler = known(i);
+    // The controller never learns the selectors of these.
+    if (autoscaler.keda && autoscaler.keda->paused) continue;
+    if (!unscalable_reason(autoscaler.loaded.spec.scale_target).empty()) continue;
     const ObjectReference& reference = autoscaler.loaded.spec.scale_target;
     set_rivals(targets
                    .emplace(std::array{autoscaler.namespace_name,
@@ -309,9 +316,16 @@ const Workload* ClusterViews::find_target(const AutoscalerObject& autoscaler) co
   const auto [first, last] =
       workloads_.equal_range(std::array{autoscaler.namespace_name, target.name});
   const auto found = std::find_if(first, last, [&](const auto& entry) {
-    return names_kind(target, entry.second->api_version, entry.second->kind);
+    return names_kind(target, entry.second->api_version, entry.second->kind) ||
+           names_kind(target, entry.second->api_version, lower_case(entry.second->kind));
   });
   return found == last ? nullptr : found->second;
+}
+
+std::vector<std::string> ClusterViews::overlapping(const Workload& target) const {
+  const auto found = templates_.find(target.namespace_name);
+  if (found == templates_.end()) return {};
+  return overlapping_workloads(target, found->second);
 }
 
 bool ClusterViews::lists_kind(const ObjectReference& target) const {
@@ -351,7 +365,8 @@ void ClusterViews::take_scale(const AutoscalerObject& autoscaler, const Workload
   }
   const auto status_replicas = target == nullptr ? std::nullopt : target->status_replicas;
   std::optional<std::int32_t> replicas = target == nullptr ? std::nullopt : target->replicas;
-  if (!replicas) replicas = autoscaler.current_replicas;
+  // A controller that has never read the scale leaves a 0 in the status.
+  if (!replicas && !autoscaler.failed_get_scale) replicas = autoscaler.current_replicas;
   if (!replicas) replicas = status_replicas;
   if (!replicas) {
     const bool fresh = target != nullptr && view.pods.empty();
@@ -423,8 +438,20 @@ SyncView ClusterViews::view(std::size_t index) const {
   view.basis =
       options_.basis.value_or(autoscaler.loaded.basis.value_or(UtilizationBasis::kRequest));
   const ObjectReference& reference = autoscaler.loaded.spec.scale_target;
-  if (target != nullptr) {
+  view.unscalable = unscalable_reason(reference);
+  if (view.unscalable.empty() && target == nullptr && autoscaler.failed_get_scale &&
+      !lists_kind(reference)) {
+    view.unscalable =
+        "the autoscaler's status says so; check the target's apiVersion, kind and name";
+  }
+  if (!view.unscalable.empty()) {
+    view.unscalable = "the controller cannot scale " + reference_text(reference) +
+                      " (FailedGetScale): " + view.unscalable;
+    view.problems.push_back(full_name(autoscaler) + ": spec.scaleTargetRef: " + view.unscalable);
+  } else if (target != nullptr) {
     take_selector(*target, view);
+    if (autoscaler.failed_get_scale)
+      view.notes.emplace_back("its status says FailedGetScale: nothing is scaled while that lasts");
   } else if (lists_kind(reference)) {
     view.problems.push_back(full_name(autoscaler) + ": its target " + reference_text(reference) +
                             " (spec.scaleTargetRef) is not found, so the controller cannot scale "
@@ -445,7 +472,9 @@ SyncView ClusterViews::view(std::size_t index) const {
                          " selects the same pods; its target has 0 replicas: if it had some since "
                          "the controller started, the controller scales for neither");
   }
-  take_pods(select(autoscaler, target), view);
+  const std::vector<const SnapshotPod*> selected = select(autoscaler, target);
+  take_pods(selected, view);
+  if (target != nullptr) view.foreign = foreign_pods(*target, selected);
   take_scale(autoscaler, target, view);
   take_metrics(autoscaler, target, view);
   return view;

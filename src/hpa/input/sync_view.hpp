@@ -15,6 +15,7 @@
 
 #include "hpa/controller_config.hpp"
 #include "hpa/input/cluster_reader.hpp"
+#include "hpa/input/scale_target.hpp"
 #include "hpa/sync.hpp"
 
 namespace tightfit::hpa {
@@ -70,7 +71,9 @@ struct SyncView {
   std::optional<std::string> resource_error{};
   std::vector<MetricAnswer> answers{};
   UtilizationBasis basis = UtilizationBasis::kRequest;
-  bool replicas_known = true;  // false: `scale` is only the number of pods
+  bool replicas_known = true;         // false: `scale` is only the number of pods
+  std::vector<ForeignPod> foreign{};  // among `pods`
+  std::string unscalable{};           // why the controller cannot read the scale; "": it may
   // Assumptions that had to be made, one line each.
   std::vector<std::string> notes{};
   // Problems that no assumption can solve: ambiguous answers, each as "file: why".
@@ -96,6 +99,9 @@ class ClusterViews {
   // them does not exist.
   bool lists_kind(const ObjectReference& target) const;
 
+  // The other workloads whose pods the target's selector matches, by their templates.
+  std::vector<std::string> overlapping(const Workload& target) const;
+
   // Another autoscaler that has the same target or selects one of the same pods. Then the
   // controller scales for neither of them.
   struct Rival {
@@ -120,9 +126,10 @@ class ClusterViews {
 
   const Cluster& cluster_;
   ViewOptions options_;
-  std::unordered_map<std::string, std::vector<const SnapshotPod*>> pods_;  // by namespace
-  std::unordered_map<std::string, ResourceList> nodes_;                    // allocatable
-  std::multimap<std::array<std::string, 2>, const Workload*> workloads_;   // namespace, name
+  std::unordered_map<std::string, std::vector<const SnapshotPod*>> pods_;       // by namespace
+  std::unordered_map<std::string, std::vector<const SnapshotPod*>> templates_;  // the same
+  std::unordered_map<std::string, ResourceList> nodes_;                         // allocatable
+  std::multimap<std::array<std::string, 2>, const Workload*> workloads_;        // namespace, name
   std::unordered_map<std::string, MetricsOfNamespace> metrics_;
   std::vector<Rival> rivals_;  // by autoscaler, with the others
 };
@@ -138,6 +145,13 @@ struct ExplainOptions {
   unsigned threads = 0;  // 0: one for each processor
 };
 
+struct KedaExplanation {
+  std::string scaled_object{};
+  std::optional<bool> active{};  // empty: not known
+  bool decides = false;          // the size is the operator's, and `message` is the reason
+  std::string message{};
+};
+
 struct Explanation {
   std::string autoscaler{};  // namespace/name
   Decision decision{};
@@ -147,6 +161,10 @@ struct Explanation {
   std::vector<std::string> equivalents{};
   std::vector<std::string> notes{};     // assumptions, one line each
   std::vector<std::string> problems{};  // as in SyncView: if there are any, ignore the decision
+  std::optional<KedaExplanation> keda{};
+  std::vector<ForeignPod> foreign{};
+  // Their share of the usage, from 0 to 1, by the resources that metrics name.
+  std::map<std::string, double> foreign_usage{};
 };
 
 // Runs a sync of each autoscaler at `now`. The scale is assumed to be written successfully.

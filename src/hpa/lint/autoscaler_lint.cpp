@@ -9,6 +9,7 @@
 #include "base/text.hpp"
 #include "hpa/input/sync_view.hpp"
 #include "hpa/sync.hpp"
+#include "kube/label_selector.hpp"
 
 namespace tightfit::hpa {
 namespace {
@@ -355,6 +356,27 @@ void lint_rival(const LintSubject& subject) {
                      "the controller scales for neither of them");
 }
 
+void lint_overlap(const LintSubject& subject, const ClusterViews& views) {
+  if (subject.target == nullptr || !subject.target->selector) return;
+  const std::vector<ForeignPod>& pods = subject.view.foreign;
+  std::vector<std::string> workloads = views.overlapping(*subject.target);
+  for (const ForeignPod& pod : pods) std::erase(workloads, pod.owner);
+  std::string matched = foreign_pods_text(pods);
+  constexpr std::size_t kShown = 3;
+  for (std::size_t i = 0; i < std::min(workloads.size(), kShown); ++i) {
+    matched += (matched.empty() ? "the pods of " : ", the pods of ") + workloads[i];
+  }
+  if (workloads.size() > kShown)
+    matched += " and of " + std::to_string(workloads.size() - kShown) + " more";
+  if (matched.empty()) return;
+  subject.report(rules::kOverlappingSelector,
+                 subject.autoscaler.loaded.object.scale_target.name.offset, "spec.scaleTargetRef",
+                 "the selector " + selector_query(*subject.target->selector) + " also matches " +
+                     matched +
+                     ", which the controller counts as the target's: select a label that only its "
+                     "own pods have");
+}
+
 void lint_scale(const LintSubject& subject) {
   const std::int32_t current = subject.view.scale.spec_replicas;
   if (subject.view.replicas_known && current > subject.spec.max_replicas) {
@@ -363,7 +385,11 @@ void lint_scale(const LintSubject& subject) {
                        std::to_string(current) +
                        " current replicas: the next sync scales down without reading a metric");
   }
-  if (subject.target == nullptr && subject.lists_kind) {
+  if (!subject.view.unscalable.empty()) {
+    subject.report(rules::kTargetNotScalable,
+                   subject.autoscaler.loaded.object.scale_target.name.offset, "spec.scaleTargetRef",
+                   subject.view.unscalable);
+  } else if (subject.target == nullptr && subject.lists_kind) {
     subject.report(rules::kTargetNotFound,
                    subject.autoscaler.loaded.object.scale_target.name.offset, "spec.scaleTargetRef",
                    reference_text(subject.spec.scale_target) + " is not among the inputs");
@@ -398,6 +424,7 @@ std::vector<Finding> lint(const Cluster& cluster, const ControllerConfig& config
     lint_node_size(subject);
     lint_scale(subject);
     lint_rival(subject);
+    lint_overlap(subject, views);
   }
   return findings;
 }

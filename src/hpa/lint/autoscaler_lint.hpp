@@ -42,11 +42,17 @@ inline constexpr Rule kTargetNotFound{"target-not-found", kWarning,
                                       "The object in scaleTargetRef does not exist"};
 inline constexpr Rule kSharedTarget{"shared-target", kWarning,
                                     "Two autoscalers select the same pods: neither scales"};
+inline constexpr Rule kTargetNotScalable{
+    "target-not-scalable", kWarning,
+    "scaleTargetRef names an API group or kind that cannot be scaled"};
+inline constexpr Rule kOverlappingSelector{"overlapping-selector", kWarning,
+                                           "The target's selector matches pods of other workloads"};
 
 inline constexpr const Rule* kAll[] = {
     &kUnreachableMinimum, &kToleranceOverStep,   &kMissingRequest,  &kContainerNotFound,
     &kStuckAtZero,        &kTargetTypeDisagrees, &kLimitBeyondNode, &kAverageDuringSurge,
-    &kMaxBelowCurrent,    &kTargetNotFound,      &kSharedTarget};
+    &kMaxBelowCurrent,    &kTargetNotFound,      &kSharedTarget,    &kTargetNotScalable,
+    &kOverlappingSelector};
 
 }  // namespace tightfit::hpa::rules
 

@@ -13,6 +13,7 @@
 
 #include "core/arithmetic.hpp"
 #include "hpa/autoscaler_model.hpp"
+#include "hpa/input/explain_keda.hpp"
 #include "hpa/input/sync_view.hpp"
 #include "hpa/sync.hpp"
 
@@ -46,6 +47,19 @@ AutoscaledPod pod_like(const Workload* target, const SyncView& view) {
   return pod;
 }
 
+// What a replay cannot know about KEDA, or what makes it look odd; "" if there is nothing.
+std::string_view keda_replay_note(const AutoscalerObject& autoscaler) {
+  if (!autoscaler.keda) return is_made_by_keda(autoscaler.loaded.spec) ? kScaledObjectMissing : "";
+  const ScaledObject& object = *autoscaler.keda;
+  if (object.paused || object.scale_in_paused || object.scale_out_paused)
+    return "the ScaledObject's pause holds for the whole replay";
+  if (autoscaler.lacks_trigger)
+    return "a trigger is left out, so KEDA never scales it to zero here";
+  if (object.can_deactivate() && !object.has_exact_triggers())
+    return "a trigger's activity is judged by its metric alone";
+  return "";
+}
+
 }  // namespace
 
 ReplayInputs replay_inputs(const Cluster& cluster, const SeriesSet& set,
@@ -56,7 +70,9 @@ ReplayInputs replay_inputs(const Cluster& cluster, const SeriesSet& set,
     const AutoscalerObject& autoscaler = cluster.autoscalers[i];
     const SyncView view = views.view(i);
     const Workload* target = views.find_target(autoscaler);
-    const bool counted = target == nullptr && !autoscaler.current_replicas && view.pods.empty();
+    const bool counted = target == nullptr &&
+                         (!autoscaler.current_replicas || autoscaler.failed_get_scale) &&
+                         view.pods.empty();
     ReplayInput& input = result.inputs.emplace_back();
     input.name = full_name(autoscaler);
     input.spec = &autoscaler.loaded.spec;
@@ -64,6 +80,11 @@ ReplayInputs replay_inputs(const Cluster& cluster, const SeriesSet& set,
     input.pod_template = pod_like(target, view);
     input.replicas = view.scale.spec_replicas;
     input.status = status_before(autoscaler, kZeroTime);
+    if (autoscaler.keda) input.keda = &*autoscaler.keda;
+    for (const std::string_view note :
+         {keda_replay_note(autoscaler), std::string_view(view.unscalable)}) {
+      if (!note.empty()) result.notes.push_back(input.name + ": " + std::string(note));
+    }
     if (counted && !options.replicas) {
       input.replicas = std::max(1, input.spec->min_replicas);
       result.notes.push_back(input.name +
@@ -384,6 +405,7 @@ class Replay {
         status_(input.status) {
     for (std::size_t i = 0; i < input.spec->metrics.size(); ++i) {
       sources_.emplace_back(input.spec->metrics[i], input, i, model, config);
+      if (input.keda != nullptr) polled_.emplace_back(input.demand[i], model.max_gap);
     }
     answers_.resize(sources_.size());
     failures_.resize(sources_.size());
@@ -393,6 +415,7 @@ class Replay {
     fleet_.begin(input_.replicas, span.first);
     replicas_ = input_.replicas;
     result_.totals.least = result_.totals.most = replicas_;
+    next_poll_ = last_active_ = span.first;
     Millis scrape = span.first + random_.between(0, model_.scrape_period - 1);
     // The first sync must see a sample.
     const Millis first = scrape + model_.scrape_delay + random_.between(0, model_.sync_period - 1);
@@ -405,10 +428,12 @@ class Replay {
     }
     for (Millis now = first; now <= span.last; now += model_.sync_period) {
       for (; scrape <= now; scrape += model_.scrape_period) {
+        poll_keda(scrape);
         const double weight = fleet_.serving_weight(scrape);
         for (MetricSource& source : sources_) source.scrape(scrape, weight);
       }
-      sync(now);
+      poll_keda(now);
+      if (input_.keda == nullptr || !input_.keda->paused) sync(now);
       if (replicas_ > kMaxReplayReplicas) {
         return refuse("must not need more than " + std::to_string(kMaxReplayReplicas) +
                       " replicas, got " + std::to_string(replicas_));
@@ -432,6 +457,32 @@ class Replay {
   ReplayResult take() { return std::move(result_); }
 
  private:
+  // The polls of KEDA's operator up to that time. It asks the triggers' sources, without a delay.
+  void poll_keda(Millis until) {
+    if (input_.keda == nullptr) return;
+    const ScaledObject& object = *input_.keda;
+    std::vector<std::optional<std::int64_t>> values;
+    for (; next_poll_ <= until; next_poll_ += object.polling_interval) {
+      values.clear();
+      for (Demand& demand : polled_) values.push_back(demand.at(next_poll_));
+      const std::optional<bool> active = keda_activity(object, *input_.spec, values);
+      if (active.value_or(false)) last_active_ = next_poll_;
+      const KedaStep step =
+          keda_step(object, active, replicas_, last_active_ + object.cooldown < next_poll_);
+      if (step.replicas == replicas_) continue;
+      rescale(next_poll_, step.replicas, step.cause);
+      if (replicas_ <= kMaxReplayReplicas) fleet_.scale(replicas_, next_poll_);
+    }
+  }
+
+  void rescale(Millis now, std::int32_t replicas, Cause cause) {
+    result_.scalings.push_back({.at = now, .from = replicas_, .to = replicas, .cause = cause});
+    const int direction = replicas > replicas_ ? 1 : -1;
+    if (last_direction_ == -direction) ++result_.totals.reversals;
+    last_direction_ = direction;
+    replicas_ = replicas;
+  }
+
   void sync(Millis now) {
     prepared_.clear();
     for (std::size_t i = 0; i < sources_.size(); ++i) {
@@ -451,18 +502,13 @@ class Replay {
     }
     if (!decision_.rescale) return;
     complete_rescale(decision_, input, config_, "", memory_, status_, now);
-    result_.scalings.push_back(
-        {.at = now, .from = replicas_, .to = decision_.desired_replicas, .cause = decision_.cause});
+    rescale(now, decision_.desired_replicas, decision_.cause);
     if (decision_.cause == Cause::kMetricAboveTarget) {
       const MetricSpec& metric = input_.spec->metrics[decision_.winner];
       Scaling& scaling = result_.scalings.back();
       scaling.metric = metric_name(metric, input_.basis, config_.rules);
       scaling.label = label_of(metric);
     }
-    const int direction = decision_.desired_replicas > replicas_ ? 1 : -1;
-    if (last_direction_ == -direction) ++result_.totals.reversals;
-    last_direction_ = direction;
-    replicas_ = decision_.desired_replicas;
   }
 
   void note_failure(std::size_t metric, Millis now) {
@@ -526,6 +572,9 @@ class Replay {
   Decision decision_;
   std::int32_t replicas_ = 0;
   int last_direction_ = 0;
+  std::vector<Demand> polled_;  // by metric, for KEDA
+  Millis next_poll_ = 0;
+  Millis last_active_ = 0;
   ReplayResult result_;
 };
 
@@ -541,10 +590,12 @@ Result<ReplayResult> replay(const ReplayInput& input, const ReplayModel& model,
                             const ControllerConfig& config, bool keep_steps, Progress* progress) {
   const Span span = span_of(input);
   if (span.first > span.last) {
-    return refuse("no series has a point of any of its metrics", StatusCode::kNotFound);
+    return refuse("no series has a point of any of its metrics; name one with --series METRIC=FILE",
+                  StatusCode::kNotFound);
   }
   // Times of series are within the years 1 to 9999, so differences cannot overflow.
-  const Millis period = std::min(model.sync_period, model.scrape_period);
+  Millis period = std::min(model.sync_period, model.scrape_period);
+  if (input.keda != nullptr) period = std::min(period, input.keda->polling_interval);
   if (const Millis needed = (span.last - span.first) / period; needed > kMaxReplaySyncs) {
     return refuse("must not need more than " + std::to_string(kMaxReplaySyncs) +
                   " syncs or samples, got " + std::to_string(needed) + ": the series span " +

@@ -161,6 +161,7 @@ struct ReplayInput {
   // By metric of the spec: the series whose sum is its demand (Resource, ContainerResource, Pods)
   // or that are its values (Object: their sum; External). Without any, the metric always fails.
   std::vector<std::vector<const Series*>> demand{};
+  const ScaledObject* keda = nullptr;  // if KEDA's operator scales the target, too
 };
 
 struct Scaling {

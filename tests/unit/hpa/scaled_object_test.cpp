@@ -125,21 +125,21 @@ TEST(ScaledObject, SaysWhatIsLeftOut) {
 )") + "---\nkind: Pod\nmetadata: {name: a}\nspec: {containers: [{name: c}]}\n");
   EXPECT_TRUE(cluster.autoscalers.empty());
   EXPECT_EQ(warnings(cluster),
-            "f:7:5: ScaledObject: left out the trigger \"etcd\": its target is not known\n"
+            "f:7:5: ScaledObject: left out the trigger \"etcd\": its target is not known; add the "
+            "HorizontalPodAutoscaler keda-hpa-web to the input\n"
             "f:8:5: ScaledObject: left out the trigger prometheus: it has no threshold\n"
             "f:9:5: ScaledObject: left out the trigger cpu: it needs a metricType, Utilization or "
             "AverageValue, and a value\n"
             "f:5:3: ScaledObject: none of its triggers can be turned into a metric\n");
 }
 
-TEST(ScaledObject, HasNoAutoscalerWhilePaused) {
+TEST(ScaledObject, KnowsThatItIsPaused) {
   const Cluster cluster = read(
       "kind: ScaledObject\nmetadata: {name: a, annotations: {autoscaling.keda.sh/paused: 'true'}}\n"
       "spec:\n  scaleTargetRef: {name: a}\n" +
       std::string(kCpu));
-  EXPECT_TRUE(cluster.autoscalers.empty());
-  EXPECT_EQ(warnings(cluster),
-            "f:2:34: ScaledObject: it is paused: KEDA keeps no autoscaler for it\n");
+  ASSERT_EQ(cluster.autoscalers.size(), 1U);
+  EXPECT_TRUE(cluster.autoscalers[0].keda->paused);
 }
 
 TEST(ScaledObject, GivesWayToItsAutoscaler) {

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+// What can be wrong with the target of an autoscaler. All functions are thread-safe.
+#pragma once
+
+#include <span>
+#include <string>
+#include <vector>
+
+#include "hpa/autoscaler_model.hpp"
+#include "kube/snapshot.hpp"
+
+namespace tightfit::hpa {
+
+// Why no cluster has a scale subresource for the reference, and what to write instead; "" if a
+// cluster may have one.
+std::string unscalable_reason(const ObjectReference& reference);
+
+// A pod that the target's selector matches although it is not the target's. The controller counts
+// it like the others.
+struct ForeignPod {
+  std::string name{};
+  std::string owner{};  // "Deployment/web"; "": it has no controller
+};
+
+// Those among the selected pods. None for a custom resource whose way of owning pods is not known.
+std::vector<ForeignPod> foreign_pods(const Workload& target,
+                                     std::span<const SnapshotPod* const> selected);
+
+// "cruncher-1 (Deployment/cruncher), debug (no controller) and 2 more"
+std::string foreign_pods_text(std::span<const ForeignPod> pods);
+
+// The other workloads whose pod templates the target's selector matches, as "Job/migrate".
+std::vector<std::string> overlapping_workloads(const Workload& target,
+                                               std::span<const SnapshotPod* const> templates);
+
+}  // namespace tightfit::hpa

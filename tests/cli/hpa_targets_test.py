@@ -1,0 +1,118 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: Apache-2.0
+"""What scales a workload besides its autoscaler's arithmetic: KEDA, its target and selector, the metrics API's version."""
+import json
+import os
+import pathlib
+import subprocess
+import sys
+import tempfile
+import unittest
+
+TIGHTFIT = pathlib.Path(sys.argv.pop(1)).resolve() / "tightfit"
+NOW = "2026-12-01T08:00:00Z"
+CONTAINERS = {"containers": [{"name": "main", "image": "a", "resources": {"requests": {"cpu": "1"}}}]}
+
+
+def thing(version, kind, name, metadata=None, **rest):
+    return {"apiVersion": version, "kind": kind, "metadata": {"name": name, "namespace": "shop", **(metadata or {})}, **rest}
+
+
+def deployment(replicas, name="web", app="web"):
+    return thing("apps/v1", "Deployment", name, spec={"replicas": replicas, "selector": {"matchLabels": {"app": app}},
+                                                      "template": {"metadata": {"labels": {"app": app}}, "spec": CONTAINERS}})
+
+
+def pod(owner):
+    reference = {"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": owner + "-5d", "uid": owner, "controller": True}
+    return thing("v1", "Pod", owner + "-1", {"labels": {"app": "web", "pod-template-hash": "5d"}, "ownerReferences": [reference]},
+                 spec=CONTAINERS, status={"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]})
+
+
+def autoscaler(name="web", version="apps/v1", source=None, metric=None):
+    spec = {"scaleTargetRef": {"apiVersion": version, "kind": "Deployment", "name": "web"}, "maxReplicas": 9}
+    if source:
+        spec["metrics"] = [{"type": source, source.lower(): {"metric": {"name": metric},
+                                                             "target": {"type": "AverageValue", "averageValue": "10"}}}]
+    return thing("autoscaling/v2", "HorizontalPodAutoscaler", name, spec=spec)
+
+
+def scaled(annotation=None, value="true", trigger="kafka", last="07:00:00", **spec):
+    return thing("keda.sh/v1alpha1", "ScaledObject", "web", annotation and {"annotations": {"autoscaling.keda.sh/" + annotation: value}},
+                 spec={"scaleTargetRef": {"name": "web"}, **spec, "triggers": [{"type": trigger, "metadata": {
+                     "topic": "a", "queueName": "jobs:high", "value": "10", "activationLagThreshold": "5"}}]},
+                 status={"lastActiveTime": f"2026-12-01T{last}Z"})
+
+
+def lag(value, name="s0-kafka-a"):
+    return {"apiVersion": "external.metrics.k8s.io/v1beta1", "kind": "ExternalMetricValueList",
+            "items": [{"metricName": name, "timestamp": NOW, "value": str(value)}]}
+
+
+def run(objects, *words, **options):
+    source = {"input": "\n".join(map(json.dumps, objects))} if objects else {"stdin": subprocess.DEVNULL}
+    return subprocess.run([TIGHTFIT, "hpa", *words], capture_output=True, text=True, check=False, **source, **options)
+
+
+class Targets(unittest.TestCase):
+    def answer(self, objects, *words, **options):
+        got = run(objects, *(words or ["explain", "--now", NOW]), "-o", "json", **options)
+        self.assertEqual(got.returncode, 0, got.stderr)
+        return json.loads(got.stdout)["autoscalers"][0]
+
+    def test_keda(self):
+        for keda, replicas, value, want in [
+                (scaled(), 0, 6, 1), (scaled(), 0, 5, 0), (scaled(), 2, 5, 0), (scaled(last="07:58:00"), 2, 5, 1),
+                (scaled(minReplicaCount=1), 2, 0, 1), (scaled(minReplicaCount=3, idleReplicaCount=0), 0, 6, 3),
+                (scaled("paused"), 2, 40, 2), (scaled("paused", "false"), 2, 40, 4), (scaled("paused-replicas", "7"), 2, 0, 7),
+                (scaled("paused-scale-out"), 2, 40, 2), (scaled("paused-scale-in"), 2, 0, 2), (scaled("force-activation"), 0, 0, 1)]:
+            with self.subTest(keda=keda, replicas=replicas, value=value):
+                self.assertEqual(self.answer([keda, deployment(replicas), lag(value)])["to"], want)
+
+    def test_names_of_triggers(self):
+        self.assertEqual(self.answer([scaled(trigger="rabbitmq"), deployment(2), lag(40, "s0-rabbitmq-jobs-3Ahigh")])["to"], 4)
+        objects = [scaled(trigger="novel"), deployment(2), lag(40, "s0-novel")]
+        self.assertIn("add the HorizontalPodAutoscaler keda-hpa-web", run(objects, "explain").stderr)
+        self.assertEqual(self.answer([*objects, autoscaler("keda-hpa-web", source="External", metric="s0-novel")])["to"], 4)
+
+    def test_replay_wakes_and_sleeps(self):
+        with tempfile.NamedTemporaryFile("w") as series:
+            series.write("time,s0-kafka-a\n" + "".join(f"{60 * i},{8 * (10 <= i < 20)}\n" for i in range(40)))
+            series.flush()
+            got = self.answer([scaled(), deployment(0)], "replay", "--series", series.name)["scalings"]
+        self.assertEqual([(each["time"][14:19], each["to"]) for each in got], [("10:00", 1), ("25:00", 0)])
+
+    def test_retired_group(self):
+        objects = [autoscaler(version="extensions/v1beta1"), deployment(2)]
+        self.assertRegex(run(objects, "explain", "--now", NOW).stderr, "error.*FailedGetScale.*apps/v1")
+        self.assertIn("[target-not-scalable]", run(objects, "lint").stdout)
+
+    def test_overlap(self):
+        own = [autoscaler(), deployment(1)]
+        self.assertEqual(self.answer([*own, pod("web"), pod("web-batch")])["foreignPods"],
+                         [{"name": "web-batch-1", "owner": "Deployment/web-batch"}])
+        self.assertEqual(run([*own, pod("web"), deployment(1, "other", "other")], "lint").stdout, "")
+        both = [*own, deployment(1, "other")]
+        self.assertRegex(run(both, "lint").stdout, "Deployment/other.*overlapping-selector")
+        self.assertEqual(run(both, "lint", "-o", "name").stdout, "horizontalpodautoscaler.autoscaling/web\n")
+        self.assertEqual(json.loads(run(both, "lint", "-o", "json").stdout)["findings"][0]["autoscaler"], "shop/web")
+
+    def test_adapter_with_only_v1beta1(self):
+        group = "custom.metrics.k8s.io"
+        answers = {
+            "*horizontalpod*": {"apiVersion": "v1", "kind": "List",
+                                "items": [autoscaler(source="Pods", metric="rps"), deployment(1), pod("web")]},
+            f"*{group}/v1beta1/*": {"apiVersion": group + "/v1beta1", "kind": "MetricValueList", "items": [{
+                "describedObject": {"kind": "Pod", "namespace": "shop", "name": "web-1"},
+                "metricName": "rps", "timestamp": NOW, "value": "30"}]},
+            f"*{group}' '*": {"apiVersion": "v1", "kind": "APIGroup", "name": group, "versions": [{"version": "v1beta1"}]}}
+        with tempfile.TemporaryDirectory() as folder:
+            kubectl = pathlib.Path(folder, "kubectl")
+            kubectl.write_text('#!/bin/sh\ncase "$* " in\n' + "".join(
+                f"{words}) echo '{json.dumps(answer)}' ;;\n" for words, answer in answers.items()) + "*) exit 1 ;;\nesac\n")
+            kubectl.chmod(0o755)
+            self.assertEqual(self.answer([], env={**os.environ, "PATH": folder})["to"], 3)
+
+
+if __name__ == "__main__":
+    unittest.main()
