@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+#include <unistd.h>
+
 #include <algorithm>
 
 #include "cli/cluster_input.hpp"
@@ -10,16 +12,23 @@
 namespace tightfit::cli {
 namespace {
 
+// Tables begin with the warnings, which need not be on one screen twice.
+bool shows_warnings_on_screen(OutputFormat format) {
+  return (format == OutputFormat::kTable || format == OutputFormat::kWide) &&
+         isatty(STDOUT_FILENO) != 0 && isatty(STDERR_FILENO) != 0;
+}
+
 class DrainCommand final : public Command {
  public:
   CommandText text() const override {
     return {"drain",
             CommandGroup::kPlacement,
-            "Show which nodes could be drained, and what prevents it for others",
-            "Simulates draining nodes one after another, the least used first. kube-scheduler\n"
-            "places their pods on the remaining nodes. Shows where the pods go, and which pod or\n"
-            "PodDisruptionBudget prevents it for the other nodes. Changes nothing in the cluster.\n"
-            "The flags are those of kubectl drain. Pods of DaemonSets are removed with the node.",
+            "Show which nodes could be drained, and what blocks the rest",
+            "Replays kubectl drain --ignore-daemonsets: all listed nodes are cordoned, then their\n"
+            "pods are evicted and come back in many different orders. Lists only nodes whose\n"
+            "pods find a node every time. Without names it chooses the nodes that save the most,\n"
+            "and leaves out protected ones; for named nodes that is a warning. It changes nothing\n"
+            "in the cluster.",
             "# Which nodes does the cluster not need?\n"
             "{tightfit} drain -f cluster.json --delete-emptydir-data\n"
             "\n"
@@ -27,15 +36,21 @@ class DrainCommand final : public Command {
             "{tightfit} drain worker-3 worker-7 -f cluster.json\n"
             "\n"
             "# Drain them all.\n"
-            "{tightfit} drain -f cluster.json -o name | xargs kubectl drain --ignore-daemonsets\n",
+            "{tightfit} drain -o name | xargs -r kubectl drain --ignore-daemonsets\n",
             "[NODE...]"};
   }
 
   void define(CLI::App& app) override {
-    filled(app.add_option("node", nodes_, "Names of nodes. Default: all that have pods")
+    filled(app.add_option("node", nodes_, "Names of nodes. Default: those that save the most")
                ->type_name("NODE")
                ->group("Input"));
     input_.define_source(app, "what is piped in, else the live cluster through kubectl");
+    between(app.add_option("--max-utilization", rules_.max_utilization,
+                           "How much of the remaining nodes' cpu or memory may be requested, in "
+                           "all. Default: 90")
+                ->type_name("PERCENT")
+                ->group("Input"),
+            1, 100);
     constexpr const char* kRules = "As in kubectl drain";
     app.add_flag("--force", rules_.force,
                  "Also pods without a controller, which are not created again")
@@ -66,28 +81,32 @@ class DrainCommand final : public Command {
       if (!node) return Failure{ExitCode::kUsage, {"there is no node " + name}};
       if (std::find(nodes.begin(), nodes.end(), *node) == nodes.end()) nodes.push_back(*node);
     }
-    if (nodes_.empty()) nodes = drain_order(scene);
     adopt_pods(scene, configuration);
 
     DrainListing listing;
     listing.style = output_.style(invocation);
     listing.semantics = invocation.semantics;
     listing.prices = prices;
+    listing.rules = rules_;
     warn_of_unpriced(scene, listing.prices, invocation);
-    const std::vector<DrainedNode> drained = [&] {
-      ProgressLine line("draining nodes", false);
-      return drain_nodes(scene, configuration, nodes, rules_, line.counter());
+    const DrainPlan plan = [&] {
+      ProgressLine line("replaying evictions", false);
+      return nodes.empty() ? plan_drain(scene, configuration, prices, rules_, line.counter())
+                           : drain_nodes(scene, configuration, nodes, rules_, line.counter());
     }();
     std::vector<const SnapshotPod*> moved;
-    for (const DrainedNode& node : drained) {
+    for (const DrainedNode& node : plan.nodes) {
       for (const MovedPod& pod : node.moved) moved.push_back(pod.pod);
     }
     listing.not_considered = not_considered(scene.snapshot_cluster(), moved, configuration);
     if (!scene.snapshot().present.disruption_budgets && !rules_.disable_eviction) {
       listing.not_considered.emplace_back("PodDisruptionBudgets, which are not in the input");
     }
-    invocation.out = drain_report(scene, drained, listing);
-    const bool all = std::all_of(drained.begin(), drained.end(),
+    if (!shows_warnings_on_screen(listing.style.format)) {
+      for (const std::string& warning : drain_warnings(scene, plan, listing)) log_warning(warning);
+    }
+    invocation.out = drain_report(scene, plan, listing);
+    const bool all = std::all_of(plan.nodes.begin(), plan.nodes.end(),
                                  [](const DrainedNode& node) { return node.holds.empty(); });
     const bool incomplete = withhold_if_incomplete(listing.style.format, invocation);
     return (all && !incomplete) || nodes_.empty() ? ExitCode::kFine : ExitCode::kFindings;

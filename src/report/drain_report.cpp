@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "report/drain_report.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <map>
+#include <set>
 #include <utility>
 
-#include "base/text.hpp"
+#include "base/names.hpp"
 #include "report/cluster_report.hpp"
 #include "report/document_text.hpp"
 #include "report/explain_words.hpp"
@@ -16,7 +19,7 @@ namespace {
 
 struct HoldLabel {
   const char* name;  // in documents
-  const char* text;  // in tables, followed by the detail and the pods
+  const char* text;  // in tables, where {} stands for the detail
 };
 
 HoldLabel hold_label(HoldReason reason) {
@@ -26,42 +29,69 @@ HoldLabel hold_label(HoldReason reason) {
     case HoldReason::kEmptyDir:
       return {"EmptyDir", "emptyDir (--delete-emptydir-data)"};
     case HoldReason::kDisruptionBudget:
-      return {"DisruptionBudget", "no disruption allowed by PodDisruptionBudget"};
+      return {"DisruptionBudget", "no disruption allowed by PodDisruptionBudget {}"};
     case HoldReason::kSeveralBudgets:
-      return {"SeveralDisruptionBudgets", "more than one PodDisruptionBudget"};
+      return {"SeveralDisruptionBudgets", "more than one PodDisruptionBudget ({})"};
     case HoldReason::kOtherScheduler:
-      return {"OtherScheduler", "no profile for schedulerName"};
+      return {"OtherScheduler", "no profile for schedulerName {}"};
     case HoldReason::kNoNode:
       break;
+    case HoldReason::kNoNodeInSomeOrders:
+      return {"NoNodeInSomeOrders", "no other node if pods come back in another order"};
+    case HoldReason::kPinned:
+      return {"Pinned", "pinned by nodeName, so it returns"};
+    case HoldReason::kToleratesCordon:
+      return {"ToleratesCordon", "tolerates the cordon and returns to {}"};
+    case HoldReason::kProtected:
+      return {"Protected", "protected by {}"};
+    case HoldReason::kHostPath:
+      return {"HostPath", "hostPath data stays behind"};
+    case HoldReason::kNotSimulated:
+      return {"NotSimulated", "cannot be judged"};
+    case HoldReason::kUnreachable:
+      return {"Unreachable", "unreachable, so its pods never finish terminating"};
+    case HoldReason::kInvalidName:
+      return {"InvalidName", "not a valid node name"};
+    case HoldReason::kControlPlane:
+      return {"ControlPlane", "control-plane node ({})"};
+    case HoldReason::kLastOfZone:
+      return {"LastOfZone", "the last node of zone {}"};
+    case HoldReason::kLastNode:
+      return {"LastNode", "the last node that takes pods"};
+    case HoldReason::kMaxUtilization:
+      return {"MaxUtilization", "the remaining nodes would be at {} (--max-utilization)"};
+    case HoldReason::kNotVerified:
+      return {"NotVerified", "no list with it was found that passes all replays"};
   }
   return {"NoNode", "no other node"};
 }
 
-bool names_detail(HoldReason reason) {
-  return reason != HoldReason::kNoController && reason != HoldReason::kEmptyDir;
+// Whether the detail is about one pod, and follows its name.
+bool follows_pod(HoldReason reason) {
+  return reason == HoldReason::kNoNode || reason == HoldReason::kNoNodeInSomeOrders ||
+         reason == HoldReason::kNotSimulated;
 }
 
 // "emptyDir (--delete-emptydir-data): shop/web-1 and 2 more; no other node: ...".
-std::string holds_text(const DrainedNode& drained) {
-  struct Held {
-    const SnapshotPod* first;
-    std::size_t pods;
+std::string holds_text(const std::vector<Hold>& holds) {
+  struct Group {
+    const Hold* first = nullptr;
+    std::set<const SnapshotPod*> pods;
   };
-  std::map<std::pair<HoldReason, std::string>, Held> groups;
-  for (const Hold& hold : drained.holds) {
-    const std::string detail = names_detail(hold.reason) ? hold.detail : "";
-    const auto [group, is_new] = groups.emplace(std::pair(hold.reason, detail), Held{hold.pod, 0});
-    ++group->second.pods;
+  std::map<std::pair<HoldReason, std::string>, Group> groups;
+  for (const Hold& hold : holds) {
+    const char* const words = hold_label(hold.reason).text;
+    Group& group = groups[{hold.reason, fmt::format(fmt::runtime(words), hold.detail)}];
+    if (group.first == nullptr) group.first = &hold;
+    group.pods.insert(hold.pod);
   }
   std::string text;
-  for (const auto& [key, held] : groups) {
-    const auto& [reason, detail] = key;
-    text += text.empty() ? "" : "; ";
-    text += hold_label(reason).text;
-    if (reason != HoldReason::kNoNode && !detail.empty()) text += " " + detail;
-    text += ": " + pod_title(*held.first);
-    if (held.pods > 1) text += " and " + std::to_string(held.pods - 1) + " more";
-    if (reason == HoldReason::kNoNode) text += ": " + detail;
+  for (const auto& [key, group] : groups) {
+    text += (text.empty() ? "" : "; ") + key.second;
+    if (group.first->pod == nullptr) continue;
+    text += ": " + pod_title(*group.first->pod);
+    if (group.pods.size() > 1) text += fmt::format(" and {} more", group.pods.size() - 1);
+    if (follows_pod(key.first)) text += ": " + group.first->detail;
   }
   return text;
 }
@@ -82,27 +112,79 @@ std::string places_text(const Scene& scene, const DrainedNode& drained, const No
     text += (text.empty() ? "" : ", ") + names.shown(scene.node(node).name);
     if (pods > 1) text += " (" + std::to_string(pods) + ")";
   }
-  return text;
+  if (drained.deleted.empty()) return text;
+  return fmt::format("{}{}deleted for good ({})", text, text.empty() ? "" : ", ",
+                     drained.deleted.size());
 }
 
-Money price_of(const Scene& scene, const std::vector<DrainedNode>& drained, const Prices& prices) {
-  Money price = 0;
-  for (const DrainedNode& one : drained) {
-    if (one.holds.empty()) price += prices.of(scene.node(one.node)).value_or(0) * kHoursAMonth;
+// A control-plane node is drained for maintenance, and stays on the bill.
+Money monthly_saving(const Scene& scene, const DrainPlan& plan, const Prices& prices) {
+  Int128 price = 0;
+  for (const DrainedNode& one : plan.nodes) {
+    const SnapshotNode& node = scene.node(one.node);
+    if (one.holds.empty() && !is_control_plane(node)) price += prices.of(node).value_or(0);
   }
-  return price;
+  return schedule::saturated(price * kHoursAMonth);
 }
 
-std::string drain_document(const Scene& scene, const std::vector<DrainedNode>& drained,
-                           const DrainListing& listing) {
+// The workloads that run on several nodes now, and afterwards on one: "shop/web (3)".
+std::vector<std::string> workloads_on_one_node(const Scene& scene, const DrainPlan& plan) {
+  std::map<const SnapshotPod*, std::string_view> targets;
+  for (const DrainedNode& one : plan.nodes) {
+    for (const MovedPod& moved : one.moved) targets[moved.pod] = scene.node(moved.to).name;
+  }
+  struct Replicas {
+    std::size_t count = 0;
+    std::set<std::string_view> before;
+    std::set<std::string_view> after;
+  };
+  std::map<std::string, Replicas> workloads;
+  for (const SnapshotPod& pod : scene.snapshot().pods) {
+    if (pod.state != PodState::kBound || pod.terminating || !pod.controller) continue;
+    Replicas& replicas = workloads[pod.namespace_name + "/" + pod.controller->name];
+    const auto target = targets.find(&pod);
+    ++replicas.count;
+    replicas.before.insert(pod.node_name);
+    replicas.after.insert(target != targets.end() ? target->second : pod.node_name);
+  }
+  std::vector<std::string> names;
+  for (const auto& [name, replicas] : workloads) {
+    if (replicas.before.size() > 1 && replicas.after.size() == 1) {
+      names.push_back(fmt::format("{} ({})", name, replicas.count));
+    }
+  }
+  return names;
+}
+
+std::string held_pod(const Hold& hold) { return hold.pod != nullptr ? pod_title(*hold.pod) : ""; }
+
+Json holds_json(const std::vector<Hold>& holds) {
+  Json list = Json::array();
+  for (const Hold& hold : holds) {
+    list.push_back(Json{{"pod", held_pod(hold)},
+                        {"reason", hold_label(hold.reason).name},
+                        {"detail", hold.detail}});
+  }
+  return list;
+}
+
+double remaining_percent(const DrainPlan& plan, std::size_t resource) {
+  return static_cast<double>(plan.remaining.tenths(resource)) / 10;
+}
+
+std::string drain_document(const Scene& scene, const DrainPlan& plan, const DrainListing& listing) {
   Json document = make_document("Drain");
+  document["warnings"] = drain_warnings(scene, plan, listing);
   document["semantics"] = semantics_name(listing.semantics);
   document["notConsidered"] = listing.not_considered;
   if (!listing.prices.empty()) {
-    document["monthlySaving"] = money_text(price_of(scene, drained, listing.prices));
+    document["monthlySaving"] = money_text(monthly_saving(scene, plan, listing.prices));
   }
+  document["replays"] = plan.replays;
+  document["requested"] = {{"cpu", remaining_percent(plan, 0)},
+                           {"memory", remaining_percent(plan, 1)}};
   document["nodes"] = Json::array();
-  for (const DrainedNode& one : drained) {
+  for (const DrainedNode& one : plan.nodes) {
     Json item;
     item["name"] = scene.node(one.node).name;
     item["drained"] = one.holds.empty();
@@ -111,76 +193,144 @@ std::string drain_document(const Scene& scene, const std::vector<DrainedNode>& d
       item["pods"].push_back(
           Json{{"pod", pod_title(*moved.pod)}, {"node", scene.node(moved.to).name}});
     }
-    item["holds"] = Json::array();
-    for (const Hold& hold : one.holds) {
-      item["holds"].push_back(Json{{"pod", pod_title(*hold.pod)},
-                                   {"reason", hold_label(hold.reason).name},
-                                   {"detail", hold.detail}});
-    }
+    item["deleted"] = Json::array();
+    for (const SnapshotPod* pod : one.deleted) item["deleted"].push_back(pod_title(*pod));
+    item["holds"] = holds_json(one.holds);
+    item["warnings"] = holds_json(one.warnings);
     document["nodes"].push_back(std::move(item));
   }
   return document_text(document, listing.style.format);
 }
 
-std::string drain_csv(const Scene& scene, const std::vector<DrainedNode>& drained,
-                      const OutputStyle& style) {
+std::string drain_csv(const Scene& scene, const DrainPlan& plan, const OutputStyle& style) {
   Table table({{"NODE"}, {"POD"}, {"TO"}, {"HELD-BY"}, {"DETAIL"}});
-  for (const DrainedNode& one : drained) {
+  for (const DrainedNode& one : plan.nodes) {
     const std::string& node = scene.node(one.node).name;
     for (const MovedPod& moved : one.moved) {
       table.add({{node}, {pod_title(*moved.pod)}, {scene.node(moved.to).name}, {""}, {""}});
     }
+    for (const SnapshotPod* pod : one.deleted) {
+      table.add({{node}, {pod_title(*pod)}, {""}, {""}, {"deleted for good"}});
+    }
     for (const Hold& hold : one.holds) {
-      table.add(
-          {{node}, {pod_title(*hold.pod)}, {""}, {hold_label(hold.reason).name}, {hold.detail}});
+      table.add({{node}, {held_pod(hold)}, {""}, {hold_label(hold.reason).name}, {hold.detail}});
+    }
+    if (one.moved.empty() && one.deleted.empty() && one.holds.empty()) {
+      table.add({{node}, {""}, {""}, {""}, {"empty"}});
     }
   }
   return table.text(style);
 }
 
-}  // namespace
-
-std::string drain_report(const Scene& scene, const std::vector<DrainedNode>& drained,
-                         const DrainListing& listing) {
-  const OutputStyle& style = listing.style;
-  if (style.format == OutputFormat::kJson || style.format == OutputFormat::kYaml) {
-    return drain_document(scene, drained, listing);
+// These become arguments of kubectl, where a space or a quote would start another one.
+std::string drain_names(const Scene& scene, const DrainPlan& plan) {
+  std::string text;
+  for (const DrainedNode& one : plan.nodes) {
+    const std::string& name = scene.node(one.node).name;
+    if (one.holds.empty() && is_dns_subdomain(name)) text += "node/" + name + "\n";
   }
-  if (style.format == OutputFormat::kCsv) return drain_csv(scene, drained, style);
-  std::int64_t count = 0;
-  std::string names_of_drained;
-  for (const DrainedNode& one : drained) {
-    if (!one.holds.empty()) continue;
-    ++count;
-    names_of_drained += "node/" + visible_text(scene.node(one.node).name) + "\n";
-  }
-  if (style.format == OutputFormat::kName) return names_of_drained;
+  return text;
+}
 
-  std::string text = drained.empty()
-                         ? "No node has a pod that would have to go elsewhere."
-                         : std::to_string(count) + " of " +
-                               counted(static_cast<std::int64_t>(drained.size()), "node") +
-                               " could be drained, one after another.";
-  const Money saved = price_of(scene, drained, listing.prices);
+std::string drain_headline(const Scene& scene, const DrainPlan& plan, const Prices& prices) {
+  const auto& nodes = plan.nodes;
+  const auto drained =
+      std::count_if(nodes.begin(), nodes.end(), [](const auto& one) { return one.holds.empty(); });
+  std::string text = fmt::format("{} of {} could be drained{}.", drained,
+                                 counted(static_cast<std::int64_t>(nodes.size()), "node"),
+                                 drained > 1 ? " together, in this order" : "");
+  if (drained == 0) return text;
+  const Money saved = monthly_saving(scene, plan, prices);
   if (saved > 0) text += " It saves " + money_text(saved) + " a month.";
-  text = wrapped("", text + not_considered_text(listing.not_considered), style.width);
+  if (std::any_of(nodes.begin(), nodes.end(), [](const auto& one) { return !one.moved.empty(); })) {
+    text += fmt::format(" Every recreated pod found a node in all {} replays.", plan.replays);
+  }
+  if (plan.remaining.allocatable[0] <= 0) return text;
+  return text + fmt::format(" The remaining nodes would be at cpu {:.1f}%, memory {:.1f}%.",
+                            remaining_percent(plan, 0), remaining_percent(plan, 1));
+}
+
+std::string drain_tables(const Scene& scene, const DrainPlan& plan, const DrainListing& listing) {
+  const OutputStyle& style = listing.style;
+  std::string text;
+  for (const std::string& warning : drain_warnings(scene, plan, listing)) {
+    text += wrapped("Warning: ", warning, style.width);
+  }
+  text += wrapped("", drain_headline(scene, plan, listing.prices), style.width);
 
   const NodeNames names(scene.snapshot(), style);
   Table gone({{"DRAINED"}, {"PODS", true}, {"WHICH GO TO"}});
   Table held({{"HELD"}, {"BY"}});
-  for (const DrainedNode& one : drained) {
+  for (const DrainedNode& one : plan.nodes) {
     const std::string name = names.shown(scene.node(one.node).name);
     if (one.holds.empty()) {
       gone.add({{name, CellStyle::kGood},
-                {std::to_string(one.moved.size())},
+                {std::to_string(one.moved.size() + one.deleted.size())},
                 {places_text(scene, one, names)}});
     } else {
-      held.add({{name}, {holds_text(one)}});
+      held.add({{name}, {holds_text(one.holds)}});
     }
   }
   if (!gone.empty()) text += "\n" + gone.text(style);
   if (!held.empty()) text += "\n" + held.text(style);
   return text + names.legend();
+}
+
+}  // namespace
+
+std::vector<std::string> drain_warnings(const Scene& scene, const DrainPlan& plan,
+                                        const DrainListing& listing) {
+  std::vector<std::string> warnings;
+  std::vector<std::string> deleted;
+  std::set<std::string> controllers;
+  for (const DrainedNode& one : plan.nodes) {
+    if (!one.warnings.empty()) {
+      warnings.push_back(scene.node(one.node).name + ": " + holds_text(one.warnings));
+    }
+    for (const SnapshotPod* pod : one.deleted) deleted.push_back(pod_title(*pod));
+    for (const MovedPod& moved : one.moved) {
+      const auto& controller = moved.pod->controller;
+      if (controller && !is_built_in(*controller)) controllers.insert(controller->kind);
+    }
+  }
+  const auto add_list = [&](const char* words, const std::vector<std::string>& names) {
+    if (!names.empty()) warnings.push_back(words + listed_names(names));
+  };
+  add_list("deleted for good, having no controller: ", deleted);
+  add_list("assumed to recreate their pods unchanged: controllers of the kind ",
+           {controllers.begin(), controllers.end()});
+  add_list("all replicas may end up on one node: ", workloads_on_one_node(scene, plan));
+
+  const bool drains = plan.replays > 0;
+  const std::int64_t limit = listing.rules.max_utilization;
+  // An idle pool behind a taint can hide that the others are full.
+  if (drains && plan.remaining.above(limit).empty() && !plan.untainted.above(limit).empty()) {
+    warnings.push_back("the nodes without taints would be at " + plan.untainted.above(limit));
+  }
+  if (drains && plan.unschedulable_pods > 0) {
+    warnings.push_back("unschedulable already: " +
+                       counted(static_cast<std::int64_t>(plan.unschedulable_pods), "Pending pod"));
+  }
+  if (!listing.not_considered.empty()) {
+    warnings.push_back(not_considered_text(listing.not_considered).substr(1));
+  }
+  return warnings;
+}
+
+std::string drain_report(const Scene& scene, const DrainPlan& plan, const DrainListing& listing) {
+  switch (listing.style.format) {
+    case OutputFormat::kJson:
+    case OutputFormat::kYaml:
+      return drain_document(scene, plan, listing);
+    case OutputFormat::kCsv:
+      return drain_csv(scene, plan, listing.style);
+    case OutputFormat::kName:
+      return drain_names(scene, plan);
+    case OutputFormat::kTable:
+    case OutputFormat::kWide:
+      break;
+  }
+  return drain_tables(scene, plan, listing);
 }
 
 }  // namespace tightfit

@@ -15,11 +15,15 @@ struct DrainListing {
   Semantics semantics = kDefaultSemantics;
   std::vector<std::string> not_considered;
   Prices prices;
+  DrainRules rules;
 };
 
-// Which nodes can be drained, in one line, and where their pods would go. Then why the others
-// cannot be drained.
-std::string drain_report(const Scene& scene, const std::vector<DrainedNode>& drained,
-                         const DrainListing& listing);
+// What to know before carrying out the plan, one line each.
+std::vector<std::string> drain_warnings(const Scene& scene, const DrainPlan& plan,
+                                        const DrainListing& listing);
+
+// The warnings; which nodes can be drained, and where their pods would go; and what holds the rest.
+// CSV and names have no warnings, and names that no node can have are left out.
+std::string drain_report(const Scene& scene, const DrainPlan& plan, const DrainListing& listing);
 
 }  // namespace tightfit

@@ -2,201 +2,182 @@
 #include "simulate/drain.hpp"
 
 #include <algorithm>
+#include <optional>
 #include <utility>
 
-#include "schedule/cycle/decide.hpp"
-#include "schedule/run/place.hpp"
+#include "schedule/plugins/plugins.hpp"
+#include "simulate/drain_replay.hpp"
+#include "simulate/drain_search.hpp"
 
 namespace tightfit {
 namespace {
 
-using schedule::kNoNode;
 using schedule::NodeId;
-using schedule::PodId;
 
-class Drain {
+// Makes one plan.
+class DrainPlanner {
  public:
-  Drain(const Scene& scene, const Configuration& configuration, const DrainRules& rules)
+  DrainPlanner(const Scene& scene, const Configuration& configuration, const DrainRules& rules,
+               Progress* progress)
       : scene_(scene),
-        configuration_(configuration),
-        rules_(rules),
-        cluster_(scene.cluster()),
-        schedulers_(cluster_, configuration.profiles),
-        source_(cluster_.pods().size()),
-        closed_(scene.node_count()) {
-    for (PodId pod = 0; pod < source_.size(); ++pod) {
-      source_[pod] = &scene.snapshot_cluster().pod(pod);
-    }
-    schedule::Texts& texts = cluster_.facts().texts();
-    for (const schedule::DisruptionBudget& budget :
-         scene.snapshot().surroundings.disruption_budgets) {
-      if (auto selector = schedule::make_selector(budget.selector, texts)) {
-        budgets_.push_back({&budget, std::move(*selector)});
-      }
-    }
+        progress_(progress),
+        replay_(scene, configuration, rules, progress),
+        check_(replay_),
+        remaining_(scene, replay_, rules),
+        where_(replay_.pods()),
+        nodes_(scene.node_count()) {
+    for (NodeId node = 0; node < nodes_.size(); ++node) nodes_[node].node = node;
   }
 
-  DrainedNode drain(NodeId node) {
-    DrainedNode drained{node, {}, {}};
-    std::vector<PodId> leaving;
-    for (const PodId pod : cluster_.node(node).pods) {
-      if (belongs_to_node(*source_[pod]) || source_[pod]->terminating) continue;
-      leaving.push_back(pod);
-      add_holds(*source_[pod], drained.holds);
+  DrainPlan drain(const NodeList& named) {
+    if (progress_ != nullptr) progress_->total = check_.effort();
+    for (const NodeId node : named) replay_.cluster().cordon(node);
+    NodeList list = evictable(named);
+    if (!check_.passes(list, 1)) drop_what_never_fits(list);
+    const NodeList tried = list;
+    check_.trim(list);
+    for (const NodeId node : tried) {
+      if (std::find(list.begin(), list.end(), node) != list.end()) continue;
+      nodes_[node].holds = {check_.failure(node).value_or(Hold())};
     }
-    if (!drained.holds.empty()) return drained;
+    RemainingNodes remaining = remaining_;
+    for (const NodeId node : list) {
+      add_to_named(node, remaining.objections(node));
+      remaining.remove(node);
+    }
+    carry_out(list);
+    return finish(named);
+  }
 
-    // In the order in which they came to the node.
-    std::sort(leaving.begin(), leaving.end());
-    std::vector<const SnapshotPod*> pods;
-    for (const PodId pod : leaving) pods.push_back(source_[pod]);
-    schedule::Trial trial(cluster_);
-    const std::vector<const SnapshotPod*> before = source_;
-    for (const PodId pod : leaving) cluster_.remove_pod(pod);
-    cluster_.cordon(node);
-    place(pods, drained);
-    if (drained.holds.empty()) {
-      trial.commit();
-      return drained;
+  DrainPlan choose(const Prices& prices) {
+    if (progress_ != nullptr) progress_->total = (kDrainSearchEffort + 1) * check_.effort();
+    std::vector<Money> by_node(nodes_.size());
+    for (NodeId node = 0; node < nodes_.size(); ++node) {
+      by_node[node] = prices.of(scene_.node(node)).value_or(0);
     }
-    source_ = before;
-    drained.moved.clear();
-    return drained;
+    const NodeList list = search_drain(replay_, check_, remaining_, by_node);
+    carry_out(list);
+    NodeList all = list;
+    for (NodeId node = 0; node < nodes_.size(); ++node) {
+      if (std::find(list.begin(), list.end(), node) != list.end()) continue;
+      nodes_[node].holds = why_not_chosen(node);
+      all.push_back(node);
+    }
+    return finish(all);
+  }
+
+  bool can_drain(const NodeList& named) {
+    for (const NodeId node : named) {
+      if (!replay_.holds(node).empty() || !remaining_.objections(node).empty()) return false;
+      remaining_.remove(node);
+    }
+    return check_.passes(named, check_.replays_for(named));
   }
 
  private:
-  struct Budget {
-    const schedule::DisruptionBudget* budget;
-    schedule::Selector selector;
-  };
+  void add_to_named(NodeId node, const std::vector<Hold>& holds) {
+    for (const Hold& hold : holds) {
+      (is_advice(hold.reason) ? nodes_[node].warnings : nodes_[node].holds).push_back(hold);
+    }
+  }
 
-  void add_holds(const SnapshotPod& pod, std::vector<Hold>& holds) {
-    if (!pod.controller && !rules_.force) holds.push_back({&pod, HoldReason::kNoController, ""});
-    if (!pod.empty_dirs.empty() && !rules_.delete_emptydir_data) {
-      holds.push_back({&pod, HoldReason::kEmptyDir, pod.empty_dirs.front()});
-    }
-    if (!profile_of(configuration_, pod)) {
-      holds.push_back({&pod, HoldReason::kOtherScheduler, pod.scheduler_name});
-    }
-    if (rules_.disable_eviction) return;
-    schedule::PodFacts& facts = cluster_.facts();
-    const schedule::LabelSet labels = facts.labels(facts.labels_of(pod)).labels;
-    std::string names;
-    std::size_t count = 0;
-    bool allowed = true;
-    for (const Budget& each : budgets_) {
-      if (each.budget->namespace_name != pod.namespace_name ||
-          !each.selector.matches(labels, facts.texts())) {
-        continue;
+  // The nodes whose pods kubectl and the eviction API let go.
+  NodeList evictable(const NodeList& named) {
+    RemainingNodes remaining = remaining_;
+    NodeList list;
+    for (const NodeId node : named) {
+      add_to_named(node, replay_.holds(node));
+      for (const Hold& hold : remaining.objections(node)) {
+        if (!is_advice(hold.reason)) nodes_[node].holds.push_back(hold);
       }
-      ++count;
-      allowed = allowed && each.budget->disruptions_allowed > 0;
-      names += (names.empty() ? "" : ", ") + each.budget->name;
+      if (!nodes_[node].holds.empty()) continue;
+      remaining.remove(node);
+      list.push_back(node);
     }
-    if (count > 1) holds.push_back({&pod, HoldReason::kSeveralBudgets, names});
-    if (count == 1 && !allowed) holds.push_back({&pod, HoldReason::kDisruptionBudget, names});
+    return list;
   }
 
-  void place(const std::vector<const SnapshotPod*>& pods, DrainedNode& drained) {
-    std::vector<schedule::Pod> waiting;
-    waiting.reserve(pods.size());
-    std::vector<schedule::QueuedPod> queue;
-    for (const SnapshotPod* pod : pods) {
-      waiting.push_back(waiting_pod(*pod));
-      waiting.back().nominated_node_name.clear();
-      queue.push_back({&waiting.back(), *profile_of(configuration_, *pod)});
+  void drop_what_never_fits(NodeList& list) {
+    const schedule::Trial trial(replay_.cluster());
+    PodsByNode where = where_;
+    for (const NodeId node : list) {
+      const ReplayResult result = replay_.apply({node}, where);
+      if (!result.failures.empty()) nodes_[node].holds = {result.failures.front().hold};
     }
-    placed_.clear();
-    for (const std::size_t i : schedule::queue_order(queue)) {
-      const schedule::Decision decision = schedulers_.decide(queue[i].profile, waiting[i]);
-      if (decision.outcome != schedule::Outcome::kScheduled) {
-        drained.holds.push_back(
-            {pods[i], HoldReason::kNoNode, message_for(waiting[i], queue[i].profile)});
-        return;
+    std::erase_if(list, [this](NodeId node) { return !nodes_[node].holds.empty(); });
+  }
+
+  // The list has passed a replay in this order.
+  void carry_out(const NodeList& list) {
+    plan_.replays = list.empty() ? 0 : check_.replays_for(list);
+    const ReplayResult result = replay_.apply(list, where_);
+    for (const ReplayResult::Move& move : result.moves) {
+      const SnapshotPod* const pod = move.pod.pod->source;
+      if (pod->state == PodState::kBound) nodes_[move.from].moved.push_back({pod, move.to});
+    }
+    for (const NodeId node : list) {
+      remaining_.remove(node);
+      for (const PodOnNode& each : replay_.pods()[node]) {
+        if (each.pod->fate == PodFate::kDeleted) nodes_[node].deleted.push_back(each.pod->source);
       }
-      placed_.push_back(put(*pods[i], decision.node));
-      drained.moved.push_back({pods[i], decision.node});
     }
   }
 
-  PodId put(const SnapshotPod& pod, NodeId node) {
-    const PodId id = cluster_.add_pod(pod, node);
-    if (id >= source_.size()) source_.resize(id + 1);
-    source_[id] = &pod;
-    return id;
+  // Why the node cannot go in addition to those that were drained.
+  std::vector<Hold> why_not_chosen(NodeId node) {
+    if (!replay_.holds(node).empty()) return replay_.holds(node);
+    std::vector<Hold> holds = remaining_.objections(node);
+    if (const std::optional<Hold> failed = replay_.probe(node, where_)) {
+      // Another --max-utilization would not help.
+      std::erase_if(holds, [](const Hold& hold) {
+        return hold.reason == HoldReason::kMaxUtilization || hold.reason == HoldReason::kLastNode;
+      });
+      holds.push_back(*failed);
+    }
+    if (!holds.empty()) return holds;
+    Hold hold = check_.failure(node).value_or(Hold{nullptr, HoldReason::kNotVerified, ""});
+    if (hold.reason == HoldReason::kNoNode) hold.reason = HoldReason::kNoNodeInSomeOrders;
+    return {hold};
   }
 
-  std::string message_for(const schedule::Pod& pod, std::size_t profile) {
-    schedule::Account account;
-    schedule::Memory memory;
-    schedule::decide(cluster_, configuration_.profiles[profile], pod, memory, &account);
-    // Nodes that are closed here stand for cordoned nodes.
-    const std::size_t cordoned = account.refusals.size();
-    account.refusals.push_back({schedule::Plugin::kNodeUnschedulable,
-                                {schedule::Code::kUnresolvable, schedule::Reason::kUnschedulable},
-                                {}});
-    for (schedule::RefusedNode& refused : account.refused) {
-      if (closed_[refused.node]) refused.refusal = cordoned;
+  DrainPlan finish(const NodeList& order) {
+    for (const NodeId node : order) plan_.nodes.push_back(std::move(nodes_[node]));
+    plan_.unschedulable_pods = replay_.unschedulable_pods();
+    plan_.remaining = remaining_.utilization();
+    const schedule::Cluster& cluster = replay_.cluster();
+    for (NodeId node = 0; node < nodes_.size(); ++node) {
+      const schedule::NodeState& state = cluster.node(node);
+      if (state.unschedulable || schedule::untolerated_taint(state.taints, {}) != nullptr) continue;
+      plan_.untainted.add_node(cluster, node);
     }
-    return schedule::failure_text(account, cluster_.node_count());
+    return std::move(plan_);
   }
 
   const Scene& scene_;
-  const Configuration& configuration_;
-  const DrainRules& rules_;
-  schedule::Cluster cluster_;
-  schedule::Schedulers schedulers_;
-  std::vector<const SnapshotPod*> source_;  // by number in the cluster
-  std::vector<Budget> budgets_;
-  std::vector<bool> closed_;   // by node
-  std::vector<PodId> placed_;  // of the node that is being drained
+  Progress* progress_;
+  DrainReplay replay_;
+  DrainCheck check_;
+  RemainingNodes remaining_;
+  PodsByNode where_;
+  std::vector<DrainedNode> nodes_;  // by node
+  DrainPlan plan_;
 };
-
-// The share of the node that is requested by pods that would move: of cpu or of memory, whichever
-// is larger.
-std::int64_t moving_share(const Scene& scene, NodeId node) {
-  const schedule::Cluster& cluster = scene.cluster();
-  std::int64_t share = 0;
-  for (const schedule::ResourceId resource : {schedule::kMilliCpu, schedule::kMemory}) {
-    Int128 moving = 0;
-    for (const PodId pod : cluster.node(node).pods) {
-      if (belongs_to_node(scene.snapshot_cluster().pod(pod))) continue;
-      for (const schedule::Amount& amount :
-           cluster.facts().load(cluster.pods()[pod].load).requested) {
-        if (amount.resource == resource) moving += amount.amount;
-      }
-    }
-    const std::int64_t capacity = std::max<std::int64_t>(1, cluster.allocatable(node, resource));
-    share = std::max(share, schedule::saturated(moving * 1'000'000 / capacity));
-  }
-  return share;
-}
 
 }  // namespace
 
-std::vector<NodeId> drain_order(const Scene& scene) {
-  std::vector<std::pair<std::int64_t, NodeId>> nodes;
-  for (NodeId node = 0; node < scene.node_count(); ++node) {
-    if (scene.tenants()[node] == 0 || is_control_plane(scene.node(node))) continue;
-    nodes.emplace_back(moving_share(scene, node), node);
-  }
-  std::sort(nodes.begin(), nodes.end());
-  std::vector<NodeId> order;
-  for (const auto& [share, node] : nodes) order.push_back(node);
-  return order;
+DrainPlan drain_nodes(const Scene& scene, const Configuration& configuration, const NodeList& nodes,
+                      const DrainRules& rules, Progress* progress) {
+  return DrainPlanner(scene, configuration, rules, progress).drain(nodes);
 }
 
-std::vector<DrainedNode> drain_nodes(const Scene& scene, const Configuration& configuration,
-                                     const std::vector<NodeId>& nodes, const DrainRules& rules,
-                                     Progress* progress) {
-  Drain drain(scene, configuration, rules);
-  if (progress != nullptr) progress->total = nodes.size();
-  std::vector<DrainedNode> drained;
-  for (const NodeId node : nodes) {
-    drained.push_back(drain.drain(node));
-    if (progress != nullptr) ++progress->done;
-  }
-  return drained;
+DrainPlan plan_drain(const Scene& scene, const Configuration& configuration, const Prices& prices,
+                     const DrainRules& rules, Progress* progress) {
+  return DrainPlanner(scene, configuration, rules, progress).choose(prices);
+}
+
+bool can_drain(const Scene& scene, const Configuration& configuration, const NodeList& nodes,
+               const DrainRules& rules) {
+  return DrainPlanner(scene, configuration, rules, nullptr).can_drain(nodes);
 }
 
 }  // namespace tightfit

@@ -1,39 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-// Finds nodes that can be drained, and where their pods would go.
+// Finds nodes that `kubectl drain --ignore-daemonsets` can drain together, and where their pods go.
 #pragma once
 
 #include <cstddef>
-#include <cstdint>
-#include <string>
 #include <vector>
 
 #include "base/status.hpp"
-#include "simulate/simulation.hpp"
+#include "simulate/eviction.hpp"
+#include "simulate/prices.hpp"
+#include "simulate/utilization.hpp"
 
 namespace tightfit {
-
-// The flags of `kubectl drain` with the same names.
-struct DrainRules {
-  bool force = false;                 // also pods without a controller, which are not created again
-  bool delete_emptydir_data = false;  // also pods with emptyDir volumes
-  bool disable_eviction = false;      // PodDisruptionBudgets do not count
-};
-
-enum class HoldReason : std::uint8_t {
-  kNoController,
-  kEmptyDir,          // detail: the volume
-  kDisruptionBudget,  // it allows no disruption now; detail: its name
-  kSeveralBudgets,    // the API server does not evict such a pod; detail: their names
-  kOtherScheduler,    // the configuration has no profile for it; detail: its schedulerName
-  kNoNode,            // detail: why it fits nowhere, in kube-scheduler's words
-};
-
-// Why a node cannot be drained.
-struct Hold {
-  const SnapshotPod* pod = nullptr;
-  HoldReason reason = HoldReason::kNoNode;
-  std::string detail;
-};
 
 struct MovedPod {
   const SnapshotPod* pod = nullptr;
@@ -42,19 +19,35 @@ struct MovedPod {
 
 struct DrainedNode {
   schedule::NodeId node = schedule::kNoNode;
-  std::vector<MovedPod> moved;
-  std::vector<Hold> holds;  // none: it can be drained
+  std::vector<MovedPod> moved;              // in one of the replays
+  std::vector<const SnapshotPod*> deleted;  // no controller creates them again
+  std::vector<Hold> holds;                  // none: it can be drained
+  std::vector<Hold> warnings;               // of a named node: what would hold a chosen one
 };
 
-// Drains one node after another, as `kubectl drain --ignore-daemonsets` does: all its pods are
-// removed at once, and then placed on the remaining nodes. A node that cannot be drained does not
-// change. The scene must be of a running cluster. Progress counts pods.
-std::vector<DrainedNode> drain_nodes(const Scene& scene, const Configuration& configuration,
-                                     const std::vector<schedule::NodeId>& nodes,
-                                     const DrainRules& rules, Progress* progress = nullptr);
+// Refers to the snapshot.
+struct DrainPlan {
+  std::vector<DrainedNode> nodes;      // those without holds in the order in which to drain them
+  std::size_t replays = 0;             // in how many orders every pod found a node
+  std::size_t unschedulable_pods = 0;  // before the drain
+  Utilization remaining;               // after it, of the nodes that take pods
+  Utilization untainted;               // and of those that take any pod
+};
 
-// The nodes to try, without empty ones and those of the control plane. The node whose pods to move
-// request the least comes first.
-std::vector<schedule::NodeId> drain_order(const Scene& scene);
+// These need the scene of a running cluster, without preemption. They cannot fail, may run in
+// several threads, and give the same plan for the same input. Progress counts placed pods.
+
+// Cordons all these nodes, then drains them in this order. A held node keeps its pods.
+DrainPlan drain_nodes(const Scene& scene, const Configuration& configuration, const NodeList& nodes,
+                      const DrainRules& rules, Progress* progress = nullptr);
+
+// Chooses the nodes: those that cost the most together, or without prices as many as it can. The
+// plan has all nodes of the scene.
+DrainPlan plan_drain(const Scene& scene, const Configuration& configuration, const Prices& prices,
+                     const DrainRules& rules, Progress* progress = nullptr);
+
+// Whether drain_nodes() would drain them all without a warning. It returns at the first obstacle.
+bool can_drain(const Scene& scene, const Configuration& configuration, const NodeList& nodes,
+               const DrainRules& rules);
 
 }  // namespace tightfit

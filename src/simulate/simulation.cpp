@@ -17,8 +17,6 @@
 
 namespace tightfit {
 
-namespace {
-
 std::vector<std::size_t> arrival_order(std::size_t pods, std::uint64_t seed) {
   std::vector<std::size_t> order(pods);
   std::iota(order.begin(), order.end(), std::size_t{0});
@@ -29,6 +27,8 @@ std::vector<std::size_t> arrival_order(std::size_t pods, std::uint64_t seed) {
     std::swap(order[left - 1], order[random() % left]);
   return order;
 }
+
+namespace {
 
 // Finds out why pods have no node, once for each kind of pod after all have been tried.
 class Reasons {
@@ -119,7 +119,8 @@ SimulationRun run_simulation(const Scene& scene, const Configuration& configurat
     const ScenePod& pod = scene.pods()[place];
     const auto profile = profile_of(configuration, *pod.asked);
     if (!profile && !pod.stays) ++result.others;
-    if (pod.before != schedule::kNoNode && (pod.stays || !profile)) {
+    if (pod.before != schedule::kNoNode &&
+        (pod.stays || !profile || (pod.source->pinned && pod.source->controller))) {
       run.add_running(*pod.asked, profile, pod.before);
       places.push_back(place);
     } else {

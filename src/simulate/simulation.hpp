@@ -61,6 +61,9 @@ struct TieWidth {
 };
 TieWidth tie_width(const SimulationRun& run);
 
+// The numbers below `pods`: in order with `seed` 0, otherwise shuffled, alike on all platforms.
+std::vector<std::size_t> arrival_order(std::size_t pods, std::uint64_t seed);
+
 // With `seed` 0 the pods are placed in the order of the scene. Any other number shuffles them
 // first; the same seed gives the same result. Progress counts pods.
 SimulationRun run_simulation(const Scene& scene, const Configuration& configuration,

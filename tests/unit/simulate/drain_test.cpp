@@ -43,15 +43,16 @@ items:
 )";
 
 // "a: web-1>b", "c: big NoController".
-std::vector<std::string> lines(const Scene& scene, const std::vector<DrainedNode>& drained) {
+std::vector<std::string> lines(const Scene& scene, const DrainPlan& plan) {
   static const char* const kReasons[] = {"no controller", "emptyDir",        "budget",
                                          "budgets",       "other scheduler", "no node"};
   std::vector<std::string> lines;
-  for (const DrainedNode& node : drained) {
+  for (const DrainedNode& node : plan.nodes) {
     std::string& line = lines.emplace_back(scene.node(node.node).name + ":");
     for (const MovedPod& moved : node.moved) {
       line += " " + moved.pod->name + ">" + scene.node(moved.to).name;
     }
+    for (const SnapshotPod* pod : node.deleted) line += " " + pod->name + " deleted";
     for (const Hold& hold : node.holds) {
       line += " " + hold.pod->name + " " + kReasons[static_cast<int>(hold.reason)];
       if (!hold.detail.empty()) line += " (" + hold.detail + ")";
@@ -65,19 +66,17 @@ TEST(Drain, MovesPodsOrSaysWhatHoldsThem) {
   ASSERT_EQ(testing::lines(snapshot.errors), "");
   const Scene scene(snapshot, {});
   const Configuration defaults{"", load_scheduler_config("").profiles, false};
-  const std::vector<schedule::NodeId> order = drain_order(scene);
-  // The least used nodes first, without the control plane.
-  EXPECT_EQ(order, (std::vector<schedule::NodeId>{0, 1, 2}));
 
   using Lines = std::vector<std::string>;
-  // The pods of `a` are on `b` when it is drained next, and `a` accepts no pods any more.
-  EXPECT_EQ(lines(scene, drain_nodes(scene, defaults, order, {})),
-            (Lines{"a: web-1>b",
+  // Both are cordoned first, so the pod of `a` does not go to `b`.
+  EXPECT_EQ(lines(scene, drain_nodes(scene, defaults, {0, 1}, {})),
+            (Lines{"a: web-1>c",
                    "b: web-2 no node (0/4 nodes are available: 1 Insufficient cpu, 1 node(s) had "
-                   "untolerated taint(s), 2 node(s) were unschedulable.)",
-                   "c: big no controller big emptyDir (tmp) big budget (one)"}));
+                   "untolerated taint(s), 2 node(s) were unschedulable.)"}));
+  EXPECT_EQ(lines(scene, drain_nodes(scene, defaults, {2}, {})),
+            (Lines{"c: big no controller big emptyDir (tmp) big budget (one)"}));
   EXPECT_EQ(lines(scene, drain_nodes(scene, defaults, {2}, {true, true, true})),
-            (Lines{"c: big>a"}));
+            (Lines{"c: big deleted"}));
 }
 
 }  // namespace
