@@ -1,0 +1,258 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: Apache-2.0
+"""Checks that the advice of `drain` and `compare` is safe to carry out.
+
+usage: drain_test.py BIN_FOLDER
+"""
+import json
+import pathlib
+import subprocess
+import sys
+import tempfile
+import unittest
+
+from run_cases import schema_problem
+
+HOST, ZONE = "kubernetes.io/hostname", "topology.kubernetes.io/zone"
+CA = "cluster-autoscaler.kubernetes.io/"
+DO_NOT_DISRUPT = {"annotations": {"karpenter.sh/do-not-disrupt": "true"}}
+CLAIM = [{"name": "data", "persistentVolumeClaim": {"claimName": "data"}}]
+
+
+def thing(version, kind, name, meta=None, **fields):
+    return {"apiVersion": version, "kind": kind, "metadata": {"name": name, **(meta or {})}, **fields}
+
+
+def node(name, cpu=4, labels=None, meta=None, **spec):
+    return thing("v1", "Node", name, {"labels": {HOST: name, **(labels or {})}, **(meta or {})}, spec=spec,
+                 status={"allocatable": {"cpu": str(cpu), "memory": "16Gi", "pods": "110"}})
+
+
+def pod(name, on, cpu=1, owner="apps/v1/ReplicaSet", meta=None, phase="Running", ready=True, **spec):
+    app = name.split("-")[0]
+    meta = {"labels": {"app": app}, **(meta or {})}
+    if owner:
+        version, kind = owner.rsplit("/", 1)
+        meta["ownerReferences"] = [{"apiVersion": version, "kind": kind, "name": app, "uid": app, "controller": True}]
+    spec |= {"nodeName": on, "containers": [{"name": "c", "resources": {"requests": {"cpu": str(cpu)}}}]}
+    return thing("v1", "Pod", name, meta, spec=spec,
+                 status={"phase": phase, "conditions": [{"type": "Ready", "status": str(ready)}]})
+
+
+def stateful(name, on, cpu=1, **more):
+    return pod(name, on, cpu, "apps/v1/StatefulSet", **more)
+
+
+def kept(name, free, **more):
+    """A node with so many free cores, which a bare pod holds."""
+    return [node(name, free + 1, **more), pod("anchor-" + name, name, owner=None)]
+
+
+def selector(app):
+    return {"matchLabels": {"app": app}}
+
+
+def budget(allowed=0, healthy=0, name="web", meta=None, **spec):
+    return thing("policy/v1", "PodDisruptionBudget", name, meta, spec={"selector": selector("web"), **spec},
+                 status={"disruptionsAllowed": allowed, "currentHealthy": healthy, "desiredHealthy": 1, "observedGeneration": 1})
+
+
+def pinned(on):
+    template = {"spec": {"nodeName": on, "containers": [{"name": "c"}]}}
+    return [pod("cam-1", on), thing("apps/v1", "ReplicaSet", "cam", spec={"selector": selector("cam"), "template": template})]
+
+
+def run(items, *words, cwd=None):
+    return subprocess.run([PROGRAM, *words, "-f", "-", "--assume-complete"], text=True, capture_output=True, check=False,
+                          cwd=cwd, input=json.dumps({"apiVersion": "v1", "kind": "List", "items": items}))
+
+
+def document(items, *words, cwd=None):
+    result = run(items, *words, "-o", "json", cwd=cwd)
+    assert result.stdout, result.stderr
+    answer = json.loads(result.stdout)
+    assert not schema_problem(answer), schema_problem(answer)
+    return answer
+
+
+def plan(items, *words):
+    return {each["name"]: each for each in document(items, "drain", *words)["nodes"]}
+
+
+def reasons(answer, member="holds"):
+    return sorted({hold["reason"] for hold in answer[member]})
+
+
+def listed(items, *words):
+    result = run(items, "drain", *words, "-o", "name")
+    assert result.returncode == 0, result.stderr
+    return [name.removeprefix("node/") for name in result.stdout.split()]
+
+
+class AsKubectl(unittest.TestCase):
+    def holds(self, items, *flags):
+        return reasons(plan([node("a"), *items], "a", *flags)["a"])
+
+    def test_all_nodes_are_cordoned_first(self):
+        nodes = plan([node("a"), node("b", 16), pod("x", "a"), pod("y", "b"), *kept("c", 3)], "a", "b")
+        self.assertEqual([move["node"] for each in nodes.values() for move in each["pods"]], ["c", "c"])
+
+    def test_a_pod_that_fits_only_if_it_comes_first(self):
+        others = [pod("web", "a"), *kept("b", 2.5), *kept("c", 1)]
+        self.assertEqual(self.holds([stateful("db-0", "a", 2), *others]), ["NoNode"])
+        self.assertEqual(self.holds([pod("big", "a", 2), *others]), ["NoNodeInSomeOrders"])
+        self.assertEqual(run([node("a"), pod("big", "a", 2), *others], "drain", "a").returncode, 1)
+
+    def test_pods_that_return(self):
+        self.assertEqual(self.holds([pod("x", "a", tolerations=[{"operator": "Exists"}]), *kept("b", 2)]), ["ToleratesCordon"])
+        self.assertEqual(self.holds([*pinned("a"), *kept("b", 2)]), ["Pinned"])
+
+    def test_bare_pods_are_gone_for_good(self):
+        answer = plan([node("a"), pod("x", "a", 4, owner=None), *kept("b", 1)], "a", "--force")["a"]
+        self.assertEqual((answer["drained"], answer["pods"], answer["deleted"]), (True, [], ["default/x"]))
+
+    def test_mirror_pods_stay(self):
+        mirror = pod("x", "a", 4, owner=None, meta={"annotations": {"kubernetes.io/config.mirror": "1"}})
+        self.assertEqual(self.holds([mirror, *kept("b", 1)]), [])
+
+    def test_only_a_replica_set_has_replaced_its_terminating_pod(self):
+        meta = {"deletionTimestamp": "2026-01-01T00:00:00Z"}
+        self.assertEqual(self.holds([pod("x", "a", 3, meta=meta), *kept("b", 2)]), [])
+        self.assertEqual(self.holds([stateful("db-0", "a", 3, meta=meta), *kept("b", 2)]), ["NoNode"])
+
+    def test_preemption_is_no_room(self):
+        self.assertEqual(self.holds([pod("x", "a", 2, priority=9), *kept("b", 1)]), ["NoNode"])
+
+    def test_a_cordoned_node_is_still_a_domain_of_topology_spread(self):
+        for policy, expected in (("Ignore", ["NoNode"]), ("Honor", [])):
+            spread = [{"maxSkew": 1, "topologyKey": HOST, "whenUnsatisfiable": "DoNotSchedule",
+                       "labelSelector": selector("web"), "nodeTaintsPolicy": policy}]
+            pods = [pod("web-" + on, on, topologySpreadConstraints=spread) for on in "ab"]
+            self.assertEqual(self.holds([node("b"), *pods]), expected)
+
+    def test_a_pod_waits_for_the_pod_that_it_has_affinity_to(self):
+        near = {"podAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [{"topologyKey": HOST, "labelSelector": selector("db")}]}}
+        self.assertEqual(self.holds([pod("web", "a", affinity=near), stateful("db-0", "a"), *kept("b", 4)]), [])
+
+    def test_budgets_as_the_eviction_api_of_1_37(self):
+        always, refused = {"unhealthyPodEvictionPolicy": "AlwaysAllow"}, ["DisruptionBudget"]
+        for state, budgets, expected in [
+            ({}, [budget(1, 2)], []),
+            ({}, [budget(0, 1, **always)], refused),
+            ({}, [budget(1, 2, meta={"generation": 2})], refused),
+            ({"ready": False}, [budget(0, 0)], refused),
+            ({"ready": False}, [budget(0, 1)], []),
+            ({"ready": False}, [budget(0, 0, **always)], []),
+            ({"ready": False}, [budget(1, 2), budget(1, 2, "other")], ["SeveralDisruptionBudgets"]),
+            ({"phase": "Pending"}, [budget(), budget(name="other")], []),
+        ]:
+            with self.subTest(state=state, budgets=budgets):
+                self.assertEqual(self.holds([pod("web", "a", **state), *budgets, *kept("b", 4)]), expected)
+
+    def test_only_recreated_pods_give_their_disruption_back(self):
+        for owner, expected in (("apps/v1/ReplicaSet", []), (None, ["DisruptionBudget"])):
+            pods = [pod(name, "a", owner=owner) for name in ("web-1", "web-2")]
+            self.assertEqual(self.holds([*pods, budget(1, 2), *kept("b", 4)], "--force"), expected)
+
+
+class Advice(unittest.TestCase):
+    def test_holds_a_chosen_node_and_warns_of_a_named_one(self):
+        sets_node = {"managedFields": [{"manager": "operator", "fieldsV1": {"f:spec": {"f:nodeName": {}}}}]}
+        for reason, items in [
+            ("Protected", [node("a", meta={"annotations": {CA + "scale-down-disabled": "true"}})]),
+            ("Protected", [node("a", meta=DO_NOT_DISRUPT)]),
+            ("Protected", [node("a"), pod("x", "a", meta=DO_NOT_DISRUPT)]),
+            ("Protected", [node("a"), pod("x", "a", meta={"annotations": {CA + "safe-to-evict": "false"}})]),
+            ("HostPath", [node("a"), pod("x", "a", volumes=[{"name": "data", "hostPath": {"path": "/srv"}}])]),
+            ("NotSimulated", [node("a"), pod("x", "a", resourceClaims=[{"name": "gpu", "resourceClaimName": "gpu"}])]),
+            ("NotSimulated", [node("a"), pod("x", "a", volumes=CLAIM)]),
+            ("NotSimulated", [node("a"), pod("x", "a", volumes=CLAIM),
+                              thing("v1", "PersistentVolumeClaim", "data", {"uid": "1"}, spec={"volumeName": "pv"})]),
+            ("NotSimulated", [node("a"), pod("x", "a", schedulingGroup={"podGroupName": "gang"})]),
+            ("NotSimulated", [node("a"), pod("x", "a", owner="example.test/v1/Disk", meta=sets_node)]),
+            ("NotSimulated", [node("a"), stateful("db-10", "a"), stateful("db-9", "b", ready=False)]),
+            ("Unreachable", [node("a", taints=[{"key": "node.kubernetes.io/unreachable", "effect": "NoSchedule"}]), pod("x", "a")]),
+            ("ControlPlane", [node("a", labels={"node-role.kubernetes.io/control-plane": ""})]),
+            ("LastOfZone", [node("a", labels={ZONE: "z"}), *kept("c", 1, labels={ZONE: "z"}, unschedulable=True)]),
+            ("MaxUtilization", [node("a"), pod("x", "a", 3.501)]),
+        ]:
+            with self.subTest(reason=reason, items=items):
+                cluster = [*items, *kept("b", 4)]
+                self.assertEqual(reasons(plan(cluster)["a"]), [reason])
+                named = plan(cluster, "a")["a"]
+                self.assertEqual((named["drained"], reasons(named, "warnings")), (True, [reason]))
+
+    def test_warnings_come_first_and_reach_stderr(self):
+        items = [node("a", meta=DO_NOT_DISRUPT), *kept("b", 4)]
+        self.assertIn("do-not-disrupt", run(items, "drain", "a").stdout.splitlines()[0])
+        for form in ("table", "wide", "json", "yaml", "csv", "name"):
+            self.assertRegex(run(items, "drain", "a", "-o", form).stderr, "(?s)do-not-disrupt.*PodDisruptionBudgets")
+
+    def test_warns_of_replicas_on_one_node(self):
+        items = [node("a"), node("b"), pod("web-1", "a"), pod("web-2", "b")]
+        self.assertIn("one node: default/web (2)", run(items, "drain", "a").stderr)
+
+    def test_the_control_plane_is_no_saving(self):
+        items = [node("a", labels={"node-role.kubernetes.io/control-plane": ""}), *kept("b", 4)]
+        self.assertEqual(document(items, "drain", "a", "--price", "1")["monthlySaving"], "0.00")
+
+    def test_utilization_may_reach_the_limit(self):
+        items = [node("a"), pod("x", "a", 3.5), *kept("b", 4)]
+        self.assertEqual(listed(items), ["a"])
+        self.assertEqual(listed(items, "--max-utilization", "89"), [])
+        self.assertEqual(run(items, "drain", "--max-utilization", "0.9").returncode, 2)
+
+    def test_names_cannot_become_other_arguments(self):
+        items = [node("a"), {**node("x"), "metadata": {"name": "b'x"}}, *kept("c", 4)]
+        self.assertEqual(listed(items), ["a"])
+        self.assertEqual(run(items, "drain", "b'x", "-o", "name").stdout, "")
+
+    def test_empty_nodes_come_first(self):
+        self.assertEqual(listed([node("a"), node("b"), node("c"), pod("x", "a")]), ["b", "c"])
+
+    def test_pending_pods_keep_their_room(self):
+        items = [node("a"), pod("x", "", 3, phase="Pending"), *kept("b", 2), *kept("c", 2)]
+        self.assertEqual(listed(items), [])
+
+    def test_the_search_beats_the_best_ratio(self):
+        items = [node("a", 2, {"price": "3"}), node("b", 4, {"price": "5"}), pod("x", "a", 2), pod("y", "b", 4),
+                 *kept("c", 5, labels={"price": "1"})]
+        self.assertEqual(listed(items, "--price-label", "price"), ["b"])
+
+
+class Compare(unittest.TestCase):
+    def headline(self, items):
+        return " ".join(run(items, "compare", "default", "pack-nodes", "--price", "1").stdout.split("\n\n")[0].split())
+
+    def test_says_what_a_saving_rests_on(self):
+        items = [node("a"), node("b"), pod("x", "a", 0.5)]
+        self.assertRegex(self.headline([*items, pod("y", "b")]), "^Not a forecast.*730.00 less.*Draining alone")
+        protected = self.headline([*items, pod("y", "b", meta=DO_NOT_DISRUPT)])
+        self.assertIn("do-not-disrupt", protected)
+        self.assertNotIn("Draining alone", protected)
+
+    def test_no_saving_while_a_pod_loses_its_node(self):
+        text = self.headline([node("a"), node("b", 16), pod("x", "b"), pod("y", "a", 4, nodeSelector={HOST: "a"})])
+        self.assertIn("1 running pod would lose its node", text)
+        self.assertNotIn("730", text)
+
+    def test_now_pays_for_empty_nodes(self):
+        answer = document([node("a"), node("b"), pod("x", "a")], "compare", "default", "--price", "1")
+        self.assertEqual(answer["now"]["monthlyPrice"], "1460.00")
+
+    def test_pinned_pods_stay(self):
+        answer = document([node("a", 16), node("b"), *pinned("b")], "compare", "default")
+        self.assertEqual(answer["configurations"][0]["runs"][0]["podsMoved"], 0)
+
+    def test_names_stand_in_for_files_that_do_not_exist(self):
+        items = [node("a"), node("b"), pod("x", "a"), pod("y", "b")]
+        with tempfile.TemporaryDirectory() as folder:
+            pathlib.Path(folder, "default").mkdir()
+            pathlib.Path(folder, "pack-nodes").write_text("scoringStrategy: {type: LeastAllocated}\n")
+            answer = document(items, "compare", "default", "MostAllocated", "best-fit", "pack-nodes", cwd=folder)
+        self.assertEqual([each["runs"][0]["nodesUsed"] for each in answer["configurations"]], [2, 1, 1, 2])
+
+
+if __name__ == "__main__":
+    PROGRAM = pathlib.Path(sys.argv.pop(1), "tightfit").resolve()
+    unittest.main()
