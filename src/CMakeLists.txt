@@ -195,9 +195,10 @@ if(NOT BUILD_SHARED_LIBS AND TIGHTFIT_CLI)
   find_package(CLI11 2.1 REQUIRED)
   find_path(TIGHTFIT_SPDLOG spdlog/spdlog.h REQUIRED)  # header-only, so not needed at runtime
   file(GLOB CLI_SOURCES CONFIGURE_DEPENDS cli/*.cpp)
-  # What `validate --suggest` prints.
-  foreach(policy pack-gpus pack-gpus-spread-cpu pack-nodes)
-    set(file ${PROJECT_SOURCE_DIR}/configs/policies/${policy}.yaml)
+  # What `validate --suggest` prints, and what works as a name in place of a file.
+  file(GLOB POLICY_FILES CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/configs/policies/*.yaml)
+  foreach(file IN LISTS POLICY_FILES)
+    get_filename_component(policy ${file} NAME_WE)
     file(READ ${file} text)
     string(APPEND READY_POLICIES "      {\"${policy}\", R\"yaml(${text})yaml\"},\n")
     set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${file})

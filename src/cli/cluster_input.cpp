@@ -13,6 +13,7 @@
 #include <system_error>
 
 #include "cli/log.hpp"
+#include "cli/named_config.hpp"
 #include "cli/text_file.hpp"
 #include "config/embedded_config.hpp"
 #include "explain/request_explanation.hpp"
@@ -220,7 +221,7 @@ void ConfigOptions::define(CLI::App& app) {
 
 Result<SchedulerConfig, Failure> ConfigOptions::load(Semantics semantics) const {
   if (file.empty()) return load_scheduler_config("", semantics);
-  const Result<std::string> read = read_text_file(file);
+  const Result<std::string> read = read_named_config(file);
   if (!read.ok()) return Failure{ExitCode::kUnreadable, {read.status().message}};
   const std::string& text = read.value();
   const std::vector<EmbeddedConfig> embedded = find_embedded_configs(text);

@@ -3,7 +3,9 @@
 #include <optional>
 #include <utility>
 
+#include "base/text.hpp"
 #include "cli/command.hpp"
+#include "cli/log.hpp"
 #include "cli/simulate_options.hpp"
 #include "cli/text_file.hpp"
 #include "kube/byte_source.hpp"
@@ -22,10 +24,10 @@ class CompareCommand final : public Command {
             CommandGroup::kPlacement,
             "Show what the cluster would look like with other scheduler configurations",
             "Places all pods again on the same nodes, once with each configuration, and shows the\n"
-            "results side by side: nodes in use, nodes that could be drained, pods that would\n"
-            "have no node, and the cost. It changes nothing in the cluster.",
+            "results side by side: nodes in use, empty nodes, pods that would have no node, and\n"
+            "the cost. That is one moment, not a forecast. It changes nothing in the cluster.",
             "# What would packing save?\n"
-            "{tightfit} compare today.yaml packed.yaml -f cluster.json\n"
+            "{tightfit} compare default pack-nodes -f cluster.json\n"
             "\n"
             "# In money, with the prices of instance types.\n"
             "{tightfit} compare today.yaml packed.yaml -f cluster.json --prices prices.csv\n"
@@ -37,7 +39,8 @@ class CompareCommand final : public Command {
 
   void define(CLI::App& app) override {
     filled(app.add_option("config,-c,--config", files_,
-                          "KubeSchedulerConfiguration or NodeResourcesFitArgs; the others are "
+                          "KubeSchedulerConfiguration or NodeResourcesFitArgs, or a name: default, "
+                          "a strategy, or a ready-made policy such as pack-nodes; the others are "
                           "compared with the first")
                ->type_name("FILE")
                ->group("Configuration"));
@@ -83,7 +86,7 @@ class CompareCommand final : public Command {
     for (const std::string& file : files_) {
       ASSIGN_OR_RETURN(loaded, load_configuration(file, profile_, invocation.semantics));
       configurations.push_back(std::move(loaded));
-      configurations.back().name = short_name(file);
+      configurations.back().name = visible_text(short_name(file));
     }
 
     ComparisonListing listing;
@@ -104,11 +107,13 @@ class CompareCommand final : public Command {
     ComparisonOptions options;
     options.orders = static_cast<std::size_t>(orders_);
     RETURN_IF_FAILED(add_shards(measurer, configurations, options));
-    const Comparison comparison = run_all(measurer, configurations, options);
+    Comparison comparison = run_all(measurer, configurations, options);
     if (!shard_.empty()) {
       invocation.out = shard_text(measurer, configurations, comparison);
       return ExitCode::kFine;
     }
+    if (scene_.manifests.empty()) check_drains(measurer, configurations.front(), comparison);
+    if (listing.style.format == OutputFormat::kCsv) log_note(kNotAForecast);
     invocation.out = output_.format == "html" ? comparison_page(measurer, comparison, listing)
                                               : comparison_report(measurer, comparison, listing);
     return report_failed(conditions, measurer.measures(), comparison) ? ExitCode::kFindings

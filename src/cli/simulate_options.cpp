@@ -5,6 +5,7 @@
 #include <optional>
 #include <utility>
 
+#include "base/text.hpp"
 #include "cli/cluster_input.hpp"
 #include "cli/log.hpp"
 #include "cli/text_file.hpp"
@@ -139,7 +140,7 @@ Result<Configuration, Failure> load_configuration(const std::string& file,
   options.profile = profile;
   ASSIGN_OR_RETURN(config, options.load(semantics));
   Configuration configuration;
-  configuration.name = file;
+  configuration.name = visible_text(file);
   configuration.fingerprint = config.fingerprint;
   configuration.takes_all = config.bare_args || !profile.empty();
   if (!configuration.takes_all) {

@@ -8,6 +8,7 @@
 #include "cli/cluster_input.hpp"
 #include "cli/command.hpp"
 #include "cli/log.hpp"
+#include "cli/named_config.hpp"
 #include "cli/text_file.hpp"
 #include "config/embedded_config.hpp"
 #include "kube/byte_source.hpp"
@@ -18,10 +19,6 @@
 #include "report/policy_migration.hpp"
 
 namespace tightfit::cli {
-
-// The text of configs/policies/pack-*.yaml, by the file's name without its extension. "" for other
-// names. CMake makes the function of the files.
-std::string_view ready_policy(std::string_view name);
 
 namespace {
 

@@ -102,7 +102,7 @@ std::vector<Chart> timeline_charts(const Measurer& measurer, const Timeline& tim
 
 // Measures of placements, for people and for programs.
 
-// "nodes that could be drained".
+// "empty nodes".
 std::string measure_title(const Measure& measure);
 
 // "12", "61.4%", "1562.20", "1.5Gi". In kCsv plain numbers.
@@ -136,6 +136,10 @@ struct MeasureColumn {
 // A row for each measure. In kTable without those that tell little.
 std::string measure_table(const std::vector<Measure>& measures,
                           const std::vector<MeasureColumn>& columns, const OutputStyle& style);
+
+inline constexpr char kNotAForecast[] = "Not a forecast: all pods are placed afresh at one moment.";
+inline constexpr char kPriceOfNow[] =
+    "The price now includes empty nodes; elsewhere they count as removed.";
 
 struct ComparisonListing {
   OutputStyle style;

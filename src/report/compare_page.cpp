@@ -301,8 +301,8 @@ class Page {
       const std::string ties = ties_text(picture.ties);
       out_ += "<figure><figcaption>" + element("b", picture.name) + ": " +
               std::to_string(static_cast<std::ptrdiff_t>(picture.nodes.size()) - empty) +
-              " used, " + std::to_string(empty) + " could be drained." +
-              (ties.empty() ? "" : " " + ties) + "</figcaption>\n";
+              " used, " + std::to_string(empty) + " empty." + (ties.empty() ? "" : " " + ties) +
+              "</figcaption>\n";
       std::size_t first = 0;
       for (const Pool& pool : pools_) {
         add_map(picture, number, pool, first);
@@ -404,7 +404,6 @@ std::string comparison_page(const Measurer& measurer, const Comparison& comparis
     names += (names.empty() ? "" : ", ") + compared.name;
   }
   PageText words{"tightfit compare: " + names, comparison_verdicts(measurer, comparison), ""};
-  if (words.verdicts.empty()) words.verdicts = {"The cluster under " + names};
   const Scene& scene = measurer.scene();
   words.context = counted(static_cast<std::int64_t>(scene.asked_count()), "pod") +
                   " placed again on " +
@@ -415,6 +414,7 @@ std::string comparison_page(const Measurer& measurer, const Comparison& comparis
     words.context += " They came in " + std::to_string(orders) +
                      " orders: numbers are medians, with the range in brackets.";
   }
+  if (measurer.find("monthlyPrice")) words.context += std::string(" ") + kPriceOfNow;
   words.context += not_considered_text(listing.not_considered);
   return Page(measurer, comparison).text(words);
 }

@@ -12,7 +12,7 @@ namespace {
 
 constexpr std::pair<std::string_view, std::string_view> kTitles[] = {
     {"nodesUsed", "nodes used"},
-    {"nodesEmpty", "nodes that could be drained"},
+    {"nodesEmpty", "empty nodes"},
     {"podsPlaced", "pods with a node"},
     {"podsWaiting", "pods without a node"},
     {"podsLost", "running pods that would lose their node"},
@@ -33,6 +33,19 @@ bool is_shown(const Measure& measure, const std::vector<MeasureColumn>& columns,
   });
 }
 
+// Explains why equal placements can differ in price; "" if they cannot.
+std::string price_note(const std::vector<Measure>& measures,
+                       const std::vector<MeasureColumn>& columns) {
+  if (columns.empty() || columns.front().heading != "NOW") return "";
+  const auto is_positive = [&](std::string_view name) {
+    for (std::size_t i = 0; i < measures.size(); ++i) {
+      if (measures[i].name == name) return columns.front().values[i] > 0;
+    }
+    return false;
+  };
+  return is_positive("nodesEmpty") && is_positive("monthlyPrice") ? kPriceOfNow : "";
+}
+
 }  // namespace
 
 std::string measure_title(const Measure& measure) {
@@ -42,7 +55,7 @@ std::string measure_title(const Measure& measure) {
   const std::string resource(measure.resource());
   if (measure.group() == "requested") return resource + " requested on used nodes";
   if (measure.group() == "stranded") return resource + " free but not usable";
-  return "largest pod that still fits: " + resource;
+  return "largest average-shaped pod: " + resource;
 }
 
 std::string measure_text(const Measure& measure, std::int64_t value, OutputFormat format) {
@@ -132,47 +145,17 @@ std::string measure_table(const std::vector<Measure>& measures,
     }
     table.add(std::move(cells));
   }
-  return table.text(style);
+  const std::string note = price_note(measures, columns);
+  return table.text(style) + (note.empty() ? "" : "\n" + wrapped("", note, style.width));
 }
 
 namespace {
-
-// What `other` would change compared with `first`: "packed.yaml would use 4 fewer of 12 nodes than
-// today.yaml. 3 more pods would find no node. It saves 420.48 a month."
-std::string verdict(const Measurer& measurer, const ComparedConfiguration& first,
-                    const ComparedConfiguration& other) {
-  const auto more = [&](std::string_view name) {
-    const std::size_t place = measurer.place(name);
-    return other.median(place) - first.median(place);
-  };
-  const std::string nodes =
-      counted(static_cast<std::int64_t>(measurer.scene().node_count()), "node");
-  const std::int64_t used = more("nodesUsed");
-  std::string text = other.name + " would use ";
-  if (used == 0) {
-    text += "as many nodes as " + first.name + ": " +
-            std::to_string(other.median(measurer.place("nodesUsed"))) + " of " + nodes + ".";
-  } else {
-    text += std::to_string(used < 0 ? -used : used) + (used < 0 ? " fewer" : " more") + " of " +
-            nodes + " than " + first.name + ".";
-  }
-  const std::int64_t waiting = more("podsWaiting");
-  if (waiting != 0) {
-    text += " " +
-            counted(waiting > 0 ? waiting : -waiting, waiting > 0 ? "more pod" : "fewer pod") +
-            " would find no node.";
-  }
-  if (!measurer.find("monthlyPrice")) return text;
-  const std::int64_t price = more("monthlyPrice");
-  if (price < 0) text += " It saves " + money_text(-price) + " a month.";
-  if (price > 0) text += " It costs " + money_text(price) + " more a month.";
-  return text;
-}
 
 std::string comparison_document(const Measurer& measurer, const Comparison& comparison,
                                 const ComparisonListing& listing) {
   const std::vector<Measure>& measures = measurer.measures();
   Json document = make_document("Comparison");
+  document["caveat"] = kNotAForecast;
   document["semantics"] = semantics_name(listing.semantics);
   document["notConsidered"] = listing.not_considered;
   document["nodes"] = measurer.scene().node_count();
@@ -225,16 +208,6 @@ MeasureColumn column_of(const ComparedConfiguration& compared, std::size_t measu
 }
 
 }  // namespace
-
-std::vector<std::string> comparison_verdicts(const Measurer& measurer,
-                                             const Comparison& comparison) {
-  const std::vector<ComparedConfiguration>& all = comparison.configurations;
-  std::vector<std::string> verdicts;
-  for (std::size_t i = 1; i < all.size(); ++i) {
-    verdicts.push_back(verdict(measurer, all.front(), all[i]));
-  }
-  return verdicts;
-}
 
 std::string comparison_report(const Measurer& measurer, const Comparison& comparison,
                               const ComparisonListing& listing) {

@@ -10,6 +10,7 @@
 #include "base/text.hpp"
 #include "hpa/sync.hpp"
 #include "kube/resource_list.hpp"
+#include "simulate/drain.hpp"
 
 namespace tightfit {
 
@@ -41,7 +42,7 @@ Comparison compare(const Measurer& measurer, const std::vector<Configuration>& c
                    const ComparisonOptions& options) {
   const Scene& scene = measurer.scene();
   Comparison comparison;
-  comparison.now = measurer.measure(nodes_now(scene));
+  comparison.now = measurer.measure_now();
   for (const Configuration& configuration : configurations) {
     comparison.configurations.push_back({configuration.name, {}, {}});
     comparison.configurations.back().runs.resize(options.orders);
@@ -66,6 +67,23 @@ Comparison compare(const Measurer& measurer, const std::vector<Configuration>& c
     if (seed == 0) compared.first = std::move(result);
   });
   return comparison;
+}
+
+void check_drains(const Measurer& measurer, const Configuration& today, Comparison& comparison) {
+  constexpr std::size_t kMostPods = 2'000;
+  const Snapshot& snapshot = measurer.scene().snapshot();
+  if (snapshot.pods.size() > kMostPods) return;
+  const Scene running(snapshot, {});
+  for (std::size_t i = 1; i < comparison.configurations.size(); ++i) {
+    ComparedConfiguration& compared = comparison.configurations[i];
+    const std::vector<NodeFill> fill = measurer.fill(compared.first.nodes);
+    NodeList empty;
+    for (schedule::NodeId node = 0; node < fill.size(); ++node) {
+      if (!fill[node].used) empty.push_back(node);
+    }
+    const bool is_typical = std::ssize(empty) >= compared.median(measurer.place("nodesEmpty"));
+    compared.drain_suffices = !empty.empty() && is_typical && can_drain(running, today, empty, {});
+  }
 }
 
 namespace {

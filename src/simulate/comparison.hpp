@@ -20,7 +20,8 @@ struct ComparedConfiguration {
   std::string name;
   // By order of arrival, beginning with the order of the scene, then by measure.
   std::vector<std::vector<std::int64_t>> runs;
-  SimulationRun first;  // where the pods went in the first run
+  SimulationRun first;          // where the pods went in the first run
+  bool drain_suffices = false;  // see check_drains()
 
   // The median of all runs; of two middle values the lower one.
   std::int64_t median(std::size_t measure) const;
@@ -54,6 +55,10 @@ struct ComparisonOptions {
 // The result does not depend on the number of threads.
 Comparison compare(const Measurer& measurer, const std::vector<Configuration>& configurations,
                    const ComparisonOptions& options);
+
+// Marks the configurations whose empty nodes could be drained right now, with `today` in place. It
+// takes many replays, so clusters of more than 2,000 pods are not checked. It needs all first runs.
+void check_drains(const Measurer& measurer, const Configuration& today, Comparison& comparison);
 
 // A condition that makes a comparison fail if it is true: "nodesUsed > today", "podsLost > 0",
 // "stranded.cpu >= 10%".

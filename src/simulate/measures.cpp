@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <numeric>
 #include <optional>
 #include <utility>
 
@@ -135,6 +136,14 @@ std::vector<std::int64_t> Measurer::measure(const std::vector<NodeId>& nodes,
     ++values[place(placed ? "podsMoved" : "podsLost")];
   }
   add_capacity(nodes, values);
+  return values;
+}
+
+std::vector<std::int64_t> Measurer::measure_now() const {
+  std::vector<std::int64_t> values = measure(nodes_now(scene_));
+  if (has_prices_) {
+    values[place("monthlyPrice")] = std::accumulate(prices_.begin(), prices_.end(), Money{0}, sum);
+  }
   return values;
 }
 

@@ -85,6 +85,9 @@ class Measurer {
   std::vector<std::int64_t> measure(const std::vector<schedule::NodeId>& nodes,
                                     const std::vector<bool>& is_there = {}) const;
 
+  // The values of the cluster as it is, where empty nodes are paid for, too.
+  std::vector<std::int64_t> measure_now() const;
+
   // By node, if the pods are on these nodes.
   std::vector<NodeFill> fill(const std::vector<schedule::NodeId>& nodes) const;
 

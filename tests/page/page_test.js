@@ -115,7 +115,7 @@ test("a node says its name under the pointer", async () => {
 
 test("without script everything is there, and on paper too", async () => {
   const { page, close } = await open("small", { javaScriptEnabled: false });
-  assert.match(await page.locator("h1").innerText(), /^pack.yaml would use 5 fewer of 12 nodes/);
+  assert.match(await page.locator("h1").innerText(), /^Not a forecast.* pack.yaml uses 7 of 12 nodes/);
   assert.equal(await page.locator("figure").count(), 3);
   assert.match(await page.locator("main").innerText(), /3 Insufficient cpu/);
   await page.locator("summary").click();

@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+// The headline of a comparison, which claims only what a placement at one moment can show.
+#include <fmt/format.h>
+
+#include <cstdlib>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "explain/protection.hpp"
+#include "report/cluster_report.hpp"
+#include "report/explain_words.hpp"
+
+namespace tightfit {
+namespace {
+
+// " 2 of the nodes that it empties ..." if annotations keep an autoscaler from removing them.
+std::string protected_nodes_text(const Measurer& measurer, const SimulationRun& run) {
+  const Scene& scene = measurer.scene();
+  const std::vector<NodeFill> fill = measurer.fill(run.nodes);
+  std::set<schedule::NodeId> nodes;
+  std::set<std::string> annotations;
+  const auto check = [&](schedule::NodeId node, const auto& object) {
+    if (node == schedule::kNoNode || fill[node].used) return;
+    const std::string annotation = protecting_annotation(object);
+    if (annotation.empty()) return;
+    nodes.insert(node);
+    annotations.insert(annotation);
+  };
+  for (schedule::NodeId node = 0; node < fill.size(); ++node) check(node, scene.node(node));
+  for (const ScenePod& pod : scene.pods()) check(pod.before, *pod.source);
+  if (nodes.empty()) return "";
+  return fmt::format(" It empties {} protected by {}.",
+                     counted(static_cast<std::int64_t>(nodes.size()), "node"),
+                     listed_names({annotations.begin(), annotations.end()}));
+}
+
+std::string comparison_verdict(const Measurer& measurer, const ComparedConfiguration& first,
+                               const ComparedConfiguration& other) {
+  const auto more = [&](std::string_view name) -> std::int64_t {
+    const auto place = measurer.find(name);
+    return place ? other.median(*place) - first.median(*place) : 0;
+  };
+  const std::size_t used = measurer.place("nodesUsed");
+  std::string text =
+      fmt::format("{} uses {} of {}, {} uses {}.", other.name, other.median(used),
+                  counted(static_cast<std::int64_t>(measurer.scene().node_count()), "node"),
+                  first.name, first.median(used));
+
+  const std::int64_t lost = other.highest(measurer.place("podsLost"));
+  const std::int64_t waiting = more("podsWaiting");
+  if (lost > 0) {
+    text += fmt::format(" {}{} would lose {} node.",
+                        lost > other.lowest(measurer.place("podsLost")) ? "Up to " : "",
+                        counted(lost, "running pod"), lost == 1 ? "its" : "their");
+  }
+  if (waiting != 0 && waiting != more("podsLost")) {
+    text += fmt::format(" {} would be unschedulable.",
+                        counted(std::abs(waiting), waiting > 0 ? "more pod" : "fewer pod"));
+  } else if (waiting < 0) {
+    text += fmt::format(" {} leaves {} without a node.", first.name, counted(-waiting, "more pod"));
+  }
+
+  const std::int64_t price = more("monthlyPrice");
+  if (price > 0) return text + " Its nodes cost " + money_text(price) + " more a month.";
+  if (price == 0 && more("nodesUsed") >= 0) return text;
+  if (lost > 0 || waiting > 0) return text + " That is no saving.";
+  if (price < 0) text += " Its nodes cost " + money_text(-price) + " less a month.";
+  text += protected_nodes_text(measurer, other.first);
+  return other.drain_suffices ? text + " Draining alone frees the same nodes." : text;
+}
+
+}  // namespace
+
+std::vector<std::string> comparison_verdicts(const Measurer& measurer,
+                                             const Comparison& comparison) {
+  const std::vector<ComparedConfiguration>& all = comparison.configurations;
+  std::vector<std::string> verdicts = {kNotAForecast};
+  for (std::size_t i = 1; i < all.size(); ++i) {
+    verdicts.push_back(comparison_verdict(measurer, all.front(), all[i]));
+  }
+  if (verdicts.size() > 1) {
+    verdicts[0] += " " + verdicts[1];
+    verdicts.erase(verdicts.begin() + 1);
+  }
+  return verdicts;
+}
+
+}  // namespace tightfit
