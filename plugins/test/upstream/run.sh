@@ -21,6 +21,9 @@ for recipe in a b; do copy_package "$recipe" pkg/scheduler/framework/plugins/nod
 
 rm a/least_allocated.go a/most_allocated.go a/requested_to_capacity_ratio.go
 cp "$here/testdata/scorers.go" a/
+if [[ "$kubernetes" == *@v1.35.* ]]; then # its scorers are not told what was allocated before the pod
+  sed -i -E 's/func\(requested, (allocated|_), /func(requested, /' a/scorers.go
+fi
 
 cp "$here/testdata/plugin_test.go" b/
 sed -i 's/\bNewFit(/newTightFit(/' b/least_allocated_test.go b/most_allocated_test.go b/requested_to_capacity_ratio_test.go
