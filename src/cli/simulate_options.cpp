@@ -55,7 +55,7 @@ Result<const Scene*, Failure> SceneInputs::read(Invocation& invocation, bool tak
     const FileText table = read_file(trace_file, kMostTableBytes);
     if (!table.problem.empty()) return Failure{ExitCode::kUnreadable, {table.problem}};
     trace.emplace();
-    RETURN_IF_FAILED(unreadable(read_trace(table.text, trace_file, *trace)));
+    RETURN_IF_FAILED(unreadable(read_trace(table.text, trace_file, *trace, time_format)));
     const std::string missing = missing_workload(snapshot, *trace);
     if (!missing.empty()) {
       return Failure{ExitCode::kUnreadable,

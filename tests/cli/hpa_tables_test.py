@@ -12,7 +12,7 @@ import unittest
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 EXAMPLES = ROOT / "configs/examples"
 TIGHTFIT = pathlib.Path(sys.argv.pop(1)).resolve() / "tightfit"
-START = datetime.datetime(2026, 11, 30, 12, 50, tzinfo=datetime.timezone.utc)
+START = datetime.datetime(2026, 11, 30, 12, 50, tzinfo=datetime.UTC)
 POINTS = [(START + datetime.timedelta(minutes=2 * i), cores) for i, cores in enumerate([1.5, 2.5, 4.5, 3, 1, 1, 1, 1])]
 
 
