@@ -29,6 +29,7 @@ void lint_all(const RuleInput& input) {
   lint_balance(input);
   lint_ignored_resources(input);
   lint_cluster_resources(input);
+  lint_cluster_labels(input);
   lint_shapes(input);
   lint_tightfit_args(input);
   if (input.options.target.kind == TargetKind::kEks) {
@@ -190,6 +191,7 @@ ClusterFacts collect_facts(const Snapshot& snapshot) {
       std::int64_t& largest = facts.largest[std::string(name)];
       largest = std::max(largest, amount);
     };
+    for (const schedule::Label& label : node.labels) facts.label_keys.insert(label.key);
     count(kCpu, resources.milli_cpu);
     count(kMemory, resources.memory);
     count(kEphemeralStorage, resources.ephemeral_storage);

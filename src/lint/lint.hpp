@@ -29,6 +29,7 @@ struct ClusterFacts {
   std::map<std::string, std::size_t, std::less<>> pods;
   // By schedulerName: what its pods request more than 0 of, and how many of them do.
   std::map<std::string, std::map<std::string, std::size_t>, std::less<>> pods_requesting;
+  std::set<std::string, std::less<>> label_keys;  // of nodes
 };
 
 ClusterFacts collect_facts(const Snapshot& snapshot);
@@ -122,6 +123,7 @@ void lint_resources(const RuleInput& input);
 void lint_extended_resources(const RuleInput& input);
 void lint_balance(const RuleInput& input);
 void lint_ignored_resources(const RuleInput& input);
+void lint_cluster_labels(const RuleInput& input);
 void lint_cluster_resources(const RuleInput& input);
 void lint_shapes(const RuleInput& input);
 void lint_tightfit_args(const RuleInput& input);

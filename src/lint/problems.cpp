@@ -43,6 +43,7 @@ const std::vector<const Rule*>& all_rules() {
         &kIgnoredResourceScored,
         &kIgnoredWithoutEffect,
         &kResourceNotOnNodes,
+        &kLabelNotOnNodes,
         &kRequestedNotScored,
         &kShapeFlat,
         &kShapeReachesZero,

@@ -87,6 +87,8 @@ inline constexpr Rule kIgnoredWithoutEffect{"ignored-without-effect", kWarning,
                                             "A resource cannot be ignored"};
 inline constexpr Rule kResourceNotOnNodes{"resource-not-on-nodes", kWarning,
                                           "No node of the snapshot has the resource"};
+inline constexpr Rule kLabelNotOnNodes{"label-not-on-nodes", kWarning,
+                                       "No node of the snapshot has the label"};
 inline constexpr Rule kRequestedNotScored{"requested-not-scored", kWarning,
                                           "Pods of the snapshot request what is not scored"};
 

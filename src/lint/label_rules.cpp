@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: Apache-2.0
+// Labels that a configuration relies on, compared with those that the nodes have.
+#include <fmt/format.h>
+
+#include <string>
+#include <string_view>
+
+#include "base/text.hpp"
+#include "lint/rules.hpp"
+
+namespace tightfit {
+namespace {
+
+// The key of the nodes that this one misspells, or one with the same name in another domain.
+std::string_view similar_label(const ClusterFacts& cluster, std::string_view key) {
+  const auto name_of = [](std::string_view whole) { return whole.substr(whole.find('/') + 1); };
+  std::string_view similar;
+  for (const std::string& known : cluster.label_keys) {
+    if (is_misspelling(key, known)) return known;
+    if (name_of(known) == name_of(key)) similar = known;
+  }
+  return similar;
+}
+
+void check_label(const RuleInput& input, const Value& owner, const FieldPath& path,
+                 std::string_view member, std::string_view effect) {
+  const Value* const key = field(&owner, member, input.findings());
+  const auto& cluster = input.options.cluster;
+  if (!cluster || key == nullptr || key->text.empty() || cluster->label_keys.contains(key->text) ||
+      input.problems.full(rules::kLabelNotOnNodes)) {
+    return;
+  }
+  std::string message = fmt::format("no node of {} has the label {}, so {}", cluster->nodes,
+                                    tightfit::quoted(key->text), effect);
+  const std::string_view similar = similar_label(*cluster, key->text);
+  if (!similar.empty()) message += fmt::format("; did you mean {}?", tightfit::quoted(similar));
+  input.problems.add(rules::kLabelNotOnNodes, *key, path.child(member), message);
+}
+
+// Calls visit(item, its path) for the list `name` of `owner`, which may be null.
+template <typename Visit>
+void each_listed(const RuleInput& input, const Value* owner, const FieldPath& path,
+                 std::string_view name, Visit visit) {
+  const FieldPath list = path.child(name);
+  std::size_t index = 0;
+  for (const Value* item : list_field(owner, name, input.findings())) {
+    visit(*item, list.index(index++));
+  }
+}
+
+void check_node_term(const RuleInput& input, const Value* term, const FieldPath& path) {
+  each_listed(input, term, path, "matchExpressions", [&](const Value& item, const FieldPath& at) {
+    const auto op = string_field(&item, "operator", "", input.findings());
+    if (op == "NotIn" || op == "DoesNotExist") return;
+    check_label(input, item, at, "key", "the term matches no node");
+  });
+}
+
+void check_labels_of_plugin(const RuleInput& input, const Value& entry,
+                            const FieldPath& entry_path) {
+  const Findings& findings = input.findings();
+  const auto name = string_field(&entry, "name", "", findings);
+  if (name != kSpread && name != "NodeAffinity") return;
+  const Value* const args = field(&entry, "args", findings);
+  const FieldPath path = entry_path.child("args");
+  each_listed(input, args, path, "defaultConstraints", [&](const Value& item, const FieldPath& at) {
+    const bool soft = string_field(&item, "whenUnsatisfiable", "", findings) == "ScheduleAnyway";
+    check_label(input, item, at, "topologyKey",
+                soft ? "no ScheduleAnyway constraint of this list spreads pods"
+                     : "pods that get this constraint are unschedulable");
+  });
+  constexpr std::string_view kRequiredTerms = "requiredDuringSchedulingIgnoredDuringExecution";
+  const Value* const affinity = field(args, "addedAffinity", findings);
+  const FieldPath within = path.child("addedAffinity");
+  each_listed(input, field(affinity, kRequiredTerms, findings), within.child(kRequiredTerms),
+              "nodeSelectorTerms",
+              [&](const Value& term, const FieldPath& at) { check_node_term(input, &term, at); });
+  each_listed(input, affinity, within, "preferredDuringSchedulingIgnoredDuringExecution",
+              [&](const Value& item, const FieldPath& at) {
+                check_node_term(input, field(&item, "preference", findings),
+                                at.child("preference"));
+              });
+}
+
+}  // namespace
+
+void lint_cluster_labels(const RuleInput& input) {
+  const auto& cluster = input.options.cluster;
+  if (!cluster || cluster->nodes == 0 || input.config.profiles.empty()) return;
+  each_listed(input, input.root(), FieldPath(), "profiles",
+              [&](const Value& profile, const FieldPath& path) {
+                each_listed(input, &profile, path, "pluginConfig",
+                            [&](const Value& entry, const FieldPath& at) {
+                              check_labels_of_plugin(input, entry, at);
+                            });
+              });
+}
+
+}  // namespace tightfit
