@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "cli/node_autoscaler_options.hpp"
+
+#include <optional>
+
+#include "base/text.hpp"
+
+namespace tightfit::cli {
+
+void NodeAutoscalerOptions::define(CLI::App& app) {
+  constexpr const char* kGroup = "Node autoscaler";
+  only(app.add_option("--autoscaler", name_,
+                      "Whose rules apply to nodes. Default: what the input shows")
+           ->type_name("NAME")
+           ->group(kGroup),
+       {"cluster-autoscaler", "karpenter"});
+  filled(
+      app.add_option("--autoscaler-flag", flags_,
+                     "A flag of cluster-autoscaler, such as skip-nodes-with-local-storage=false; "
+                     "may be repeated. Default: those of its pod")
+          ->type_name("NAME=VALUE")
+          ->allow_extra_args(false)
+          ->group(kGroup));
+}
+
+Result<NodeAutoscaling, Failure> NodeAutoscalerOptions::find(const Snapshot& snapshot,
+                                                             Semantics semantics) const {
+  const auto refuse = [](const std::string& problem) {
+    return Failure{ExitCode::kUsage, {"--autoscaler-flag: " + problem}};
+  };
+  const bool karpenter = name_ == "karpenter";
+  if (karpenter && !flags_.empty())
+    return refuse("Karpenter takes its settings from NodePools; pass them with -f");
+  ClusterAutoscalerFlags own;
+  for (const std::string& flag : flags_) {
+    if (const std::string problem = own.set(flag); !problem.empty()) return refuse(problem);
+  }
+  for (const SnapshotNode& node : snapshot.nodes)
+    own.min_sizes.erase(std::string(node_group(node)));
+  if (!own.min_sizes.empty())
+    return refuse("no node has the label of node group " +
+                  tightfit::quoted(own.min_sizes.begin()->first));
+  std::optional<NodeAutoscaler> chosen;
+  if (!name_.empty())
+    chosen = karpenter ? NodeAutoscaler::kKarpenter : NodeAutoscaler::kClusterAutoscaler;
+  return find_node_autoscaling(snapshot, semantics, chosen, flags_);
+}
+
+}  // namespace tightfit::cli

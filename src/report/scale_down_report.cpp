@@ -1,0 +1,274 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "report/scale_down_report.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <iterator>
+#include <optional>
+#include <set>
+#include <vector>
+
+#include "base/text.hpp"
+#include "report/explain_words.hpp"
+
+namespace tightfit {
+namespace {
+
+// How many of `all` blockers or workloads the format shows.
+std::size_t blockers_shown(std::size_t all, const OutputStyle& style) {
+  constexpr std::size_t kInTable = 10;
+  return style.format == OutputFormat::kTable ? std::min(kInTable, all) : all;
+}
+
+std::string more_with_wide(std::size_t more) {
+  return more == 0 ? "" : fmt::format("{} more with -o wide.\n", more);
+}
+
+std::string doubt_lines(const std::vector<std::string>& doubts, const OutputStyle& style) {
+  return doubts.empty()
+             ? ""
+             : wrapped("", fmt::format("Not sure: {}.", fmt::join(doubts, "; ")), style.width);
+}
+
+std::string blocker_text(const Blocker& blocker) {
+  return blocker.pod == nullptr ? blocker.message : pod_title(*blocker.pod) + " " + blocker.message;
+}
+
+Json blocker_json(const Blocker& blocker) {
+  return {{"rule", blocker.rule},
+          {"pod", blocker.pod == nullptr ? Json() : Json(pod_title(*blocker.pod))},
+          {"message", blocker_text(blocker)},
+          {"change", blocker.remedy.empty() ? Json() : Json(blocker.remedy)}};
+}
+
+std::string node_headline(const NodeAnswer& answer) {
+  const std::string_view who = autoscaler_name(answer.autoscaler);
+  const std::string& node = answer.node->name;
+  if (answer.being_deleted && answer.blockers.empty()) return node + " is being deleted.";
+  if (!answer.blockers.empty()) {
+    const Blocker& first = answer.blockers.front();
+    const std::string start = answer.being_deleted ? node + " is being deleted, but"
+                                                   : fmt::format("{} keeps {}:", who, node);
+    return fmt::format("{} {} ({}).", start, blocker_text(first), first.rule);
+  }
+  std::string pods = fmt::format("its {} pods fit on other nodes", answer.moves.size());
+  if (answer.moves.size() == 1) pods = "its pod fits on another node";
+  if (answer.moves.empty()) pods = "no pod has to move";
+  return fmt::format("{} can remove {}: nothing blocks it, and {}.", who, node, pods);
+}
+
+std::string node_answer_text(const NodeAnswer& answer, const NodeAutoscaling& autoscaling,
+                             const OutputStyle& style) {
+  const std::vector<Blocker>& blockers = answer.blockers;
+  std::string text = doubt_lines(answer.doubts, style);
+  const auto say = [&](const std::string& sentence) { text += wrapped("", sentence, style.width); };
+  say(node_headline(answer));
+  if (!blockers.empty() && !blockers.front().remedy.empty()) say(blockers.front().remedy);
+  if (blockers.empty() && !answer.being_deleted) {
+    say(answer.utilization ? "By default it waits until a node has been unneeded for 10 minutes "
+                             "(20 if it is not ready), and for 10 minutes after a scale-up."
+                           : "It waits while it expects a pending pod to go there.");
+  }
+  if (blockers.size() > 1) text += "\nAlso:\n";
+  const std::size_t shown = blockers_shown(blockers.size(), style);
+  for (std::size_t i = 1; i < shown; ++i) {
+    text += wrapped(
+        "- ",
+        fmt::format("{} ({}). {}", blocker_text(blockers[i]), blockers[i].rule, blockers[i].remedy),
+        style.width);
+  }
+  text += more_with_wide(blockers.size() - shown);
+  if (style.format == OutputFormat::kWide && !answer.moves.empty()) {
+    Table table({{"POD"}, {"FITS ON"}});
+    for (const auto& [pod, node] : answer.moves) table.add({{pod_title(*pod)}, {node->name}});
+    text += "\n" + table.text(style);
+  }
+  if (!answer.utilization) return text;
+  text += '\n';
+  say(fmt::format(
+      "Utilization: {:.4g}% of {}, threshold {:.4g}%. Rules: cluster-autoscaler 1.{}{}.",
+      answer.utilization->share * 100, answer.utilization->resource, answer.threshold * 100,
+      autoscaling.minor_version,
+      autoscaling.pod == nullptr ? "" : ", with the flags of " + pod_title(*autoscaling.pod)));
+  return text;
+}
+
+Json node_answer_json(const NodeAnswer& answer, const NodeAutoscaling& autoscaling) {
+  Json json = make_document("NodeExplanation");
+  json["certain"] = answer.doubts.empty();
+  json["caveats"] = answer.doubts;
+  json["answer"] = node_headline(answer);
+  json["node"] = answer.node->name;
+  json["autoscaler"] = lower_case(autoscaler_name(answer.autoscaler));
+  json["flagsFrom"] =
+      answer.utilization && autoscaling.pod != nullptr ? Json(pod_title(*autoscaling.pod)) : Json();
+  json["removable"] = answer.blockers.empty();
+  json["beingDeleted"] = answer.being_deleted;
+  json["utilization"] = Json();
+  if (answer.utilization) {
+    json["utilization"] = {{"resource", answer.utilization->resource},
+                           {"value", answer.utilization->share},
+                           {"threshold", answer.threshold}};
+  }
+  json["blockers"] = Json::array();
+  for (const Blocker& blocker : answer.blockers) json["blockers"].push_back(blocker_json(blocker));
+  json["moves"] = Json::array();
+  for (const auto& [pod, node] : answer.moves)
+    json["moves"].push_back({{"pod", pod_title(*pod)}, {"node", node->name}});
+  return json;
+}
+
+// Nothing unless every one of the nodes has a price.
+std::optional<Money> monthly_price_of(const SnapshotNodes& nodes, const Prices& prices) {
+  if (prices.empty()) return std::nullopt;
+  Int128 total = 0;
+  for (const SnapshotNode* node : nodes) {
+    const std::optional<Money> price = prices.of(*node);
+    if (!price) return std::nullopt;
+    total += Int128{*price} * kHoursAMonth;
+  }
+  return schedule::saturated(total);
+}
+
+// " (146.00 a month)".
+std::string price_remark(const SnapshotNodes& nodes, const Prices& prices) {
+  if (prices.empty() || nodes.empty()) return "";
+  const std::optional<Money> price = monthly_price_of(nodes, prices);
+  return price ? fmt::format(" ({} a month)", money_text(*price)) : " (price unknown)";
+}
+
+Json node_list_json(const SnapshotNodes& nodes, const Prices& prices) {
+  Json json = {{"nodes", Json::array()}, {"monthlyPrice", Json()}};
+  for (const SnapshotNode* node : nodes) json["nodes"].push_back(node->name);
+  if (const auto price = monthly_price_of(nodes, prices))
+    json["monthlyPrice"] = Json::parse(money_text(*price));
+  return json;
+}
+
+std::string workload_table(std::vector<BlockingWorkload> workloads, const Prices& prices,
+                           const OutputStyle& style) {
+  std::stable_sort(workloads.begin(), workloads.end(),
+                   [&](const BlockingWorkload& a, const BlockingWorkload& b) {
+                     return monthly_price_of(a.nodes, prices).value_or(0) >
+                            monthly_price_of(b.nodes, prices).value_or(0);
+                   });
+  const bool overlap =
+      std::any_of(workloads.begin(), workloads.end(),
+                  [](const BlockingWorkload& each) { return each.alone < each.nodes.size(); });
+  Table table({{"WORKLOAD"},
+               {"NODES", true},
+               {"ALONE", true, false, true},
+               {"A MONTH", true, false, true},
+               {"RULE"},
+               {"FOR EXAMPLE", false, true}});
+  const std::size_t shown = blockers_shown(workloads.size(), style);
+  for (std::size_t i = 0; i < shown; ++i) {
+    const BlockingWorkload& workload = workloads[i];
+    const std::optional<Money> price = monthly_price_of(workload.nodes, prices);
+    table.add({{workload.name},
+               {std::to_string(workload.nodes.size())},
+               {overlap ? std::to_string(workload.alone) : ""},
+               {price ? money_text(*price) : "-"},
+               {std::string(workload.example.rule)},
+               {blocker_text(workload.example)}});
+  }
+  const BlockingWorkload& first = workloads.front();
+  return table.text(style) + more_with_wide(workloads.size() - shown) +
+         (overlap ? "A node counts for each workload that blocks it. ALONE: no other one does.\n"
+                  : "") +
+         wrapped("",
+                 fmt::format("For example, {}. For what to change, run: tightfit explain node/{}",
+                             blocker_text(first.example), first.nodes.front()->name),
+                 style.width);
+}
+
+}  // namespace
+
+std::string node_answer_report(const NodeAnswer& answer, const NodeAutoscaling& autoscaling,
+                               const OutputStyle& style) {
+  if (style.format == OutputFormat::kJson || style.format == OutputFormat::kYaml) {
+    return document_text(node_answer_json(answer, autoscaling), style.format);
+  }
+  if (style.format == OutputFormat::kCsv) {
+    Table table({{"NODE"}, {"RULE"}, {"POD"}, {"MESSAGE"}, {"CHANGE"}});
+    for (const Blocker& blocker : answer.blockers) {
+      table.add({{answer.node->name},
+                 {std::string(blocker.rule)},
+                 {blocker.pod == nullptr ? "" : pod_title(*blocker.pod)},
+                 {blocker.message},
+                 {blocker.remedy}});
+    }
+    return table.text(style);
+  }
+  if (style.format != OutputFormat::kName) return node_answer_text(answer, autoscaling, style);
+  std::string names;
+  std::set<const SnapshotPod*> named;
+  for (const Blocker& blocker : answer.blockers) {
+    if (blocker.pod == nullptr || !named.insert(blocker.pod).second) continue;
+    names += fmt::format("pod/{}\n", visible_text(blocker.pod->name));
+  }
+  return names;
+}
+
+std::string scale_down_text(const ScaleDownAnswer& answer, const Prices& prices,
+                            const OutputStyle& style) {
+  const SnapshotNodes freed = answer.at_higher_threshold.value_or(SnapshotNodes());
+  if (answer.is_assumed && answer.blocked.empty() && freed.empty()) return "";
+  std::vector<std::string_view> who;
+  std::transform(answer.autoscalers.begin(), answer.autoscalers.end(), std::back_inserter(who),
+                 autoscaler_name);
+  std::string summary =
+      fmt::format("{} can remove {} of {}{}.", fmt::join(who, " and "), answer.removable.size(),
+                  counted(static_cast<std::int64_t>(answer.node_count), "node"),
+                  price_remark(answer.removable, prices));
+  if (!answer.blocked.empty()) {
+    summary += fmt::format(" Workloads block {} more{}.", answer.blocked.size(),
+                           price_remark(answer.blocked, prices));
+  }
+  std::vector<std::string> others;
+  others.reserve(answer.others.size());
+  for (const auto& [rule, nodes] : answer.others)
+    others.push_back(fmt::format("{} {}", nodes, rule));
+  if (!others.empty()) summary += fmt::format(" The rest stay: {}.", fmt::join(others, ", "));
+  std::string text = "\n" + heading_text("Node autoscaling", style.color) + "\n" +
+                     doubt_lines(answer.doubts, style) + wrapped("", summary, style.width);
+  if (answer.at_higher_threshold) {
+    text +=
+        wrapped("",
+                fmt::format("--scale-down-utilization-threshold={} instead of {} would free {}{}.",
+                            kHigherThreshold, answer.threshold,
+                            counted(std::ssize(freed), "more node"), price_remark(freed, prices)),
+                style.width);
+  }
+  return answer.workloads.empty() ? text
+                                  : text + "\n" + workload_table(answer.workloads, prices, style);
+}
+
+Json scale_down_json(const ScaleDownAnswer& answer, const Prices& prices) {
+  Json json = {{"certain", answer.doubts.empty()},
+               {"caveats", answer.doubts},
+               {"autoscalers", Json::array()}};
+  for (const NodeAutoscaler autoscaler : answer.autoscalers)
+    json["autoscalers"].push_back(lower_case(autoscaler_name(autoscaler)));
+  json["removable"] = node_list_json(answer.removable, prices);
+  json["blocked"] = node_list_json(answer.blocked, prices);
+  json["workloads"] = Json::array();
+  for (const BlockingWorkload& workload : answer.workloads) {
+    Json item = {{"workload", workload.name}, {"alone", workload.alone}};
+    item.update(node_list_json(workload.nodes, prices));
+    item["example"] = blocker_json(workload.example);
+    json["workloads"].push_back(std::move(item));
+  }
+  json["higherThreshold"] = Json();
+  if (answer.at_higher_threshold) {
+    json["higherThreshold"] = {{"from", answer.threshold}, {"to", kHigherThreshold}};
+    json["higherThreshold"].update(node_list_json(*answer.at_higher_threshold, prices));
+  }
+  json["others"] = Json::object();
+  for (const auto& [rule, nodes] : answer.others) json["others"][std::string(rule)] = nodes;
+  return json;
+}
+
+}  // namespace tightfit

@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: Apache-2.0
+// Why node autoscalers keep nodes, for people and for programs.
+#pragma once
+
+#include <string>
+
+#include "report/document_text.hpp"
+#include "report/table.hpp"
+#include "simulate/prices.hpp"
+#include "simulate/scale_down.hpp"
+
+namespace tightfit {
+
+// The answer of `explain node/NAME` in any format. kCsv has a row for each blocker, and kName the
+// blocking pods; the caller has to report the doubts for these two.
+std::string node_answer_report(const NodeAnswer& answer, const NodeAutoscaling& autoscaling,
+                               const OutputStyle& style);
+
+// The section of `drain` for kTable and kWide, after an empty line. It is "" if the autoscaler is
+// only assumed, no workload blocks, and a higher threshold frees nothing.
+std::string scale_down_text(const ScaleDownAnswer& answer, const Prices& prices,
+                            const OutputStyle& style);
+Json scale_down_json(const ScaleDownAnswer& answer, const Prices& prices);
+
+}  // namespace tightfit
