@@ -5,6 +5,7 @@
 
 #include "base/text.hpp"
 #include "cli/command.hpp"
+#include "cli/doubt_warning.hpp"
 #include "cli/log.hpp"
 #include "cli/simulate_options.hpp"
 #include "cli/text_file.hpp"
@@ -103,6 +104,7 @@ class CompareCommand final : public Command {
         if (std::find(all.begin(), all.end(), reason) == all.end()) all.push_back(reason);
       }
     }
+    warn_of_doubts(listing.not_considered, output_.format);
     ASSIGN_OR_RETURN(conditions, fail_on_.parse(measurer.measures(), names));
     ComparisonOptions options;
     options.orders = static_cast<std::size_t>(orders_);

@@ -6,6 +6,7 @@
 #include "cli/cluster_input.hpp"
 #include "cli/command.hpp"
 #include "cli/log.hpp"
+#include "cli/node_autoscaler_options.hpp"
 #include "cli/simulate_options.hpp"
 #include "report/drain_report.hpp"
 
@@ -61,6 +62,7 @@ class DrainCommand final : public Command {
     app.add_flag("--disable-eviction", rules_.disable_eviction, "Ignore PodDisruptionBudgets")
         ->group(kRules);
     config_.define(app);
+    autoscaler_.define(app);
     prices_.define(app);
     output_.define(app);
   }
@@ -88,6 +90,11 @@ class DrainCommand final : public Command {
     listing.semantics = invocation.semantics;
     listing.prices = prices;
     listing.rules = rules_;
+    ASSIGN_OR_RETURN(autoscaling, autoscaler_.find(scene.snapshot(), invocation.semantics));
+    if (nodes.empty() && output_.format != "name" && output_.format != "csv") {
+      listing.scale_down =
+          explain_scale_down(scene.snapshot_cluster(), configuration.profiles.front(), autoscaling);
+    }
     warn_of_unpriced(scene, listing.prices, invocation);
     const DrainPlan plan = [&] {
       ProgressLine line("replaying evictions", false);
@@ -117,6 +124,7 @@ class DrainCommand final : public Command {
   InputOptions input_;
   DrainRules rules_;
   ConfigOptions config_;
+  NodeAutoscalerOptions autoscaler_;
   PriceOptions prices_;
   OutputOptions output_;
 };

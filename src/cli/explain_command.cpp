@@ -1,37 +1,57 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <cstddef>
 
+#include "base/names.hpp"
+#include "base/text.hpp"
 #include "cli/cluster_input.hpp"
 #include "cli/command.hpp"
+#include "cli/doubt_warning.hpp"
+#include "cli/node_autoscaler_options.hpp"
 #include "explain/fit_ranking.hpp"
 #include "explain/pod_answer.hpp"
 #include "explain/status_message.hpp"
 #include "kube/input_gaps.hpp"
 #include "report/explain_report.hpp"
 #include "report/explain_words.hpp"
+#include "report/scale_down_report.hpp"
 
 namespace tightfit::cli {
 namespace {
+
+// The NAME of "node/NAME" and "node NAME", also with kubectl's other words for the kind; or "".
+std::string named_node(const std::vector<std::string>& words) {
+  if (words.empty() || words.size() > 2) return "";
+  const std::string text = words.size() == 2 ? words[0] + "/" + words[1] : words[0];
+  const std::size_t slash = text.find('/');
+  const std::string kind = lower_case(text.substr(0, slash));
+  const bool is_node = kind == "node" || kind == "nodes" || kind == "no";
+  return is_node && slash != std::string::npos ? text.substr(slash + 1) : "";
+}
 
 class ExplainCommand final : public Command {
  public:
   CommandText text() const override {
     return {"explain",
             CommandGroup::kPlacement,
-            "Explain why a pod is on its node, where it would go, or why it waits",
+            "Explain where a pod would go, why it waits, or why a node stays",
             "Shows what kube-scheduler would do with a pod now, by all its filters and scores:\n"
             "first the node, or why there is none; then a comparison with the next best node, the\n"
             "nodes where the pod does not fit and which pods use them, and a small change that\n"
-            "would help, if there is one. For a running pod: where it would go if placed again.",
+            "would help, if there is one. For a running pod: where it would go if placed again.\n"
+            "\n"
+            "For node/NAME: what keeps cluster-autoscaler or Karpenter from removing it.",
             "# A pod, from a file that kubectl wrote.\n"
             "{tightfit} explain web-7f -f cluster.json\n"
             "\n"
             "# Why not that node?\n"
             "{tightfit} explain web-7f --node worker-3 -f cluster.json\n"
             "\n"
+            "# Why does the autoscaler not remove that node?\n"
+            "{tightfit} explain node/worker-2 -f cluster.json\n"
+            "\n"
             "# The pod of a Deployment, with another configuration.\n"
             "{tightfit} explain deployment/web -f cluster.json -f web.yaml -c scheduler.yaml\n",
-            "[POD]"};
+            "[POD | node/NAME]"};
   }
 
   void define(CLI::App& app) override {
@@ -40,6 +60,7 @@ class ExplainCommand final : public Command {
              "a node");
     input_.define(app);
     config_.define(app);
+    autoscaler_.define(app);
     filled(app.add_option("--node", node_, "A node to compare with: why not that one?")
                ->type_name("NAME")
                ->group("Output"));
@@ -56,8 +77,14 @@ class ExplainCommand final : public Command {
 
   Outcome run(Invocation& invocation) override {
     const std::vector<std::string> names = pod_names(pods_);
-    if (names.size() > 1) return Failure{ExitCode::kUsage, {"only one pod can be explained"}};
-    input_.ask_about(Scope::kPlacement, pods_);
+    const std::string node = named_node(pods_);
+    if (node.empty()) {
+      if (names.size() > 1) return Failure{ExitCode::kUsage, {"only one pod can be explained"}};
+      if (autoscaler_.given()) {
+        return Failure{ExitCode::kUsage, {"--autoscaler and --autoscaler-flag need node/NAME"}};
+      }
+      input_.ask_about(Scope::kPlacement, pods_);
+    }
     ASSIGN_OR_RETURN(query, input_.query(config_.file == "-"));
     ASSIGN_OR_RETURN(snapshot, keep_until_exit(input_.read(invocation)));
     if (snapshot.nodes.empty() && has_gap(snapshot.record, GapReason::kForbidden)) {
@@ -65,6 +92,12 @@ class ExplainCommand final : public Command {
       return explain_without_nodes(*own, invocation);
     }
     ASSIGN_OR_RETURN(input, cluster_input(input_, config_, snapshot, invocation.semantics));
+    // A namespace may be called "node", too.
+    if (!node.empty() &&
+        (names.size() > 1 || (find_pods(snapshot, query, names.front()).empty() &&
+                              find_controlled_pods(snapshot, query, names.front()).empty()))) {
+      return explain_removal(input, node, invocation);
+    }
     ASSIGN_OR_RETURN(pod,
                      choose_pod(*input.snapshot, input.query, names.empty() ? "" : names.front()));
     const SnapshotPod& chosen = *pod;
@@ -80,6 +113,11 @@ class ExplainCommand final : public Command {
     }
     const PodAnswer answer = explain_pod(cluster, chosen, *profile, rival);
     const OutputStyle style = output_.style(invocation);
+    warn_of_doubts(doubt_texts(answer.doubts), output_.format);
+    const bool is_bare = style.format == OutputFormat::kCsv || style.format == OutputFormat::kName;
+    if (is_bare && (answer.creation || !answer.rejection.empty())) {
+      log_warning(headline(cluster, answer));
+    }
     FitRanking by_fit;
     if (style.format == OutputFormat::kJson || style.format == OutputFormat::kYaml) {
       by_fit = rank_by_fit(cluster, chosen, *profile);
@@ -90,6 +128,29 @@ class ExplainCommand final : public Command {
   }
 
  private:
+  Outcome explain_removal(const ClusterInput& input, const std::string& name,
+                          Invocation& invocation) const {
+    if (!node_.empty()) return Failure{ExitCode::kUsage, {"--node cannot be used with node/NAME"}};
+    ASSIGN_OR_RETURN(autoscaling, autoscaler_.find(*input.snapshot, invocation.semantics));
+    ASSIGN_OR_RETURN(profile, config_.only_profile(*input.config));
+    const SnapshotCluster& cluster = keep_cluster(*input.snapshot, {});
+    const auto node = cluster.scheduled().find_node(name);
+    if (!node) {
+      std::vector<std::string_view> known;
+      for (const SnapshotNode& each : input.snapshot->nodes) known.emplace_back(each.name);
+      const std::string meant(nearest_name(name, known));
+      return Failure{
+          ExitCode::kUsage,
+          {"there is no node " + name + (meant.empty() ? "" : "; did you mean " + meant + "?")}};
+    }
+    const NodeAnswer answer = explain_node_removal(cluster, *profile, autoscaling, *node);
+    if (output_.format == "csv" || output_.format == "name") {
+      for (const std::string& doubt : answer.doubts) log_warning("not sure: " + doubt);
+    }
+    invocation.out = node_answer_report(answer, autoscaling, output_.style(invocation));
+    return ExitCode::kFine;
+  }
+
   // What somebody can be told who may read their namespace, but no node.
   Outcome explain_without_nodes(const SnapshotPod& pod, Invocation& invocation) const {
     std::string state = pod_title(pod) +
@@ -113,6 +174,7 @@ class ExplainCommand final : public Command {
   std::vector<std::string> pods_;
   InputOptions input_;
   ConfigOptions config_;
+  NodeAutoscalerOptions autoscaler_;
   OutputOptions output_;
   std::string node_;
   std::size_t top_ = 0;

@@ -4,7 +4,9 @@
 
 #include "cli/cluster_input.hpp"
 #include "cli/command.hpp"
+#include "cli/doubt_warning.hpp"
 #include "cli/log.hpp"
+#include "explain/causes.hpp"
 #include "kube/pod_request.hpp"
 #include "report/cluster_report.hpp"
 #include "report/explain_words.hpp"
@@ -12,6 +14,16 @@
 namespace tightfit::cli {
 
 namespace {
+
+// They are why a node can be more than full.
+void note_resizes(const Snapshot& snapshot) {
+  std::vector<std::string> pods;
+  for (const SnapshotPod& pod : snapshot.pods) {
+    if (pending_resize(pod) == nullptr || resize_is_infeasible(pod.pod)) continue;
+    pods.push_back(pod_title(pod) + " on " + pod.node_name);
+  }
+  if (!pods.empty()) log_note("deferred resizes count as requested: " + listed_names(pods));
+}
 
 class NodesCommand final : public Command {
  public:
@@ -54,6 +66,7 @@ class NodesCommand final : public Command {
         label_.empty() ? node_uses(snapshot, nodes.value(), invocation.semantics)
                        : pool_uses(snapshot, nodes.value(), label_, invocation.semantics);
     if (uses.empty()) log_note("no nodes found matching the selector " + selector_);
+    note_resizes(snapshot);
     const ResourceColumnChoice resources = resources_of(uses);
     if (sort_by_ != "name" && sort_by_ != "pods" && !resources.has(sort_by_)) {
       return Failure{
@@ -130,15 +143,12 @@ class CapacityCommand final : public Command {
 
     const schedule::Profile* profile = nullptr;
     CapacityListing listing;
-    std::vector<schedule::Pod> shapes;
     for (const SnapshotPod* pod : pods) {
       ASSIGN_OR_RETURN(own, config_.profile_of(*input.config, *pod));
       if (profile != nullptr && profile != own) {
         return Failure{ExitCode::kUsage, {"the pods have different profiles; choose --profile"}};
       }
       profile = own;
-      shapes.push_back(waiting_pod(*pod));
-      shapes.back().nominated_node_name.clear();
       listing.shapes.push_back(pod == &asked ? asked.name : pod_title(*pod));
     }
     SnapshotCluster& cluster = keep_cluster(*input.snapshot, pods);
@@ -149,7 +159,8 @@ class CapacityCommand final : public Command {
         listing.style.format == OutputFormat::kTable || listing.style.format == OutputFormat::kWide;
     listing.top = table && !all_ ? 10 : 0;
     for (const SnapshotPod* pod : pods) add_doubts(cluster, *pod, *profile, listing.doubts);
-    invocation.out = capacity_report(cluster, find_capacity(cluster, *profile, shapes), listing);
+    warn_of_doubts(doubt_texts(listing.doubts), output_.format);
+    invocation.out = capacity_report(cluster, find_capacity(cluster, *profile, pods), listing);
     return ExitCode::kFine;
   }
 
@@ -181,7 +192,8 @@ class CapacityCommand final : public Command {
       container.requests.set(name, quantity);
     }
     pod.scheduler_name = "default-scheduler";
-    pod.namespace_name = "default";
+    pod.namespace_name = input_.namespace_name;  // without -n no quota applies
+    container.name = "main";
     pod.pod.containers.push_back(std::move(container));
     set_requests(pod.pod, semantics, pod);
     return std::nullopt;

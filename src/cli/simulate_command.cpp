@@ -4,6 +4,7 @@
 #include "base/time.hpp"
 #include "cli/cluster_input.hpp"
 #include "cli/command.hpp"
+#include "cli/doubt_warning.hpp"
 #include "cli/log.hpp"
 #include "cli/simulate_options.hpp"
 #include "cli/time_format_option.hpp"
@@ -86,6 +87,7 @@ class SimulateCommand final : public Command {
     listing.semantics = invocation.semantics;
     listing.configuration = configuration.name;
     listing.not_considered = not_considered(scene, configuration);
+    warn_of_doubts(listing.not_considered, output_.format);
     listing.top = all_ || listing.style.format != OutputFormat::kTable ? 0 : 10;
     warn_of_unpriced(scene, prices, invocation);
     const Measurer measurer(scene, prices);

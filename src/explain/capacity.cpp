@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "core/arithmetic.hpp"
+#include "explain/kubelet.hpp"
 #include "kube/pod_request.hpp"
 #include "schedule/cycle/decide.hpp"
 #include "schedule/cycle/scheduler.hpp"
@@ -89,19 +90,38 @@ bool fill_nodes(SnapshotCluster& cluster, const schedule::Profile& profile,
 }
 
 bool place_in_turn(SnapshotCluster& cluster, const schedule::Profile& profile,
-                   const std::vector<schedule::Pod>& shapes, Guests& guests, std::size_t& stopper) {
+                   const std::vector<schedule::Pod>& shapes, std::int64_t created, Guests& guests,
+                   std::size_t& stopper) {
   schedule::Scheduler scheduler(cluster.scheduled(), profile);
   const auto nodes = static_cast<std::int64_t>(cluster.scheduled().node_count());
   const std::int64_t most = std::min(kMostPods, kMostLooks / std::max<std::int64_t>(nodes, 1));
   for (std::size_t turn = 0; guests.count() < most; turn = (turn + 1) % shapes.size()) {
-    const schedule::Decision decision = scheduler.decide(shapes[turn]);
-    if (decision.outcome != schedule::Outcome::kScheduled) {
-      stopper = turn;
-      return true;
+    stopper = turn;
+    if (guests.count() == created) return true;
+    if (!shapes[turn].node_name.empty()) {
+      const auto node = cluster.scheduled().find_node(shapes[turn].node_name);
+      if (!node || !kubelet_refusal(cluster.scheduled(), shapes[turn], profile.semantics).empty()) {
+        return true;
+      }
+      guests.add(shapes[turn], *node);
+      continue;
     }
+    const schedule::Decision decision = scheduler.decide(shapes[turn]);
+    if (decision.outcome != schedule::Outcome::kScheduled) return true;
     guests.add(shapes[turn], decision.node);
   }
   return false;
+}
+
+// How many copies the API server creates, one of each in turn, and why it refuses the next one.
+std::pair<std::int64_t, std::optional<CreationRefusal>> count_created(
+    const Snapshot& snapshot, Semantics semantics, const std::vector<const SnapshotPod*>& pods) {
+  PodCreation creation(snapshot, semantics);
+  for (std::int64_t count = 0; count < kMostPods; ++count) {
+    auto refusal = creation.create(*pods[static_cast<std::size_t>(count) % pods.size()]);
+    if (refusal) return {count, std::move(refusal)};
+  }
+  return {kMostPods, std::nullopt};
 }
 
 // The resource that is insufficient on most nodes; "" if most nodes have another reason.
@@ -121,27 +141,45 @@ std::string most_missed(const schedule::Account& account, const Guests& guests) 
 }  // namespace
 
 Capacity find_capacity(SnapshotCluster& cluster, const schedule::Profile& profile,
-                       const std::vector<schedule::Pod>& shapes) {
+                       const std::vector<const SnapshotPod*>& pods) {
+  std::vector<schedule::Pod> shapes;
+  for (const SnapshotPod* pod : pods) {
+    schedule::Pod& shape = shapes.emplace_back(waiting_pod(*pod));
+    shape.nominated_node_name.clear();
+    if (pod->pinned && !is_static(*pod)) shape.node_name = pod->node_name;
+    if (shape.namespace_name.empty()) shape.namespace_name = "default";
+  }
+  const auto [created, refusal] = count_created(cluster.snapshot(), profile.semantics, pods);
   Capacity capacity;
   Guests guests(cluster);
-  const bool alone = shapes.size() == 1 && !looks_around(profile, shapes.front()) &&
+  const bool alone = shapes.size() == 1 && !refusal && shapes.front().node_name.empty() &&
+                     !looks_around(profile, shapes.front()) &&
                      !is_unique(cluster.scheduled(), shapes.front());
-  capacity.complete = alone ? fill_nodes(cluster, profile, shapes.front(), guests)
-                            : place_in_turn(cluster, profile, shapes, guests, capacity.stopper);
+  capacity.complete =
+      alone ? fill_nodes(cluster, profile, shapes.front(), guests)
+            : place_in_turn(cluster, profile, shapes, created, guests, capacity.stopper);
   capacity.pods = guests.count();
 
   schedule::Account account;
   schedule::Memory memory;
-  schedule::decide(cluster.scheduled(), profile, shapes[capacity.stopper], memory, &account);
+  const schedule::Pod& next = shapes[capacity.stopper];
+  const bool pinned = !next.node_name.empty();
+  schedule::decide(cluster.scheduled(), pinned ? kubelet_profile(profile) : profile,
+                   pinned ? kubelet_pod(next, next.node_name) : next, memory, &account);
   for (schedule::NodeId node = 0; node < cluster.scheduled().nodes().size(); ++node) {
     capacity.nodes.push_back({node, guests.count(node), std::nullopt});
   }
   for (const schedule::RefusedNode& refused : account.refused) {
     capacity.nodes[refused.node].refusal = refused.refusal;
   }
-  if (capacity.complete) {
+  if (refusal && capacity.pods == created) {
+    capacity.creation = refusal;
+    capacity.message = refusal->message;
+  } else if (capacity.complete) {
+    capacity.rejected = pinned;
     capacity.short_of = most_missed(account, guests);
-    capacity.message = schedule::failure_text(account, cluster.scheduled().node_count());
+    capacity.message = pinned ? kubelet_refusal(cluster.scheduled(), next, profile.semantics)
+                              : schedule::failure_text(account, cluster.scheduled().node_count());
   }
   capacity.refusals = std::move(account.refusals);
   return capacity;

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "core/semantics.hpp"
+#include "explain/creation.hpp"
 #include "explain/placement.hpp"
 #include "kube/label_selector.hpp"
 #include "kube/snapshot.hpp"
@@ -33,16 +34,20 @@ struct Capacity {
   std::string message;                      // kube-scheduler's message
   std::vector<schedule::Refusal> refusals;  // each once
   bool complete = true;                     // false: there is room for more
+  // Set if the next pod never reaches kube-scheduler: `message` is not the scheduler's then.
+  std::optional<CreationRefusal> creation;
+  bool rejected = false;  // by the kubelet that its template names
 };
 
 /*
- * Puts copies of `shapes` on the cluster, one of each in turn, as kube-scheduler places them, until
+ * Puts copies of `pods` on the cluster, one of each in turn, as kube-scheduler places them, until
  * one fits nowhere. Then it removes them again. If there is one shape and it does not depend on
  * pods on other nodes, it fills node after node, which gives the same number. It stops early after
- * 200,000 copies, or fewer on many nodes. The profile must outlive the call.
+ * 200,000 copies, or fewer on many nodes. The profile must outlive the call. Quotas and LimitRanges
+ * apply, except to a pod without a namespace.
  */
 Capacity find_capacity(SnapshotCluster& cluster, const schedule::Profile& profile,
-                       const std::vector<schedule::Pod>& shapes);
+                       const std::vector<const SnapshotPod*>& pods);
 
 // How full nodes are, for each node or for each value of a label.
 

@@ -97,6 +97,17 @@ bool needs_namespaces(const schedule::Cluster& cluster, const Placement& placeme
   return false;
 }
 
+// Patch releases of 1.35 and 1.36 differ in what a namespaceSelector selects that only excludes.
+bool only_excludes_namespaces(const schedule::PodAffinity& affinity) {
+  const auto excludes = [](const schedule::PodAffinityTerm& term) {
+    return chooses_namespaces(term) && selector_problem(*term.namespace_selector).empty() &&
+           selects(*term.namespace_selector, {});
+  };
+  return std::any_of(affinity.required.begin(), affinity.required.end(), excludes) ||
+         std::any_of(affinity.preferred.begin(), affinity.preferred.end(),
+                     [&](const auto& preferred) { return excludes(preferred.term); });
+}
+
 // Whether default constraints keep pods from nodes, and not only score them.
 bool spreads_hard(const schedule::Profile& profile) {
   const auto& constraints = profile.spread.constraints;
@@ -227,6 +238,13 @@ std::vector<Doubt> find_doubts(const SnapshotCluster& cluster, const Placement& 
     doubts.push_back({DoubtKind::kPlugin, name, true});
   }
   add_extenders(placement, doubts);
+  if (profile.semantics < Semantics::k137 && enables(profile, Plugin::kInterPodAffinity) &&
+      (only_excludes_namespaces(placement.asked.pod_affinity) ||
+       only_excludes_namespaces(placement.asked.pod_anti_affinity))) {
+    doubts.push_back({DoubtKind::kPlugin,
+                      "the patch release, which decides what its namespaceSelector selects", true,
+                      true});
+  }
 
   const std::size_t nodes = cluster.scheduled().node_count();
   const KindsPresent& present = cluster.snapshot().present;

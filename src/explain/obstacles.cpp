@@ -9,7 +9,9 @@
 #include <vector>
 
 #include "base/names.hpp"
+#include "explain/causes.hpp"
 #include "explain/pod_answer.hpp"
+#include "kube/label_selector.hpp"
 #include "schedule/cycle/decide.hpp"
 #include "schedule/plugins/plugins.hpp"
 
@@ -141,6 +143,9 @@ void add_related_pod(const SnapshotCluster& cluster, const schedule::Cycle& cycl
     obstacle.domain.reset();
     if (found || is_anti) continue;
     obstacle.domain = domain_of(cycle, node, term.topology_key);
+    const auto& selector =
+        own.required[static_cast<std::size_t>(&term - terms->data())].label_selector;
+    if (selector) obstacle.cause = selector_query(*selector);
     return;
   }
 }
@@ -159,6 +164,7 @@ void add_claim_user(const SnapshotCluster& cluster, const schedule::Pod& asked,
                         std::find(pod.claims.begin(), pod.claims.end(), claim) != pod.claims.end();
       if (!uses) continue;
       obstacle.pod = &pod;
+      obstacle.cause = claim.name;
       return;
     }
   }
@@ -214,6 +220,7 @@ Obstacle particulars(SnapshotCluster& cluster, const Placement& placement, sched
       break;
   }
   obstacle.refusal = std::move(refusal);
+  name_cause(cluster, placement, node, obstacle);
   return obstacle;
 }
 

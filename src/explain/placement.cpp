@@ -6,6 +6,7 @@
 #include <numeric>
 #include <utility>
 
+#include "explain/kubelet.hpp"
 #include "schedule/cycle/decide.hpp"
 
 namespace tightfit {
@@ -79,11 +80,16 @@ Placement place(SnapshotCluster& cluster, const SnapshotPod& pod, schedule::Pod 
   placement.pod = &pod;
   placement.asked = std::move(asked);
   placement.profile = &profile;
+  if (pod.pinned && !is_static(pod) && !pod.node_name.empty()) {
+    placement.kubelet = std::make_shared<const schedule::Profile>(kubelet_profile(profile));
+    placement.profile = placement.kubelet.get();
+    placement.asked = kubelet_pod(std::move(placement.asked), pod.node_name);
+  }
   schedule::Memory memory{next_start(cluster, profile), {}};
-  placement.decision =
-      schedule::decide(cluster.scheduled(), profile, placement.asked, memory, &placement.account);
+  placement.decision = schedule::decide(cluster.scheduled(), *placement.profile, placement.asked,
+                                        memory, &placement.account);
   schedule::Account& account = placement.account;
-  if (account.feasible.size() == 1) {
+  if (account.feasible.size() == 1 && !placement.kubelet) {
     schedule::NodeScores scores =
         schedule::score_nodes(make_cycle(cluster, profile, placement.asked), account.feasible);
     account.scores = std::move(scores.plugins);

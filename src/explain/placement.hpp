@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -18,6 +19,8 @@ struct Placement {
   const SnapshotPod* pod = nullptr;
   schedule::Pod asked;  // the pod that was placed, without its node
   const schedule::Profile* profile = nullptr;
+  // Set for a pod whose template names its node: `profile` points here, and `asked` has that node.
+  std::shared_ptr<const schedule::Profile> kubelet;
   schedule::Decision decision;
   schedule::Account account;
   // Where the pod fits, the best first: the chosen node, then by score, then in the order in which

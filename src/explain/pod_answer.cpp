@@ -8,6 +8,9 @@
 
 #include "core/arithmetic.hpp"
 #include "core/balanced_allocation.hpp"
+#include "explain/causes.hpp"
+#include "explain/kubelet.hpp"
+#include "schedule/cycle/scheduler.hpp"
 #include "schedule/plugins/resource_columns.hpp"
 
 namespace tightfit {
@@ -92,6 +95,14 @@ PodAnswer explain_pod(SnapshotCluster& cluster, const SnapshotPod& pod,
   answer.placement = place(cluster, pod, waiting_pod(pod), profile);
   const Placement& placement = answer.placement;
   answer.doubts = find_doubts(cluster, placement);
+  if (is_to_be_created(pod))
+    answer.creation = PodCreation(cluster.snapshot(), profile.semantics).create(pod);
+  if (placement.kubelet) {
+    answer.rejection = kubelet_refusal(cluster.scheduled(), pod, profile.semantics);
+    choose_rival(cluster, rival, answer);
+    return answer;
+  }
+  find_missing_keys(cluster, answer);
   if (placement.placed()) look_at_rest(cluster, answer.placement);
   answer.refused = refused_nodes(cluster, placement);
 
@@ -115,7 +126,8 @@ PodAnswer explain_pod(SnapshotCluster& cluster, const SnapshotPod& pod,
   }
   answer.influence = find_fit_influence(placement);
   if (!placement.placed()) {
-    find_preemption(cluster, answer);
+    // It would read as if the resize preempted them.
+    if (pending_resize(pod) == nullptr) find_preemption(cluster, answer);
     answer.oversize = find_oversize(cluster, placement);
     if (!answer.victims && pod.state == PodState::kPending) {
       answer.departure = find_departure(cluster, placement);
@@ -230,20 +242,18 @@ std::optional<Departure> find_departure(SnapshotCluster& cluster, const Placemen
 }
 
 std::size_t count_competitors(SnapshotCluster& cluster, const Placement& placement) {
-  constexpr std::size_t kMostTried = 20;
   schedule::Cluster& scheduled = cluster.scheduled();
   std::vector<schedule::PodId> placed;
-  std::size_t tried = 0;
+  schedule::Scheduler scheduler(scheduled, *placement.profile);
   for (const SnapshotPod& other : cluster.snapshot().pods) {
     const bool competes = other.state == PodState::kPending && &other != placement.pod &&
                           !other.gated && !other.terminating && other.nominated_node_name.empty() &&
                           other.scheduler_name == placement.asked.scheduler_name &&
                           other.priority >= placement.asked.priority;
     if (!competes) continue;
-    if (++tried > kMostTried) break;
-    const Placement first = place(cluster, other, other, *placement.profile);
-    if (!first.placed()) continue;
-    placed.push_back(scheduled.add_pod(other, first.decision.node));
+    const schedule::Decision first = scheduler.decide(other);
+    if (first.outcome != schedule::Outcome::kScheduled) continue;
+    placed.push_back(scheduled.add_pod(other, first.node));
   }
   const bool is_full =
       !placed.empty() &&

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/node_score.hpp"
+#include "explain/creation.hpp"
 #include "explain/placement.hpp"
 #include "schedule/cycle/decide.hpp"
 #include "schedule/plugins/plugins.hpp"
@@ -108,6 +109,9 @@ struct Obstacle {
     std::int64_t max = 0;  // maxSkew
   };
   std::optional<Skew> skew;
+  // For the other reasons: the claim, label or feature at fault. For pod affinity: the selector.
+  std::string cause;
+  std::string change;  // what would lift this obstacle, as a sentence
 };
 
 // Nodes that are refused for the same reason, and for the same taint.
@@ -205,6 +209,12 @@ std::optional<Remedy> find_remedy(SnapshotCluster& cluster, const Placement& pla
 struct PodAnswer {
   Placement placement;
   std::vector<Doubt> doubts;  // what may make kube-scheduler decide differently
+
+  std::optional<CreationRefusal> creation;  // set if the pod would not be created at all
+  std::string rejection;  // by the kubelet, of a pod whose template names its node
+  // Topology keys of its preferences and anti-affinity that no node has.
+  std::vector<std::string> missing_spread_keys;
+  std::vector<std::string> missing_affinity_keys;
 
   std::vector<RefusedNodes> refused;
 

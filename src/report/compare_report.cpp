@@ -3,6 +3,8 @@
 #include <string_view>
 #include <utility>
 
+#include "base/text.hpp"
+#include "report/cause_words.hpp"
 #include "report/cluster_report.hpp"
 #include "report/explain_words.hpp"
 
@@ -220,7 +222,10 @@ std::string comparison_report(const Measurer& measurer, const Comparison& compar
   const std::vector<ComparedConfiguration>& all = comparison.configurations;
   std::string text;
   for (std::string& sentence : comparison_verdicts(measurer, comparison)) {
-    if (text.empty()) sentence += not_considered_text(listing.not_considered);
+    if (text.empty()) {
+      sentence = group_caveat(listing.not_considered) + sentence +
+                 not_considered_text(listing.not_considered);
+    }
     text += wrapped("", sentence, style.width);
   }
   std::vector<MeasureColumn> columns = {{"NOW", comparison.now, {}, {}}};
@@ -230,7 +235,7 @@ std::string comparison_report(const Measurer& measurer, const Comparison& compar
   text += (text.empty() ? "" : "\n") + measure_table(measurer.measures(), columns, style);
   for (const ComparedConfiguration& compared : all) {
     const std::string waiting = refused_table(measurer.scene(), compared.first.refused, style);
-    if (!waiting.empty()) text += "\n" + compared.name + ":\n" + waiting;
+    if (!waiting.empty()) text += "\n" + visible_text(compared.name) + ":\n" + waiting;
   }
   return text;
 }

@@ -12,6 +12,7 @@
 #include "report/cluster_report.hpp"
 #include "report/document_text.hpp"
 #include "report/explain_words.hpp"
+#include "report/scale_down_report.hpp"
 #include "report/table.hpp"
 
 namespace tightfit {
@@ -199,6 +200,9 @@ std::string drain_document(const Scene& scene, const DrainPlan& plan, const Drai
     item["warnings"] = holds_json(one.warnings);
     document["nodes"].push_back(std::move(item));
   }
+  if (listing.scale_down) {
+    document["nodeAutoscaling"] = scale_down_json(*listing.scale_down, listing.prices);
+  }
   return document_text(document, listing.style.format);
 }
 
@@ -330,7 +334,9 @@ std::string drain_report(const Scene& scene, const DrainPlan& plan, const DrainL
     case OutputFormat::kWide:
       break;
   }
-  return drain_tables(scene, plan, listing);
+  return drain_tables(scene, plan, listing) +
+         (listing.scale_down ? scale_down_text(*listing.scale_down, listing.prices, listing.style)
+                             : "");
 }
 
 }  // namespace tightfit

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "core/semantics.hpp"
 #include "report/table.hpp"
 #include "simulate/drain.hpp"
+#include "simulate/scale_down.hpp"
 
 namespace tightfit {
 
@@ -16,6 +18,7 @@ struct DrainListing {
   std::vector<std::string> not_considered;
   Prices prices;
   DrainRules rules;
+  std::optional<ScaleDownAnswer> scale_down;  // what the node autoscaler would do by itself
 };
 
 // What to know before carrying out the plan, one line each.

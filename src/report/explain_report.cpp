@@ -14,6 +14,7 @@
 #include "explain/status_message.hpp"
 #include "kube/pod_request.hpp"
 #include "report/amount_text.hpp"
+#include "report/cause_words.hpp"
 #include "report/cluster_report.hpp"
 #include "report/deprecated_members.hpp"
 #include "report/explain_words.hpp"
@@ -39,13 +40,15 @@ class TextAnswer {
         names_(cluster.snapshot()) {}
 
   std::string text() {
-    say(headline(cluster_, answer_, names_));
+    say(headline(cluster_, answer_));
+    if (answer_.creation) say(answer_.creation->change);
     compare_message();
     if (const std::string claim = claim_text(cluster_, answer_.placement); !claim.empty()) {
       say(claim);
     }
     if (answer_.oversize) say(oversize_text(*answer_.oversize));
     if (answer_.remedy) say_remedy(remedy_text(cluster_, *answer_.remedy));
+    for (const std::string& note : missing_key_texts(answer_)) say(note);
     note_tie();
     compare_nodes();
     add_arithmetic();
@@ -53,18 +56,23 @@ class TextAnswer {
     list_refused();
     list_obstacles();
     list_holders();
+    list_changes();
     if (answer_.influence && (answer_.influence->outvoted || wide())) {
       say_influence(*answer_.influence);
     }
     name_missing();
-    const bool compared = answer_.rival || answer_.refused_rival || !answer_.refused.empty();
-    if (compared && !names_.legend().empty()) out_ += "\n" + names_.legend();
+    if (shortened_ && !names_.legend().empty()) out_ += "\n" + names_.legend();
     return std::move(out_);
   }
 
  private:
   bool wide() const { return style_.format == OutputFormat::kWide; }
-  std::string name(schedule::NodeId node) const { return names_.shown(cluster_.node(node).name); }
+  std::string name(schedule::NodeId node) const { return cluster_.node(node).name; }
+  // For tables only: in a sentence, a short name such as 001 reads as a number.
+  std::string shortened(const std::string& node) {
+    shortened_ = true;
+    return names_.shown(node);
+  }
   std::string ranked(std::size_t rank) const { return name(answer_.placement.node(rank)); }
 
   void say(const std::string& sentence) { out_ += wrapped("", sentence, style_.width); }
@@ -119,8 +127,8 @@ class TextAnswer {
     if (!answer_.rival) return;
     Table table({{"PLUGIN"},
                  {"WEIGHT", true},
-                 {ranked(0), true},
-                 {ranked(*answer_.rival), true},
+                 {names_.shown(ranked(0)), true},
+                 {names_.shown(ranked(*answer_.rival)), true},
                  {"LEAD", true}});
     std::size_t alike = 0;
     for (const PluginDuel& duel : answer_.duels) {
@@ -136,6 +144,7 @@ class TextAnswer {
                  {lead, duel.lead() < 0 ? CellStyle::kBad : CellStyle::kGood}});
     }
     if (table.empty()) return;
+    shortened_ = true;
     begin();
     out_ += table.text(style_);
     if (alike > 0) {
@@ -178,7 +187,7 @@ class TextAnswer {
     std::vector<std::size_t> ranks = {0};
     if (answer_.rival) ranks.push_back(*answer_.rival);
     std::vector<std::string> names;
-    for (const std::size_t rank : ranks) names.push_back(ranked(rank));
+    for (const std::size_t rank : ranks) names.push_back(shortened(ranked(rank)));
     name_rule();
     if (groups_ > 0) {
       add_fit_groups();
@@ -277,7 +286,7 @@ class TextAnswer {
           wide() ? obstacle_text(group.example, style_.format) : short_obstacle_text(group.example);
       table.add({{std::to_string(group.nodes.size())},
                  {short_reasons_text(group.refusal)},
-                 {name(group.nodes.front()) + (detail.empty() ? "" : ": " + detail)}});
+                 {shortened(name(group.nodes.front())) + (detail.empty() ? "" : ": " + detail)}});
     }
     out_ += table.text(style_);
     if (answer_.refused.size() > shown) {
@@ -298,6 +307,27 @@ class TextAnswer {
                           (detail.empty() ? reasons_text(obstacle.refusal) : detail),
                       style_.width);
     }
+  }
+
+  // Unlike a remedy, these were not tried: a node may have another obstacle behind this one.
+  void list_changes() {
+    if (answer_.remedy || answer_.departure || answer_.victims) return;
+    std::vector<std::string> changes;
+    const auto add = [&](const std::string& text) {
+      if (!text.empty() && std::count(changes.begin(), changes.end(), text) == 0) {
+        changes.push_back(text);
+      }
+    };
+    if (answer_.refused_rival && !answer_.rival) {
+      for (const Obstacle& obstacle : answer_.obstacles) add(obstacle.change);
+    } else if (!answer_.placement.placed()) {
+      const std::size_t shown =
+          std::min(wide() ? kReasonsShownWide : kReasonsShown, answer_.refused.size());
+      for (std::size_t i = 0; i < shown; ++i) add(answer_.refused[i].example.change);
+    }
+    if (changes.empty()) return;
+    out_ += "\nWhat to change:\n";
+    for (const std::string& change : changes) out_ += wrapped("- ", change, style_.width);
   }
 
   void list_holders() {
@@ -363,6 +393,7 @@ class TextAnswer {
   const OutputStyle& style_;
   std::size_t groups_;
   NodeNames names_;
+  bool shortened_ = false;
   std::string out_;
 };
 
@@ -377,7 +408,7 @@ std::string explain_report(const SnapshotCluster& cluster, const PodAnswer& answ
     case OutputFormat::kCsv:
       return explain_csv(cluster, answer, style);
     case OutputFormat::kName:
-      return answer.placement.placed()
+      return answer.placement.placed() && !answer.creation
                  ? "node/" + visible_text(cluster.node(answer.placement.decision.node).name) + "\n"
                  : "";
     case OutputFormat::kTable:
@@ -445,6 +476,26 @@ Json outvoted_json(const SnapshotCluster& cluster, const PodAnswer& answer) {
   return json;
 }
 
+// The members are absent where they have nothing to say.
+void add_causes(const SnapshotCluster& cluster, const PodAnswer& answer, Json& document) {
+  const SnapshotPod& pod = *answer.placement.pod;
+  if (answer.creation) document["notCreated"] = creation_json(*answer.creation);
+  if (pod.gated) document["schedulingGates"] = pod.gates;
+  for (const std::string& note : missing_key_texts(answer)) document["notes"].push_back(note);
+  const auto add = [&](const Obstacle& obstacle, schedule::NodeId node) {
+    const std::string detail = obstacle_text(obstacle, OutputFormat::kWide);
+    document["causes"].push_back(
+        {{"node", cluster.node(node).name},
+         {"plugin", schedule::plugin_name(obstacle.refusal.plugin)},
+         {"message", detail.empty() ? reasons_text(obstacle.refusal) : detail},
+         {"change", obstacle.change.empty() ? Json() : Json(obstacle.change)}});
+  };
+  for (const Obstacle& obstacle : answer.obstacles) add(obstacle, *answer.refused_rival);
+  for (const RefusedNodes& group : answer.refused) {
+    if (group.nodes.front() != answer.refused_rival) add(group.example, group.nodes.front());
+  }
+}
+
 Json holders_json(const SnapshotCluster& cluster, const Holders& holders) {
   Json json;
   json["node"] = cluster.node(holders.node).name;
@@ -471,13 +522,13 @@ std::string explain_document(const SnapshotCluster& cluster, const PodAnswer& an
   document["answer"] = headline(cluster, answer);
   document["pod"] = pod_json(*placement.pod);
   document["profile"] = profile_json(placement);
-  document["node"] = placement.placed() ? Json(cluster.node(placement.decision.node).name) : Json();
+  document["node"] = placement.placed() && !answer.creation
+                         ? Json(cluster.node(placement.decision.node).name)
+                         : Json();
   document["certain"] = answer.doubts.empty();
-  document["notConsidered"] = Json::array();
-  for (const Doubt& doubt : answer.doubts) {
-    if (doubt.kind != DoubtKind::kSampling) document["notConsidered"].push_back(doubt.text());
-  }
-  const std::string message = failure_message(cluster, placement);
+  document["notConsidered"] = doubt_texts(answer.doubts);
+  std::string message = placement.kubelet ? answer.rejection : failure_message(cluster, placement);
+  if (answer.creation) message = answer.creation->message;
   document["message"] = message.empty() ? Json() : Json(message);
   const std::string_view status = schedule_message(*placement.pod);
   document["statusMessage"] = status.empty() ? Json() : Json(status);
@@ -506,6 +557,7 @@ std::string explain_document(const SnapshotCluster& cluster, const PodAnswer& an
     }
   }
   document["change"] = answer.remedy ? Json(remedy_text(cluster, *answer.remedy)) : Json();
+  add_causes(cluster, answer, document);
   if (fit_ranking != nullptr) add_deprecated_members(cluster, placement, *fit_ranking, document);
   return document_text(document, format);
 }

@@ -9,6 +9,7 @@
 #include "core/policy.hpp"
 #include "explain/status_message.hpp"
 #include "report/amount_text.hpp"
+#include "report/cause_words.hpp"
 
 namespace tightfit {
 namespace {
@@ -55,8 +56,7 @@ std::string taint_text(const schedule::Taint& taint) {
 }
 
 // Why this node was chosen: the text after its name.
-std::string choice_text(const SnapshotCluster& cluster, const PodAnswer& answer,
-                        const NodeNames& names) {
+std::string choice_text(const SnapshotCluster& cluster, const PodAnswer& answer) {
   const Placement& placement = answer.placement;
   if (placement.account.nominated && !placement.account.nominated->refusal) {
     return ", which its status names (nominatedNodeName)";
@@ -69,7 +69,7 @@ std::string choice_text(const SnapshotCluster& cluster, const PodAnswer& answer,
   if (placement.tied > 1 && answer.rival.value_or(0) < placement.tied) {
     const std::size_t others = placement.tied - 1;
     return " or to " +
-           (others == 1 ? names.shown(node_name(cluster, placement.node(1))) + ", which scores"
+           (others == 1 ? node_name(cluster, placement.node(1)) + ", which scores"
                         : "one of " + std::to_string(others) + " more nodes, which score") +
            " the same: " + counted(total, "point");
   }
@@ -77,8 +77,7 @@ std::string choice_text(const SnapshotCluster& cluster, const PodAnswer& answer,
   const std::int64_t lead = total - *placement.total(rival);
   // Another node can have more points only if kube-scheduler does not try all nodes.
   return ": " + counted(total, "point") + ", " + std::to_string(std::abs(lead)) +
-         (lead < 0 ? " fewer than " : " more than ") +
-         names.shown(node_name(cluster, placement.node(rival)));
+         (lead < 0 ? " fewer than " : " more than ") + node_name(cluster, placement.node(rival));
 }
 
 std::string sampling_sentence(const SnapshotCluster& cluster, const PodAnswer& answer) {
@@ -139,13 +138,17 @@ std::string nowhere_text(const SnapshotCluster& cluster, const PodAnswer& answer
 }
 
 // What would happen to the pod, as the end of a sentence.
-std::string outcome_text(const SnapshotCluster& cluster, const PodAnswer& answer,
-                         const NodeNames& names) {
+std::string outcome_text(const SnapshotCluster& cluster, const PodAnswer& answer) {
   const Placement& placement = answer.placement;
+  if (placement.kubelet) {
+    return "bypass kube-scheduler and go to " + placement.pod->node_name + " (spec.nodeName)" +
+           (answer.rejection.empty() ? "." : ", but " + answer.rejection + ".") +
+           doubts_sentence(answer.doubts);
+  }
   if (!placement.placed()) return "fit " + nowhere_text(cluster, answer);
   const std::string& node = node_name(cluster, placement.decision.node);
   const bool stays = placement.pod->state == PodState::kBound && placement.pod->node_name == node;
-  return (stays ? "go there again" : "go to " + node) + choice_text(cluster, answer, names) + "." +
+  return (stays ? "go there again" : "go to " + node) + choice_text(cluster, answer) + "." +
          competitors_sentence(answer) + doubts_sentence(answer.doubts) +
          sampling_sentence(cluster, answer);
 }
@@ -204,8 +207,9 @@ std::string_view unconsidered_reason(const PodAnswer& answer) {
   return claim_message(schedule_message(pod));
 }
 
-std::string headline(const SnapshotCluster& cluster, const PodAnswer& answer,
-                     const NodeNames& names) {
+namespace {
+
+std::string pod_verdict(const SnapshotCluster& cluster, const PodAnswer& answer) {
   const Placement& placement = answer.placement;
   const SnapshotPod& pod = *placement.pod;
   std::string title = pod_title(pod);
@@ -214,9 +218,19 @@ std::string headline(const SnapshotCluster& cluster, const PodAnswer& answer,
            " runs it, and kube-scheduler never places it.";
   }
   const std::string would = answer.doubts.empty() ? "would " : "may ";
-  const std::string outcome = outcome_text(cluster, answer, names);
+  const std::string outcome = outcome_text(cluster, answer);
+  if (answer.creation) {
+    return (pod.state == PodState::kTemplate ? "A new pod of " : "") + title +
+           " would not be created: " + answer.creation->message + ". Otherwise it " + would +
+           outcome;
+  }
+  if (const std::string resize = resize_text(pod); !resize.empty()) {
+    return title + " is on " + pod.node_name + ". " + resize + " As a new pod of that size it " +
+           would + outcome;
+  }
   std::string text;
-  if (answer.refused_rival && !answer.rival) {  // the user asked about that node
+  if (answer.refused_rival && !answer.rival &&
+      !placement.kubelet) {  // the user asked about that node
     text = (pod.state == PodState::kTemplate ? "A pod of " : "") + title + " cannot go to " +
            node_name(cluster, *answer.refused_rival) + ": " + obstacles_text(answer.obstacles) +
            ". ";
@@ -226,6 +240,11 @@ std::string headline(const SnapshotCluster& cluster, const PodAnswer& answer,
     case PodState::kTerminal:
       return text + title + " has finished. If it were created again, it " + would + outcome;
     case PodState::kTemplate:
+      if (!pod.gates.empty() && text.empty()) {
+        return "A pod of " + title +
+               " would wait for its schedulingGates to be removed: " + listed_names(pod.gates) +
+               ". Without them it " + would + outcome;
+      }
       if (is_daemon(pod) && placement.placed()) {
         return text + (text.empty() ? title : "The DaemonSet") +
                " has a pod on each node that takes it: " + std::to_string(answer.fitting()) +
@@ -235,7 +254,8 @@ std::string headline(const SnapshotCluster& cluster, const PodAnswer& answer,
       return text + (text.empty() ? "A pod of " : "") + title + " " + would + outcome;
     case PodState::kPending:
       if (pod.gated) {
-        return text + title + " waits for its schedulingGates to be removed. Without them it " +
+        return text + title + " waits for its schedulingGates to be removed" +
+               (pod.gates.empty() ? "" : ": " + listed_names(pod.gates)) + ". Without them it " +
                would + outcome;
       }
       if (pod.terminating) {
@@ -256,6 +276,12 @@ std::string headline(const SnapshotCluster& cluster, const PodAnswer& answer,
       break;
   }
   return text + title + " is on " + pod.node_name + ". Placed now, it " + would + outcome;
+}
+
+}  // namespace
+
+std::string headline(const SnapshotCluster& cluster, const PodAnswer& answer) {
+  return group_caveat(doubt_texts(answer.doubts)) + pod_verdict(cluster, answer);
 }
 
 std::string failure_message(const SnapshotCluster& cluster, const Placement& placement) {
@@ -341,15 +367,16 @@ std::string relation_text(const Obstacle& obstacle) {
            ", maxSkew " + std::to_string(skew.max);
   }
   if (reason == schedule::Reason::kPodAffinity && obstacle.domain) {
-    return "no pod that it wants in " + domain();
+    return "no pod " + (obstacle.cause.empty() ? "that it wants" : "with " + obstacle.cause) +
+           " in " + domain();
   }
-  if (obstacle.pod == nullptr) return "";
+  if (obstacle.pod == nullptr) return obstacle.cause;
   const std::string pod = pod_title(*obstacle.pod);
   if (reason == schedule::Reason::kExistingPodsAntiAffinity) {
     return pod + " keeps it out of " + domain();
   }
   if (reason == schedule::Reason::kPodAntiAffinity) return pod + " is in " + domain();
-  return pod + " uses the claim" +
+  return pod + " uses the claim " + obstacle.cause +
          (obstacle.pod->node_name.empty() ? "" : " on " + obstacle.pod->node_name);
 }
 

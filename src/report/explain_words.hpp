@@ -28,10 +28,8 @@ std::string pods_text(const PodChoice& pods);
 std::string shape_text(const std::vector<UtilizationShapePoint>& shape);
 
 // The whole answer in one line: the chosen node and its lead, or why the pod fits nowhere, in
-// kube-scheduler's words; and what was not considered. `names` shortens the names of all nodes
-// except the chosen one.
-std::string headline(const SnapshotCluster& cluster, const PodAnswer& answer,
-                     const NodeNames& names = {});
+// kube-scheduler's words; and what was not considered.
+std::string headline(const SnapshotCluster& cluster, const PodAnswer& answer);
 
 // Why a pod waits by its status, if that is about something that is not considered here; ""
 // otherwise.

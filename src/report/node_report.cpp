@@ -8,6 +8,7 @@
 #include "explain/capacity.hpp"
 #include "kube/resource_list.hpp"
 #include "report/amount_text.hpp"
+#include "report/cause_words.hpp"
 #include "report/cluster_report.hpp"
 #include "report/document_text.hpp"
 #include "report/explain_words.hpp"
@@ -275,6 +276,11 @@ std::string count_sentence(const Capacity& capacity, const std::vector<std::stri
 
 std::string stop_sentence(const Capacity& capacity, const std::vector<std::string>& shapes) {
   if (!capacity.complete) return "The search stopped there.";
+  const std::string next = "The next " + (shapes.size() == 1 ? "one" : shapes[capacity.stopper]);
+  if (capacity.creation) {
+    return next + " would not be created: " + capacity.message + ". " + capacity.creation->change;
+  }
+  if (capacity.rejected) return next + " has spec.nodeName, and " + capacity.message + ".";
   return (shapes.size() == 1
               ? "kube-scheduler's message for the next one: "
               : "kube-scheduler's message for the next " + shapes[capacity.stopper] + ": ") +
@@ -291,6 +297,7 @@ std::string capacity_document(const Capacity& capacity, const CapacityListing& l
   document["stopper"] = capacity.complete ? Json(listing.shapes[capacity.stopper]) : Json();
   document["shortOf"] = capacity.short_of.empty() ? Json() : Json(capacity.short_of);
   document["message"] = capacity.complete ? Json(capacity.message) : Json();
+  if (capacity.creation) document["notCreated"] = creation_json(*capacity.creation);
   document["notConsidered"] = Json::array();
   for (const Doubt& doubt : listing.doubts) document["notConsidered"].push_back(doubt.text());
   document["label"] = listing.pool_label.empty() ? Json() : Json(listing.pool_label);
@@ -342,7 +349,8 @@ std::string capacity_report(const SnapshotCluster& cluster, const Capacity& capa
   }
   if (format == OutputFormat::kCsv) return table.text(listing.style);
   const int width = listing.style.width;
-  std::string first = count_sentence(capacity, listing.shapes, listing.doubts);
+  std::string first = group_caveat(doubt_texts(listing.doubts)) +
+                      count_sentence(capacity, listing.shapes, listing.doubts);
   const std::string doubts = doubts_text(listing.doubts);
   if (!doubts.empty()) first += " Not considered: " + doubts + ".";
   std::string text = wrapped("", first, width) +

@@ -11,6 +11,7 @@
 #include "core/policy.hpp"
 #include "hpa/autoscaler_model.hpp"
 #include "kube/resource_list.hpp"
+#include "report/cause_words.hpp"
 #include "report/cluster_report.hpp"
 #include "report/document_text.hpp"
 #include "report/explain_words.hpp"
@@ -209,7 +210,8 @@ std::string simulation_headline(const Measurer& measurer, const Comparison& comp
   text += preempted == 0 ? "."
                          : ", and " + counted(static_cast<std::int64_t>(preempted), "pod") +
                                " would be preempted.";
-  return text + not_considered_text(not_considered) + " " + std::to_string(then[used]) + " of " +
+  return group_caveat(not_considered) + text + not_considered_text(not_considered) + " " +
+         std::to_string(then[used]) + " of " +
          counted(static_cast<std::int64_t>(measurer.scene().node_count()), "node") +
          " would be used, " + std::to_string(now[used]) +
          (now[used] == 1 ? " is now." : " are now.");
@@ -319,7 +321,7 @@ std::string headline(const Measurer& measurer, const Timeline& timeline,
                      " of " +
                      counted(static_cast<std::int64_t>(measurer.scene().node_count()), "node") +
                      " would be used within " + hpa::span_text(span) + ".";
-  text += not_considered_text(not_considered);
+  text = group_caveat(not_considered) + text + not_considered_text(not_considered);
   std::int64_t longest = 0;
   std::set<std::size_t> waiting;
   for (const Wait& wait : timeline.waits) {

@@ -38,8 +38,18 @@ Measurer::Measurer(const Scene& scene, const Prices& prices)
 
   const schedule::PodFacts& facts = scene.cluster().facts();
   resources_ = {schedule::kMilliCpu, schedule::kMemory};
-  for (schedule::ResourceId id = schedule::kCommonResources; id < facts.resource_count(); ++id) {
-    if (scene.mix().total(id) > 0) resources_.push_back(id);
+  std::vector<bool> is_requested(facts.resource_count());
+  const auto mark = [&](std::uint32_t load) {
+    for (const schedule::Amount& amount : facts.load(load).requested) {
+      if (amount.amount > 0) is_requested[amount.resource] = true;
+    }
+  };
+  for (const ScenePod& pod : scene.pods()) mark(pod.load);
+  for (const schedule::PodState& pod : scene.cluster().pods()) {
+    if (pod.node != kNoNode) mark(pod.load);
+  }
+  for (schedule::ResourceId id = schedule::kMemory + 1; id < facts.resource_count(); ++id) {
+    if (is_requested[id]) resources_.push_back(id);
   }
   std::sort(resources_.begin() + 2, resources_.end(),
             [&](schedule::ResourceId a, schedule::ResourceId b) {

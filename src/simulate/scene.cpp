@@ -3,12 +3,14 @@
 
 #include <algorithm>
 #include <limits>
+#include <map>
 #include <memory>
 #include <string>
 #include <string_view>
 #include <unordered_map>
 #include <utility>
 
+#include "explain/causes.hpp"
 #include "explain/find_pods.hpp"
 #include "explain/placement.hpp"
 #include "schedule/cycle/decide.hpp"
@@ -155,6 +157,7 @@ void Scene::add_traced(const Trace& trace) {
 // Source: ReplaceDaemonSetPodNodeNameNodeAffinity of pkg/controller/daemon/util.
 void Scene::add_daemons(const SnapshotPod& pod) {
   for (const schedule::NodeId node : open_nodes(cluster_, pod)) {
+    if (pod.pinned && cluster_.node(node).name != pod.node_name) continue;
     schedule::NodeSelectorTerm own;
     own.match_fields = {{"metadata.name",
                          schedule::SelectorOperator::kIn,
@@ -199,10 +202,15 @@ std::vector<Controlled> controlled_pods(const Snapshot& snapshot) {
     if (is_new) all.push_back({&pod, 0});
     ++all[place->second].pods;
   }
-  std::stable_sort(all.begin(), all.end(),
-                   [](const Controlled& a, const Controlled& b) { return a.pods > b.pods; });
-  if (all.size() > PodMix::kMostKinds) all.resize(PodMix::kMostKinds);
   return all;
+}
+
+// Equal for pods with the same tolerations, selector and required affinity, and for few others.
+std::string node_rules_key(const schedule::Pod& pod) {
+  std::string key = pod.node_affinity.required ? node_terms_text(*pod.node_affinity.required) : "";
+  for (const schedule::Label& label : pod.node_selector) key.append(label.key).append(label.value);
+  for (const schedule::Toleration& each : pod.tolerations) key.append(each.key).append(each.value);
+  return key;
 }
 
 }  // namespace
@@ -227,19 +235,34 @@ std::vector<schedule::NodeId> open_nodes(SnapshotCluster& cluster, const schedul
   return nodes;
 }
 
-PodMix::PodMix(SnapshotCluster& cluster) : allowed_(cluster.scheduled().nodes().size()) {
-  std::vector<std::pair<schedule::Pod, std::vector<schedule::NodeId>>> known;
+PodMix::PodMix(SnapshotCluster& cluster) : open_(cluster.scheduled().nodes().size()) {
+  // Thousands of workloads share a few rules and sizes, and measuring takes time for each kind.
+  std::unordered_map<std::string, std::vector<std::pair<const SnapshotPod*, std::size_t>>> rules;
+  std::map<std::vector<std::int64_t>, std::size_t> places;  // in kinds_
   for (const Controlled& controlled : controlled_pods(cluster.snapshot())) {
-    const schedule::Pod pod = waiting_pod(*controlled.first);
+    const SnapshotPod& pod = *controlled.first;
+    auto& known = rules[node_rules_key(pod)];
     auto open = std::find_if(known.begin(), known.end(), [&](const auto& other) {
-      return other.first.tolerations == pod.tolerations &&
-             other.first.node_selector == pod.node_selector &&
-             other.first.node_affinity == pod.node_affinity;
+      return other.first->tolerations == pod.tolerations &&
+             other.first->node_selector == pod.node_selector &&
+             other.first->node_affinity.required == pod.node_affinity.required;
     });
-    if (open == known.end()) open = known.insert(open, {pod, open_nodes(cluster, pod)});
-    const std::uint64_t bit = std::uint64_t{1} << kinds_.size();
-    for (const schedule::NodeId node : open->second) allowed_[node] |= bit;
-    kinds_.push_back({controlled.pods, cluster.scheduled().facts().amounts_of(pod.filter_request)});
+    if (open == known.end()) {
+      open = known.insert(open, {&pod, allowed_.size()});
+      std::vector<bool>& allowed = allowed_.emplace_back(open_.size());
+      for (const schedule::NodeId node : open_nodes(cluster, waiting_pod(pod))) {
+        allowed[node] = open_[node] = true;
+      }
+    }
+    PodKind kind{0, cluster.scheduled().facts().amounts_of(pod.filter_request), open->second};
+    std::vector<std::int64_t> key = {static_cast<std::int64_t>(kind.nodes)};
+    for (const schedule::Amount& request : kind.requests) {
+      key.push_back(request.resource);
+      key.push_back(request.amount);
+    }
+    const auto [place, is_new] = places.try_emplace(std::move(key), kinds_.size());
+    if (is_new) kinds_.push_back(std::move(kind));
+    kinds_[place->second].pods += controlled.pods;
   }
 }
 

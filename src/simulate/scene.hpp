@@ -13,34 +13,33 @@
 
 namespace tightfit {
 
-// Pods of one controller.
+// Pods that request the same and may go to the same nodes.
 struct PodKind {
   std::int64_t pods = 0;
   std::vector<schedule::Amount> requests;
+  std::size_t nodes = 0;  // the number of that set of nodes in PodMix
 };
 
 // The kinds of pods in a cluster, running and waiting. They show how much of the free capacity is
 // useful. Pods that belong to their node do not count.
 class PodMix {
  public:
-  // If there are more kinds, the least frequent ones are left out.
-  static constexpr std::size_t kMostKinds = 64;
-
   explicit PodMix(SnapshotCluster& cluster);
 
   const std::vector<PodKind>& kinds() const { return kinds_; }
   // Whether taints, selectors and affinity let a pod of the kind go to the node.
   bool allows(std::size_t kind, schedule::NodeId node) const {
-    return (allowed_[node] >> kind & 1) != 0;
+    return allowed_[kinds_[kind].nodes][node];
   }
   // Whether a pod of any kind may go there.
-  bool is_open(schedule::NodeId node) const { return allowed_[node] != 0; }
+  bool is_open(schedule::NodeId node) const { return open_[node]; }
   // The total of one resource over all kinds.
   std::int64_t total(schedule::ResourceId resource) const;
 
  private:
-  std::vector<PodKind> kinds_;          // the most frequent first
-  std::vector<std::uint64_t> allowed_;  // by node: a bit for each kind
+  std::vector<PodKind> kinds_;
+  std::vector<std::vector<bool>> allowed_;  // by PodKind::nodes, then by node
+  std::vector<bool> open_;                  // by node
 };
 
 // The nodes that taints, selectors and affinity allow for the pod.

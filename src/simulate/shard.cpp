@@ -48,6 +48,18 @@ std::string comparison_key(const Measurer& measurer,
   return key + ", fingerprint " + std::to_string(fingerprint);
 }
 
+// The key without the measures after the first `kept`, which depend on the mix of pods. Some stored
+// parts have measured those for the 64 largest workloads only.
+std::string key_without_mix(const std::string& key, std::size_t kept) {
+  const std::size_t values = key.rfind(", largestPod.memory, ");
+  const std::size_t last = key.rfind(", fingerprint ");
+  if (values == key.npos || last == key.npos || last < values) return key;
+  std::size_t end = values;
+  for (std::size_t i = 0; i <= kept && end < last; ++i) end = key.find(',', end + 1);
+  return key.substr(0, key.rfind(", requested.memory, ")) + key.substr(values, end - values) +
+         key.substr(last);
+}
+
 std::vector<std::int64_t> numbers_of(const Value* list) {
   std::vector<std::int64_t> numbers;
   if (list == nullptr) return numbers;
@@ -104,7 +116,8 @@ std::size_t object_end(std::string_view json, std::size_t begin) {
 
 // Adds the part that goes from `begin` to the end of the text.
 Status add_part(std::string_view text, std::size_t begin, const std::string& key,
-                std::size_t measures, KnownRuns& known) {
+                const Measurer& measurer, const std::vector<Configuration>& configurations,
+                KnownRuns& known) {
   const Document document = read_json(text.substr(begin), {text.size(), text.size()});
   const auto fail = [&](std::size_t offset, std::string message) {
     const TextPosition position = TextLines(text).position(begin + offset);
@@ -122,7 +135,9 @@ Status add_part(std::string_view text, std::size_t begin, const std::string& key
   if (kind == nullptr || kind->text != kKind || comparison == nullptr || runs == nullptr) {
     return fail(0, "expected output of compare --shard");
   }
-  if (comparison->text != key) {
+  const std::size_t kept = measurer.place("requested.memory") + 1;
+  const bool has_other_mix = comparison->text != key;
+  if (key_without_mix(comparison->text, kept) != key_without_mix(key, kept)) {
     return fail(comparison->offset,
                 "belongs to another comparison, with other configurations, pods, nodes, prices, "
                 "--semantics or --orders");
@@ -136,8 +151,13 @@ Status add_part(std::string_view text, std::size_t begin, const std::string& key
              static_cast<std::size_t>(number->integer) < limit;
     };
     if (!is_below(place, known.size()) || !is_below(order, known.front().size()) ||
-        values.size() != measures) {
+        (!has_other_mix && values.size() != measurer.measures().size())) {
       return fail(run->offset, "expected a run of the comparison, got " + describe(*run));
+    }
+    if (has_other_mix) {
+      const Configuration& configuration = configurations[static_cast<std::size_t>(place->integer)];
+      const auto seed = static_cast<std::uint64_t>(order->integer);
+      values = measurer.measure(run_simulation(measurer.scene(), configuration, seed).nodes);
     }
     known[static_cast<std::size_t>(place->integer)][static_cast<std::size_t>(order->integer)] =
         std::move(values);
@@ -193,8 +213,8 @@ Status add_shard(std::string_view text, const Measurer& measurer,
   }
   while (begin != json.npos) {
     const std::size_t end = object_end(json, begin);
-    Status status = add_part(std::string_view(json).substr(0, end), begin, key,
-                             measurer.measures().size(), known);
+    Status status = add_part(std::string_view(json).substr(0, end), begin, key, measurer,
+                             configurations, known);
     if (!status.ok()) return status;
     begin = json.find_first_not_of(kJsonBlanks, end);
   }

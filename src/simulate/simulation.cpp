@@ -14,6 +14,7 @@
 #include "explain/pod_answer.hpp"
 #include "schedule/cycle/decide.hpp"
 #include "schedule/run/place.hpp"
+#include "simulate/arrivals.hpp"
 
 namespace tightfit {
 
@@ -38,7 +39,9 @@ class Reasons {
 
   void add(std::size_t place, const ScenePod& pod, std::size_t profile) {
     if (pod.asked->gated) {  // whatever it has in common with others
-      add(place, waiting_message(cluster_, configuration_.profiles[profile], *pod.asked));
+      std::string gates;
+      for (const auto& gate : pod.source->gates) gates += (gates.empty() ? ": " : ", ") + gate;
+      add(place, waiting_message(cluster_, configuration_.profiles[profile], *pod.asked) + gates);
       return;
     }
     std::vector<std::pair<const ScenePod*, std::size_t>>& known = known_[pod.load];
@@ -53,6 +56,7 @@ class Reasons {
         &pod, add(place, waiting_message(cluster_, configuration_.profiles[profile], *pod.asked)));
   }
 
+  void add_refused(std::size_t place, const std::string& message) { add(place, message); }
   void add_gone(std::size_t place) { add(place, kNotMadeAnew); }
   void add_other(std::size_t place, const std::string& scheduler) {
     add(place, "no profile for schedulerName " + scheduler);
@@ -127,9 +131,21 @@ SimulationRun run_simulation(const Scene& scene, const Configuration& configurat
       (profile ? waiting : waiting_elsewhere).push_back(place);
     }
   }
+  Reasons reasons(cluster, configuration);
+  Arrivals arrivals(scene.snapshot(), cluster, configuration.profiles.front().semantics);
   for (const std::size_t place : waiting) {
     const ScenePod& pod = scene.pods()[place];
-    run.add_waiting(*pod.asked, *profile_of(configuration, *pod.asked));
+    const Arrivals::Arrival arrival =
+        is_to_be_created(*pod.source) ? arrivals.create(*pod.source) : Arrivals::Arrival();
+    if (!arrival.refusal.empty()) {
+      reasons.add_refused(place, arrival.refusal);
+      continue;
+    }
+    if (arrival.node != schedule::kNoNode) {
+      run.add_running(*pod.asked, std::nullopt, arrival.node);
+    } else {
+      run.add_waiting(*pod.asked, *profile_of(configuration, *pod.asked));
+    }
     places.push_back(place);
   }
   if (progress != nullptr) progress->done += result.others;
@@ -137,7 +153,6 @@ SimulationRun run_simulation(const Scene& scene, const Configuration& configurat
 
   result.nodes.resize(scene.pods().size(), schedule::kNoNode);
   result.ties.resize(scene.pods().size());
-  Reasons reasons(cluster, configuration);
   for (std::size_t i = 0; i < places.size(); ++i) {
     const ScenePod& pod = scene.pods()[places[i]];
     result.nodes[places[i]] = run.node(i);

@@ -10,6 +10,7 @@
 
 #include "explain/find_pods.hpp"
 #include "schedule/run/place.hpp"
+#include "simulate/arrivals.hpp"
 #include "simulate/trace.hpp"
 
 namespace tightfit {
@@ -27,6 +28,7 @@ class Run {
         cluster_(scene_.cluster()),
         schedulers_(cluster_, configuration.profiles),
         run_(schedulers_),
+        arrivals_(scene_.snapshot(), cluster_, configuration.profiles.front().semantics),
         numbers_(scene_.pods().size()),
         is_there_(scene_.pods().size()),
         waits_(scene_.pods().size()) {
@@ -36,7 +38,10 @@ class Run {
         if (pod.workload >= members_.size()) members_.resize(pod.workload + 1);
         members_[pod.workload].push_back(i);
       }
-      if (!pod.comes_later) start(i, pod.before);
+      if (!pod.comes_later && !is_to_be_created(*pod.source)) start(i, pod.before);
+    }
+    for (std::size_t i = 0; i < scene_.pods().size(); ++i) {
+      if (!scene_.pods()[i].comes_later && is_to_be_created(*scene_.pods()[i].source)) create(i);
     }
     run_.place();
   }
@@ -49,7 +54,7 @@ class Run {
     for (const std::size_t pod : members) {
       if (missing <= 0) break;
       if (is_there_[pod]) continue;
-      start(pod, kNoNode);
+      create(pod);
       --missing;
     }
     while (missing < 0) {
@@ -61,12 +66,14 @@ class Run {
   }
 
   void finish_step(std::int64_t time, Timeline& timeline) {
+    // Controllers keep trying, and other pods may have freed quota.
+    for (const auto& refused : std::exchange(refused_, {})) create(refused.first);
     run_.place();
     std::vector<schedule::NodeId> nodes(numbers_.size(), kNoNode);
     std::map<const schedule::Pod*, std::string>
         messages;  // pods of a template wait for the same reason
     for (std::size_t pod = 0; pod < nodes.size(); ++pod) {
-      if (is_there_[pod]) nodes[pod] = run_.node(numbers_[pod]);
+      if (is_there_[pod]) nodes[pod] = node_of(pod);
       const bool waits = is_there_[pod] && nodes[pod] == kNoNode;
       if (waits == waits_[pod].has_value()) continue;
       if (!waits) {
@@ -87,6 +94,21 @@ class Run {
   }
 
  private:
+  schedule::NodeId node_of(std::size_t place) const {
+    return refused_.contains(place) ? kNoNode : run_.node(numbers_[place]);
+  }
+
+  // A pod that is refused counts as waiting.
+  void create(std::size_t place) {
+    const SnapshotPod& pod = *scene_.pods()[place].source;
+    if (!profile_of(configuration_, pod)) return;
+    Arrivals::Arrival arrival = arrivals_.create(pod);
+    if (arrival.refusal.empty()) return start(place, arrival.node);
+    refused_[place] = std::move(arrival.refusal);
+    numbers_[place] = SIZE_MAX;  // the newest, so the first to go
+    is_there_[place] = true;
+  }
+
   void start(std::size_t place, schedule::NodeId node) {
     const schedule::Pod& pod = *scene_.pods()[place].asked;
     const auto profile = profile_of(configuration_, pod);
@@ -97,8 +119,10 @@ class Run {
   }
 
   void stop(std::size_t place) {
-    run_.remove(numbers_[place]);
     is_there_[place] = false;
+    if (refused_.erase(place) > 0) return;
+    run_.remove(numbers_[place]);
+    arrivals_.remove(*scene_.pods()[place].source);
   }
 
   // The pods that a ReplicaSet deletes next, up to `count`. It ranks its pods once for all of them.
@@ -108,13 +132,13 @@ class Run {
     constexpr std::size_t kAtATime = 500;
     std::vector<std::size_t> together(scene_.node_count());
     for (const std::size_t pod : members) {
-      const schedule::NodeId node = is_there_[pod] ? run_.node(numbers_[pod]) : kNoNode;
+      const schedule::NodeId node = is_there_[pod] ? node_of(pod) : kNoNode;
       if (node != kNoNode) ++together[node];
     }
     std::vector<std::tuple<bool, std::size_t, std::size_t, std::size_t>> ranks;
     for (const std::size_t pod : members) {
       if (!is_there_[pod]) continue;
-      const schedule::NodeId node = run_.node(numbers_[pod]);
+      const schedule::NodeId node = node_of(pod);
       ranks.emplace_back(node == kNoNode, node == kNoNode ? 0 : together[node], numbers_[pod], pod);
     }
     const std::size_t first = std::min({count, kAtATime, ranks.size()});
@@ -126,6 +150,7 @@ class Run {
   }
 
   std::string message_for(std::size_t place, std::map<const schedule::Pod*, std::string>& known) {
+    if (refused_.contains(place)) return refused_.at(place);
     if (run_.is_gone(numbers_[place])) return kNotMadeAnew;
     const schedule::Pod* pod = scene_.pods()[place].asked;
     const auto profile = profile_of(configuration_, *pod);
@@ -143,6 +168,8 @@ class Run {
   schedule::Cluster cluster_;
   schedule::Schedulers schedulers_;
   schedule::PodRun run_;
+  Arrivals arrivals_;
+  std::map<std::size_t, std::string> refused_;     // why, by pod of the scene; not in the run
   std::vector<std::size_t> numbers_;               // the number in the run, by pod of the scene
   std::vector<bool> is_there_;                     // the same
   std::vector<std::optional<std::size_t>> waits_;  // the same: the index in Timeline::waits

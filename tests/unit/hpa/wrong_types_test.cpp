@@ -101,6 +101,13 @@ constexpr const char* kSchedulingObjects = R"([
     "maximumVolumeSize":"1Gi"},
   {"apiVersion":"storage.k8s.io/v1","kind":"VolumeAttachment","metadata":{"name":"a"},
     "spec":{"nodeName":"n","attacher":"d","source":{"persistentVolumeName":"v"}}},
+  {"apiVersion":"v1","kind":"ResourceQuota","metadata":{"name":"a"},
+    "spec":{"hard":{"pods":"2"},"scopes":["Terminating"],"scopeSelector":{"matchExpressions":[
+      {"scopeName":"PriorityClass","operator":"In","values":["p"]}]}},
+    "status":{"used":{"pods":"1"}}},
+  {"apiVersion":"karpenter.sh/v1","kind":"NodePool","metadata":{"name":"a"},
+    "spec":{"disruption":{"consolidationPolicy":"WhenEmpty","consolidateAfter":"1m",
+      "budgets":[{"nodes":"10%","reasons":["Empty"]}]}}},
   {"apiVersion":"resource.k8s.io/v1","kind":"DeviceClass","metadata":{"name":"a"},
     "spec":{"extendedResourceName":"example.com/gpu"}}])";
 

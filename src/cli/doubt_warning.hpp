@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "cli/log.hpp"
+#include "report/cause_words.hpp"
+#include "report/explain_words.hpp"
+
+namespace tightfit::cli {
+
+// Says on stderr that an answer is not sure, if its format has no place for that. A pod group can
+// turn the whole answer around, so for one it also warns beside JSON and YAML.
+inline void warn_of_doubts(const std::vector<std::string>& not_considered,
+                           std::string_view format) {
+  const bool is_bare = format == "csv" || format == "name" || format == "svg";
+  const bool is_document = format == "json" || format == "yaml";
+  if (is_bare ? !not_considered.empty() : is_document && !group_caveat(not_considered).empty()) {
+    log_warning("not sure: this does not consider " + listed_names(not_considered));
+  }
+}
+
+}  // namespace tightfit::cli

@@ -1,0 +1,205 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "explain/causes.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace tightfit {
+namespace {
+
+// "a,b,c,d,...".
+std::string first_few(const std::vector<std::string>& texts, std::string_view between) {
+  constexpr std::size_t kShown = 4;
+  std::string text;
+  for (std::size_t i = 0; i < std::min(kShown, texts.size()); ++i) {
+    text.append(i == 0 ? "" : between).append(texts[i]);
+  }
+  if (texts.size() > kShown) text.append(between).append("...");
+  return text;
+}
+
+std::string requirement_text(const schedule::SelectorRequirement& wanted) {
+  using schedule::SelectorOperator;
+  const std::string values = first_few(wanted.values, ",");
+  switch (wanted.op) {
+    case SelectorOperator::kIn:
+      return wanted.values.size() == 1 ? wanted.key + "=" + values
+                                       : fmt::format("{} in ({})", wanted.key, values);
+    case SelectorOperator::kNotIn:
+      return fmt::format("{} notin ({})", wanted.key, values);
+    case SelectorOperator::kExists:
+      return wanted.key;
+    case SelectorOperator::kDoesNotExist:
+      return "!" + wanted.key;
+    case SelectorOperator::kGreaterThan:
+      return wanted.key + ">" + values;
+    case SelectorOperator::kLessThan:
+      return wanted.key + "<" + values;
+    case SelectorOperator::kUnknown:
+      break;
+  }
+  return fmt::format("{} with the unknown operator {}", wanted.key, wanted.unknown_op);
+}
+
+// What the node lacks of each required term.
+std::string unmet_affinity(SnapshotCluster& cluster, const schedule::NodeAffinity& affinity,
+                           schedule::NodeId node) {
+  if (!affinity.required) return "";
+  schedule::Texts& texts = cluster.scheduled().facts().texts();
+  std::vector<schedule::NodeSelectorTerm> terms = *affinity.required;
+  for (schedule::NodeSelectorTerm& term : terms) {
+    std::erase_if(term.match_expressions, [&](const schedule::SelectorRequirement& wanted) {
+      const auto alone = schedule::NodeTerm::make({{wanted}, {}}, texts);
+      return alone && alone->matches(cluster.scheduled().node(node), texts);
+    });
+  }
+  std::string text = "wants " + node_terms_text(terms);
+  if (terms.size() != 1 || terms.front().match_expressions.size() != 1) return text;
+  for (const schedule::Label& label : cluster.node(node).labels) {
+    if (label.key != terms.front().match_expressions.front().key) continue;
+    return fmt::format("{}, has {}", text,
+                       label.value.empty() ? "that label without a value" : label.value);
+  }
+  return text + ", has no such label";
+}
+
+std::string taint_change(const std::string& key) {
+  if (key.starts_with("node.kubernetes.io/") || key.ends_with("not-ready") ||
+      key.ends_with("/uninitialized")) {
+    return fmt::format("Repair the nodes with the taint {}, or wait until it is lifted.", key);
+  }
+  // Pods are not meant to go to the control plane, or to nodes that are about to be removed.
+  if (key == "node-role.kubernetes.io/control-plane" || key == "node-role.kubernetes.io/master" ||
+      key.starts_with("karpenter.sh/") || key == "ToBeDeletedByClusterAutoscaler") {
+    return fmt::format("Add a node without the taint {}.", key);
+  }
+  return fmt::format("Tolerate the taint {}, if the pod belongs on those nodes.", key);
+}
+
+std::string change_for(const Obstacle& obstacle) {
+  using schedule::Reason;
+  const schedule::Label domain = obstacle.domain.value_or(schedule::Label());
+  const std::vector<std::string>& resources = obstacle.refusal.resources;
+  if (obstacle.domain && domain.value.empty()) {
+    return fmt::format("Label the nodes with {}, or correct the topologyKey.", domain.key);
+  }
+  if (obstacle.taint) return taint_change(obstacle.taint->key);
+  if (obstacle.selector) {
+    return fmt::format("Change the pod's nodeSelector, or label a node with {}={}.",
+                       obstacle.selector->key, obstacle.selector->value);
+  }
+  if (!resources.empty() && resources.front() == kPods) return "Add a node, or raise maxPods.";
+  switch (obstacle.refusal.verdict.reason) {
+    case Reason::kNodeName:
+      return "Remove spec.nodeName from the template.";
+    case Reason::kUnschedulable:
+      return "Uncordon the nodes (kubectl uncordon).";
+    case Reason::kAddedNodeAffinity:
+      return "Change addedAffinity in the scheduler's profile, or use another schedulerName.";
+    case Reason::kNodeAffinity:
+    case Reason::kConflictingNodeNames:
+      return "Change the pod's required nodeAffinity, or add a node that matches it.";
+    case Reason::kPorts:
+      return "Use another hostPort, or add a node.";
+    case Reason::kResources:
+      return fmt::format("Request less {}, or provide a node with enough free.",
+                         first_few(resources, " and "));
+    case Reason::kSkew:
+      if (!obstacle.skew || obstacle.skew->emptiest.empty()) {
+        return fmt::format("Add nodes with another {}, or lower minDomains.", domain.key);
+      }
+      return fmt::format("Make room in {}={}, raise maxSkew, or use ScheduleAnyway.", domain.key,
+                         obstacle.skew->emptiest);
+    case Reason::kPodAffinity:
+      return "Start a pod that its podAffinity selects, or correct the selector or namespaces.";
+    case Reason::kPodAntiAffinity:
+      return fmt::format("Add a node with another {}, or make the podAntiAffinity preferred.",
+                         domain.key);
+    case Reason::kExistingPodsAntiAffinity:
+      return fmt::format("Add a node with another {}, or narrow the other pod's podAntiAffinity.",
+                         domain.key);
+    case Reason::kDeclaredFeatures:
+      return "Upgrade the kubelet or enable its feature gate, or do without the feature.";
+    default:
+      return "";
+  }
+}
+
+}  // namespace
+
+std::string node_terms_text(const std::vector<schedule::NodeSelectorTerm>& terms) {
+  std::vector<std::string> all;
+  for (const schedule::NodeSelectorTerm& term : terms) {
+    std::vector<std::string> parts;
+    for (const auto* list : {&term.match_expressions, &term.match_fields}) {
+      for (const auto& wanted : *list) parts.push_back(requirement_text(wanted));
+    }
+    if (!parts.empty()) all.push_back(first_few(parts, ","));
+  }
+  return all.empty() ? "an empty term, which matches no node" : first_few(all, " or ");
+}
+
+void name_cause(SnapshotCluster& cluster, const Placement& placement, schedule::NodeId node,
+                Obstacle& obstacle) {
+  using schedule::Reason;
+  const schedule::Pod& pod = placement.asked;
+  const Reason reason = obstacle.refusal.verdict.reason;
+  obstacle.change = change_for(obstacle);
+  if (reason == Reason::kVolumes) {
+    name_volume_cause(cluster, placement, node, obstacle);
+  } else if (reason == Reason::kNodeAffinity && !obstacle.selector) {
+    obstacle.cause = unmet_affinity(cluster, pod.node_affinity, node);
+  } else if (reason == Reason::kAddedNodeAffinity) {
+    obstacle.cause =
+        "the profile " + unmet_affinity(cluster, placement.profile->added_affinity, node);
+  } else if (reason == Reason::kNodeName) {
+    obstacle.cause = "spec.nodeName is " + pod.node_name;
+  } else if (reason == Reason::kDeclaredFeatures) {
+    std::vector<std::string> missing = pod.required_features;
+    for (const auto& declared : cluster.node(node).declared_features) std::erase(missing, declared);
+    obstacle.cause = "does not declare " + first_few(missing, ", ");
+  }
+}
+
+void find_missing_keys(SnapshotCluster& cluster, PodAnswer& answer) {
+  const schedule::Pod& pod = answer.placement.asked;
+  const schedule::Profile& profile = *answer.placement.profile;
+  const schedule::Cycle cycle = make_cycle(cluster, profile, pod);
+  const auto check = [&](const std::string& key, std::vector<std::string>& missing) {
+    const schedule::TextId id = cycle.texts().find(key);
+    const auto& nodes = cycle.cluster.nodes();
+    const bool is_known =
+        std::any_of(nodes.begin(), nodes.end(), [&](const schedule::NodeState& node) {
+          return schedule::find_label(node.labels, id) != nullptr;
+        });
+    if (!is_known && std::count(missing.begin(), missing.end(), key) == 0) missing.push_back(key);
+  };
+  // The system's default constraints are the only ones that do without a label.
+  const bool needs_labels = !pod.spread_constraints.empty() || !profile.spread.system;
+  const auto soft = schedule::spread_constraints(cycle, /*do_not_schedule=*/false);
+  if (soft && needs_labels &&
+      schedule::score_weight(profile, schedule::Plugin::kPodTopologySpread)) {
+    for (const auto& each : *soft) {
+      check(cycle.texts()[each.topology_key], answer.missing_spread_keys);
+    }
+  }
+  for (const auto& term : pod.pod_anti_affinity.required) {
+    check(term.topology_key, answer.missing_affinity_keys);
+  }
+  for (const schedule::PodAffinity* affinity : {&pod.pod_affinity, &pod.pod_anti_affinity}) {
+    for (const auto& each : affinity->preferred) {
+      check(each.term.topology_key, answer.missing_affinity_keys);
+    }
+  }
+}
+
+const PodCondition* pending_resize(const SnapshotPod& pod) {
+  if (pod.state != PodState::kBound) return nullptr;
+  for (const PodCondition& condition : pod.pod.status.conditions) {
+    if (condition.type == kResizePending) return &condition;
+  }
+  return nullptr;
+}
+
+}  // namespace tightfit

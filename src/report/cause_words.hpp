@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+// Sentences and JSON members about what holds a pod back besides kube-scheduler's filters.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "explain/pod_answer.hpp"
+#include "report/document_text.hpp"
+
+namespace tightfit {
+
+// As answers name them, without the doubt about sampling.
+std::vector<std::string> doubt_texts(const std::vector<Doubt>& doubts);
+
+// "Not sure: ... ", to begin an answer with, if a pod group is among these; "" otherwise.
+std::string group_caveat(const std::vector<std::string>& not_considered);
+
+// "Its resize from cpu 1 to 3 is deferred ..."; "" if none is pending.
+std::string resize_text(const SnapshotPod& pod);
+
+// A sentence for each kind of rule that has no effect because no node has its topology key.
+std::vector<std::string> missing_key_texts(const PodAnswer& answer);
+
+Json creation_json(const CreationRefusal& refusal);
+
+}  // namespace tightfit

@@ -1,0 +1,199 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: Apache-2.0
+"""Why a node stays. The expected answers were read from the sources that the classes name, not run against them."""
+import json
+import unittest
+
+from small_cluster import document, main, meta, node, pod, run, said, thing, workload
+
+CA = "cluster-autoscaler.kubernetes.io/"
+SAFE = CA + "safe-to-evict"
+KEEP = "karpenter.sh/do-not-disrupt"
+POOL = {"karpenter.sh/nodepool": "general", "karpenter.sh/initialized": "true"}
+EARLY = "2026-12-01T10:00:00Z"
+SCRATCH = [{"name": "tmp", "emptyDir": {}}, {"name": "logs", "hostPath": {"path": "/var/log"}}]
+
+
+def web(notes=None, name="web-1", on="a", **fields):
+    return meta(pod(name, on, **fields), annotations=notes or {})
+
+
+def budget(allowed, name="web", namespace="team", **spec):
+    return thing("policy/v1", "PodDisruptionBudget", name, namespace,
+                 spec={"selector": {"matchLabels": {"app": "web"}}, **spec}, status={"disruptionsAllowed": allowed})
+
+
+def autoscaler(version, *args):
+    return pod("scaler-1", "b", containers=[{"name": "c", "image": f"autoscaling/cluster-autoscaler:v{version}", "args": args}])
+
+
+def pool(**disruption):
+    return thing("karpenter.sh/v1", "NodePool", "general", spec={"disruption": disruption})
+
+
+class Rules(unittest.TestCase):
+    labels = None
+
+    def check(self, rules, *items, flag=None, own=None):
+        """Node a has these blockers: in the dump, in its snapshot, and in the redacted one."""
+        items = [own or node("a", self.labels), node("b", self.labels), *items]
+        flags = ["--autoscaler-flag", flag] if flag else []
+        copies = [json.loads(said(items, "snapshot", *how))["items"] for how in (["--redact"], [])]
+        for each in [*copies, items]:
+            answer = document(each, "explain", "node/" + each[0]["metadata"]["name"], *flags)
+            self.assertEqual([blocker["rule"] for blocker in answer["blockers"]], rules.split(), each)
+        return answer
+
+
+class ClusterAutoscaler137At33c3f97(Rules):
+    """kubernetes-sigs/cluster-autoscaler at 33c3f97, which is built for Kubernetes 1.37."""
+
+    def test_threshold_includes_its_value_after_1_34(self):
+        self.check("", web(cpu="2"))
+        self.check("NotUnderutilized", web(cpu="2001m"))
+        self.check("NotUnderutilized", web(more={"memory": "9Gi"}))
+        self.check("NotUnderutilized", web(cpu="2"), autoscaler("1.34.1"))
+
+    def test_ignored_pods_make_the_node_smaller(self):
+        for owner, flag in ("DaemonSet", "ignore-daemonsets-utilization"), ("Node", "ignore-mirror-pods-utilization"):
+            items = web(), pod("agent-1", "a", owner, cpu="2", volumes=SCRATCH)
+            self.check("NotUnderutilized", *items)
+            self.assertEqual(self.check("", *items, flag=flag)["utilization"]["value"], 0.5)
+
+    def test_only_gpus_count_on_a_gpu_node(self):
+        own = node("a", has={"nvidia.com/gpu": "1"})
+        self.check("", web(cpu="4"), own=own)
+        self.check("NotUnderutilized NoPlaceToMovePods", web(more={"nvidia.com/gpu": "1"}), own=own)
+
+    def test_rules_of_the_node(self):
+        self.check("ScaleDownDisabledAnnotation", web(), own=meta(node("a"), annotations={CA + "scale-down-disabled": "true"}))
+        self.check("ScaleDownDisabled", web(), flag="scale-down-enabled=false")
+        self.check("ScaleDownUnreadyDisabled", web(), own=node("a", ready="Unknown"), flag="scale-down-unready-enabled=false")
+        self.check("NotAutoscaled", web(), own=node("a", {"node-role.kubernetes.io/control-plane": ""}))
+        for least, rules in (1, "NodeGroupMinSizeReached"), (0, ""):
+            self.check(rules, web(), autoscaler("1.37.0", f"--nodes={least}:9:blue"), own=node("a", {"agentpool": "blue"}))
+
+    def test_long_terminating_and_expendable_pods_do_not_count(self):
+        self.check("", meta(web(owner="", cpu="4"), deletionTimestamp="2026-12-01T11:58:59Z"))
+        self.check("NotReplicated", meta(web(owner=""), deletionTimestamp="2026-12-01T11:59:00Z"))
+        self.check("", web(owner="", cpu="4", priority=-11))
+        self.check("NotReplicated", web(owner="", priority=-10))
+
+    def test_controller(self):
+        self.check("ControllerNotFound", web({SAFE: "true"}), workload("other", kind="ReplicaSet"))
+        self.check("MinReplicasReached", web(), workload("web-5c8d7", kind="ReplicaSet"), flag="min-replica-count=2")
+        self.check("NotReplicated", web(owner="Database"))
+        self.check("", web(owner="Database"), flag="skip-nodes-with-custom-controller-pods=false")
+
+    def test_safe_to_evict(self):
+        self.check("NotSafeToEvictAnnotation", web({SAFE: "false"}))
+        self.check("", web({SAFE: "false"}, owner="DaemonSet"))
+        self.check("", web({SAFE: "true", KEEP: "true"}, owner="", volumes=SCRATCH))
+
+    def test_on_completion_from_1_36(self):
+        self.check("OnCompletion", web({SAFE: "on-completion"}), autoscaler("1.36.0"))
+        self.check("", web({SAFE: "on-completion"}), autoscaler("1.35.0"))
+
+    def test_system_pod_blocks_for_an_hour(self):
+        young = meta(web(), namespace="kube-system")
+        self.check("UnmovableKubeSystemPod", young)
+        self.check("", young, budget(1, namespace="kube-system"))
+        self.check("", young, flag="skip-nodes-with-system-pods=false")
+        self.check("", meta(web(since=EARLY), namespace="kube-system"))
+
+    def test_local_storage(self):
+        for named, rules in ("tmp", "LocalStorageRequested"), ("logs", "LocalStorageRequested"), ("tmp,logs", ""):
+            self.check(rules, web({SAFE + "-local-volumes": named}, volumes=SCRATCH))
+        self.check("", web(volumes=[{"name": "shm", "emptyDir": {"medium": "Memory"}}]))
+        self.check("", web(volumes=SCRATCH), flag="skip-nodes-with-local-storage=false")
+
+    def test_budgets(self):
+        self.check("NotEnoughPdb", web(ready="False"), budget(0, unhealthyPodEvictionPolicy="AlwaysAllow"))
+        self.check("NotEnoughPdb", web({SAFE: "true"}), budget(0))
+        self.check("MultiplePdbs", web(), budget(1), budget(1, "second"))
+        self.check("", web(), web(name="web-2"), budget(1))
+
+    def test_moved_pods_add_up(self):
+        self.check("NoPlaceToMovePods", web(), web(name="web-2"), pod("db-1", "b", cpu="3"))
+
+    def test_flags_come_from_its_pod_and_no_other_argument_is_kept(self):
+        scaler = autoscaler("1.37.0", "--token=secret", "--scale-down-utilization-threshold", "0.8", "secret")
+        self.assertEqual(self.check("", web(cpu="3"), scaler)["flagsFrom"], "team/scaler-1")
+        self.check("NotUnderutilized", web(cpu="3"), scaler, flag="scale-down-utilization-threshold=0.6")
+        self.assertNotIn("secret", said([node("b"), scaler], "snapshot"))
+
+
+class KarpenterV1At2266468(Rules):
+    """kubernetes-sigs/karpenter at 2266468, with the API karpenter.sh/v1."""
+
+    labels = POOL
+
+    def test_has_no_threshold_and_evicts_bare_pods_with_local_storage(self):
+        self.assertTrue(self.check("", web({SAFE: "false"}, owner="", cpu="4", volumes=SCRATCH), pool(), budget(1))["certain"])
+
+    def test_do_not_disrupt(self):
+        self.check("DoNotDisrupt", web(), own=meta(node("a", POOL), annotations={KEEP: "true"}))
+        self.check("DoNotDisrupt", web({KEEP: "true"}, owner="DaemonSet"))
+        self.check("DoNotDisrupt", web({KEEP: "3h"}, since=EARLY))
+        self.check("", web({KEEP: "1h"}, since=EARLY))
+        self.check("", meta(web({KEEP: "true"}), deletionTimestamp=EARLY))
+
+    def test_budgets_of_pods(self):
+        self.check("NotEnoughPdb", web(), budget(0))
+        self.check("MultiplePdbs", web(), budget(1), budget(1, "second"))
+        self.check("", web(ready="False"), budget(0, unhealthyPodEvictionPolicy="AlwaysAllow"))
+        self.check("", web(tolerations=[{"operator": "Exists"}]), budget(0))
+
+    def test_rules_of_the_node(self):
+        self.check("NotAutoscaled", web(), own=node("a"))
+        self.check("NotInitialized", web(), own=node("a", {"karpenter.sh/nodepool": "general", "karpenter.sh/registered": "true"}))
+
+    def test_rules_of_the_pool(self):
+        self.check("StaticNodePool", web(), {**pool(), "spec": {"replicas": 2}})
+        self.check("ConsolidationDisabled", web(), pool(consolidateAfter="Never"))
+        self.check("ConsolidateAfter", web(since=EARLY), pool(consolidateAfter="3h"))
+        self.check("ConsolidationPolicy", web(), pool(consolidationPolicy="WhenEmpty"))
+        self.check("", web(owner="DaemonSet"), pool(consolidationPolicy="WhenEmpty"))
+
+    def test_budgets_of_the_pool(self):
+        self.check("NodePoolBudget", web(), pool(budgets=[{"nodes": "50%"}, {"nodes": "0", "reasons": ["Underutilized"]}]))
+        self.check("NodePoolBudget", web(), pool(), node("c", POOL, ready="False"))
+        self.check("", web(), pool(budgets=[{"nodes": "0", "reasons": ["Drifted"]}]))
+        self.assertFalse(self.check("", web(), budget(1), pool(budgets=[{"nodes": "0", "schedule": "@daily"}]))["certain"])
+
+    def test_a_node_whose_pods_fit_nowhere_may_be_replaced(self):
+        self.assertIn("cheaper", self.check("NoPlaceToMovePods", web(), pod("db-1", "b", cpu="4"), pool())["caveats"][0])
+
+
+class Commands(unittest.TestCase):
+    def test_drain_counts_nodes_and_money(self):
+        items = [node("big", has={"cpu": "64", "memory": "64Gi"}), pod("db-1", "big", cpu="48"), *map(node, "abcd"),
+                 web({SAFE: "false"}), web({SAFE: "false"}, "web-2", "b"), pod("debug", "b", ""),
+                 pod("api-1", "c"), pod("api-2", "d", cpu="2400m")]
+        found = document(items, "drain", "--price", "1")["nodeAutoscaling"]
+        self.assertEqual(found["removable"], {"nodes": ["c"], "monthlyPrice": 730})
+        self.assertEqual([(each["workload"], each["nodes"], each["alone"], each["monthlyPrice"]) for each in found["workloads"]],
+                         [("team/deployment/web", ["a", "b"], 1, 1460), ("team/debug", ["b"], 0, 730)])
+        self.assertEqual(found["higherThreshold"]["nodes"], ["d"])
+        self.assertEqual(found["others"], {"NotUnderutilized": 2})
+
+    def test_two_nodes_cannot_both_go_to_each_other(self):
+        items = [node("a", POOL), node("b", POOL), web({KEEP: "true"}), web({KEEP: "true"}, "web-2", "b")]
+        self.assertIn("Karpenter can remove 0 of 2 nodes. Workloads block 1 more (146.00 a month).", said(items, "drain", "--price", "0.2"))
+
+    def test_an_assumed_autoscaler_is_said_first(self):
+        items = [node("a"), web()]
+        self.assertRegex(said(items, "explain", "node", "a"), "^Not sure: the input shows no node autoscaler")
+        for form in "csv", "name":
+            self.assertIn("not sure", run(items, "explain", "no/a", "-o", form).stderr)
+
+    def test_bad_flags_are_refused(self):
+        for flag in "threshold=1", "scale-down-utilization-threshold=70", "scale-down-utilization-threshold=nan", "nodes=1", "nodes=1:2:x":
+            self.assertEqual(run([node("a"), web()], "explain", "node/a", "--autoscaler-flag", flag).returncode, 2, flag)
+
+    def test_a_namespace_may_be_called_node(self):
+        self.assertEqual(document([node("a"), meta(web(), namespace="node")], "explain", "node/web-1")["kind"], "Explanation")
+
+
+if __name__ == "__main__":
+    main()
