@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Pods that are never created or never scheduled, and answers that name the object at fault."""
 import json
+import pathlib
 import unittest
 
 from small_cluster import document, main, meta, node, pod, run, said, thing, workload
@@ -174,6 +175,13 @@ class NoSilentCaps(unittest.TestCase):
         new = json.dumps(workload("new", more={"ephemeral-storage": "1Gi"}))
         then = document(items, "simulate", "--from-empty", "--pods", "new", new=new)["then"]["requested"]
         self.assertEqual([then[name] for name in ("nvidia.com/gpu", "example.test/nic", "ephemeral-storage")], [50, 25, 10])
+
+    def test_a_part_that_002764be_wrote_without_such_a_row_merges(self):
+        items = [node("a", has={"ephemeral-storage": "10Gi"}), pod("old-1", "a", more={"ephemeral-storage": "1Gi"})]
+        config = "apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\n"
+        command, files = ["compare", "one", "two", "--orders", "2"], {"one": config, "two": config}
+        part = pathlib.Path(__file__).resolve().parent / "data/shard-with-fewer-measures.json"
+        self.assertEqual(said(items, *command, "--merge", str(part), **files), said(items, *command, **files))
 
     def test_all_pending_pods_compete(self):
         items = [node("a", has={"memory": "1Ti"}), *(pod(f"w-{i}", cpu="100m") for i in range(41))]

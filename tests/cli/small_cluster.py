@@ -67,7 +67,7 @@ def said(items: list[Object], *words: str, **files: str) -> str:
 
 def document(items: list[Object], *words: str, **files: str) -> Any:
     """The answer as JSON, checked against its schema."""
-    import jsonschema
+    import jsonschema  # type: ignore[import-untyped]
 
     answer = json.loads(said(items, *words, "-o", "json", **files))
     jsonschema.Draft7Validator(json.loads((SCHEMAS / f"{answer['kind'].lower()}.schema.json").read_text())).validate(answer)
