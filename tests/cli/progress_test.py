@@ -80,6 +80,7 @@ def elsewhere(program):
 def verdict(program):
     """On a terminal a valid file gives a line, too; programs get only problems."""
     head = b"apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\n"
+    head += b"clientConnection: {kubeconfig: /etc/kubernetes/scheduler.conf}\n"
     for more, expected in ((b"", b"No problem found.\r\n"), (b"parallelism: 0\n", b"\r\n1 error.\r\n")):
         terminal, end = pty.openpty()
         subprocess.run([program, "validate", "-"], input=head + more, stdout=end, check=False)

@@ -286,14 +286,13 @@ TEST_F(SnapshotCluster, TellsHowKubectlEnded) {
 // kubectl prints what it may list, reports the rest and fails.
 TEST_F(SnapshotCluster, AnswersWithoutWhatNobodyMayList) {
   set_kubectl("cat <<'END'\n{\"kind\":\"Node\",\"metadata\":{\"name\":\"n\"}}\n" + pod("live") +
-              "END\nexit 1\n");
+              "END\necho 'Error from server (Forbidden): services is forbidden' >&2\nexit 1\n");
   const Snapshot snapshot = read({});
   EXPECT_EQ(lines(snapshot.errors), "");
   EXPECT_EQ(names(snapshot), "live ");
-  ASSERT_EQ(snapshot.warnings.size(), 1U);
-  EXPECT_TRUE(snapshot.warnings[0].message.ends_with(
-      "exit status 1: the answer does not include what kubectl cannot list"))
-      << snapshot.warnings[0].message;
+  ASSERT_EQ(snapshot.record.gaps.size(), 1U);
+  EXPECT_EQ(snapshot.record.gaps[0].reason, GapReason::kForbiddenKinds);
+  EXPECT_EQ(snapshot.record.gaps[0].message, "listing services is forbidden");
   EXPECT_FALSE(snapshot.present.services);
   EXPECT_TRUE(snapshot.surroundings.storage.unknown.claims);
 }

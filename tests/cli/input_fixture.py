@@ -1,0 +1,57 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Small clusters, and a test case that runs tightfit on them in a folder of its own."""
+import json
+import os
+import pathlib
+import subprocess
+import sys
+import tempfile
+import unittest
+from typing import Any
+
+Object = dict[str, Any]
+
+
+def node(name: str, kubelet: str = "") -> Object:
+    return {"apiVersion": "v1", "kind": "Node", "metadata": {"name": name},
+            "status": {"allocatable": {"cpu": "4", "memory": "8Gi", "pods": "110"},
+                       "nodeInfo": {"kubeletVersion": kubelet}}}
+
+
+def pod(name: str, on: str = "", namespace: str = "shop", image: str = "web", cpu: str = "1") -> Object:
+    owner = {"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "web", "uid": "u", "controller": True}
+    container = {"name": "main", "image": image, "resources": {"requests": {"cpu": cpu}}}
+    return {"apiVersion": "v1", "kind": "Pod",
+            "metadata": {"name": name, "namespace": namespace, "ownerReferences": [owner]},
+            "spec": {"nodeName": on, "containers": [container]}}
+
+
+def listed(items: list[Object], kind: str = "List", metadata: Object | None = None) -> str:
+    """With the members in kubectl's order."""
+    return json.dumps({"apiVersion": "v1", "items": items, "kind": kind, "metadata": metadata or {}}, indent=4) + "\n"
+
+
+class InputCase(unittest.TestCase):
+    def setUp(self) -> None:
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.folder = pathlib.Path(folder.name)
+
+    def write(self, name: str, text: str) -> pathlib.Path:
+        path = self.folder / name
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_text(text, encoding="utf-8")
+        return path
+
+    def tightfit(self, words: str, *more: str, status: int | None = 0) -> subprocess.CompletedProcess[str]:
+        """PATH has the test's bin only, so no real kubectl can run."""
+        done = subprocess.run([pathlib.Path(sys.argv[1]).resolve() / "tightfit", *words.split(), *more],
+                              cwd=self.folder, env={**os.environ, "PATH": str(self.folder / "bin")},
+                              stdin=subprocess.DEVNULL, capture_output=True, encoding="utf-8", check=False)
+        if status is not None:
+            self.assertEqual(done.returncode, status, done)
+        return done
+
+
+def main() -> None:
+    unittest.main(argv=sys.argv[:1] + sys.argv[2:])
