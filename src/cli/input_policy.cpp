@@ -81,6 +81,9 @@ Outcome qualify_outcome(Outcome outcome, const CLI::App& app, Invocation& invoca
     }
   }
   std::string notice = input_notice(record, invocation.semantics);
+  if (!record.gaps.empty() && app.get_name() == "drain" && outcome.value() != ExitCode::kFine) {
+    notice += way_out(record);
+  }
   for (const std::string& caveat : invocation.caveats) {
     notice.append(notice.empty() ? "" : "; ").append(caveat);
   }

@@ -146,8 +146,21 @@ std::optional<InputGap> guess_missing_pods(const Snapshot& snapshot) {
                                 one_namespace.empty() ? "" : ", and ", one_namespace),
                     kListAllPods};
   }
-  if (real && !one_namespace.empty()) {
+  if (!one_namespace.empty() && (real || pods.running_namespaces.contains("kube-system"))) {
     return InputGap{GapReason::kSomeNamespaces, one_namespace, kListAllPods};
+  }
+  // What kubectl cluster-info dump prints without -A.
+  if (real && pods.namespaces.size() == 2 && pods.namespaces.contains("kube-system") &&
+      pods.namespaces.contains("default")) {
+    return InputGap{GapReason::kSomeNamespaces,
+                    "all pods are in the namespaces kube-system and default", kListAllPods};
+  }
+  for (const schedule::DisruptionBudget& budget : snapshot.surroundings.disruption_budgets) {
+    if (budget.current_healthy <= 0 || pods.namespaces.contains(budget.namespace_name)) continue;
+    return InputGap{GapReason::kSomeNamespaces,
+                    object_title("PodDisruptionBudget", budget.namespace_name, budget.name) +
+                        " counts healthy pods, but no pod of its namespace was read",
+                    kListAllPods};
   }
   for (const Workload& workload : snapshot.workloads) {
     if (workload.status_replicas.value_or(0) == 0) continue;

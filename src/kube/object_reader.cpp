@@ -206,8 +206,18 @@ bool ObjectReader::leave_out(const ReadObject& object, std::vector<Finding> find
 
 std::vector<Finding> ObjectReader::located(std::vector<Finding> errors,
                                            const PositionFinder& places) const {
-  for (Finding& error : errors) error.place = place_of(places.at(error.offset));
-  return errors;
+  std::vector<Finding> distinct;
+  for (Finding& error : errors) {
+    // Annotations are read once for each purpose, and each reading finds the same mistakes.
+    const auto same = [&](const Finding& other) {
+      return other.offset == error.offset && other.field == error.field &&
+             other.message == error.message;
+    };
+    if (std::any_of(distinct.begin(), distinct.end(), same)) continue;
+    error.place = place_of(places.at(error.offset));
+    distinct.push_back(std::move(error));
+  }
+  return distinct;
 }
 
 bool ObjectReader::read_exactly(const Document& document, std::string_view text,
@@ -226,7 +236,13 @@ bool ObjectReader::read_exactly(const Document& document, std::string_view text,
     if (place.whole && (document.beyond_limits || place.is_item)) {
       return leave_out(ReadObject(), {{place_of(position), *document.error}});
     }
-    fail(position, *document.error);
+    const std::size_t line = text.substr(0, document.error_offset).rfind('\n') + 1;
+    const bool is_template =
+        text.find("{{", line) < text.find('\n', line) && !text.starts_with("{\"");
+    fail(position,
+         *document.error +
+             (is_template ? "; if {{ begins a template, render it first, as with helm template"
+                          : ""));
     return false;
   }
   const bool empty = document.root->kind == ValueKind::kNull && !place.is_item;

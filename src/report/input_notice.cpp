@@ -116,7 +116,7 @@ void add_input_notice(const InputRecord& record, const std::string& notice, std:
   if (format == "html") return add_to_page(sentence, answer);
   if (format == "svg") return add_to_picture(sentence, answer);
   if (format != "table") return;
-  answer.insert(0, width > 0 ? wrapped("", sentence, width) : visible_text(sentence) + "\n");
+  answer.insert(0, wrapped("", sentence, width));
 }
 
 }  // namespace tightfit

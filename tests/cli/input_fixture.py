@@ -52,6 +52,9 @@ class InputCase(unittest.TestCase):
             self.assertEqual(done.returncode, status, done)
         return done
 
+    def unwrapped(self, words: str, status: int = 0) -> str:
+        return self.tightfit(words, status=status).stdout.replace("\n", " ")
+
 
 def main() -> None:
     unittest.main(argv=sys.argv[:1] + sys.argv[2:])

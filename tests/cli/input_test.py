@@ -56,20 +56,20 @@ class Files(InputCase):
         self.write("d/cluster.json", listed(NODES + PODS[:1]))
         self.write("d/shop/PODS.JSON", listed(PODS[1:]))
         for command in WHOLE_CLUSTER:
-            self.assertRegex(self.tightfit(command + " -f d").stdout, NOT_SURE + "the subfolders of d .*use -R")
+            self.assertRegex(self.unwrapped(command + " -f d"), NOT_SURE + "the subfolders of d .*use -R")
         self.assert_whole("-R -f d")
 
     def test_nodes_alone(self):
         self.write("n", listed(NODES))
         self.write("new", listed([pod("new")]))
-        self.assertRegex(self.tightfit("drain ash oak -f n", status=1).stdout, NOT_SURE + "it has no pods")
+        self.assertRegex(self.unwrapped("drain ash oak -f n", status=1), NOT_SURE + "it has no pods.*--assume-complete")
         self.assertEqual(self.tightfit("drain ash oak -f n -o name", status=1).stdout, "")
         self.assertRegex(self.tightfit("capacity --cpu 1 -f n").stdout, "^8 more ")
         self.assertNotIn("Not sure", self.tightfit("simulate -f n --pods new --fail-on podsWaiting>0").stdout)
 
     def test_most_nodes_without_a_pod(self):
         self.write("c", listed(NODES + [node(f"n{i}") for i in range(4)] + PODS))
-        self.assertRegex(self.tightfit("drain -f c").stdout, NOT_SURE + "4 of 6 nodes have no pod")
+        self.assertRegex(self.unwrapped("drain -f c"), NOT_SURE + "4 of 6 nodes have no pod")
         record = json.loads(self.tightfit("drain -f c -o json").stdout)["input"]
         self.assertEqual((record["complete"], record["missing"][0]["reason"]), (False, "EmptyNodes"))
         self.assertIn("complete: false", self.tightfit("drain -f c -o yaml").stdout)
@@ -77,6 +77,25 @@ class Files(InputCase):
         self.assertIn("probably incomplete", self.tightfit("simulate --from-empty -f c -o html").stdout)
         self.assertIn("cannot pass", self.tightfit("simulate --from-empty -f c --fail-on podsWaiting>0", status=3).stderr)
         self.tightfit("simulate --from-empty -f c --fail-on podsWaiting>0 --assume-complete")
+
+    def test_some_namespaces(self):
+        real = [node(name, "v1.37.0") for name in ("ash", "oak")]
+        real[0]["status"]["images"] = [{"names": ["pause"], "sizeBytes": 1}]
+        budget = {"apiVersion": "policy/v1", "kind": "PodDisruptionBudget",
+                  "metadata": {"name": "db", "namespace": "bank"}, "status": {"currentHealthy": 2}}
+        for items, cause in ((NODES + PODS[1:], "in namespace kube-system"),
+                             (real + [PODS[1], pod("web", "ash", "default")], "kube-system and default"),
+                             (NODES + PODS + [budget], "bank/db counts healthy pods")):
+            self.write("c", listed(items))
+            self.assertRegex(self.unwrapped("drain -f c"), NOT_SURE + ".*" + cause)
+            self.assertEqual(self.tightfit("drain -f c -o name").stdout, "")
+        for items in (real + PODS, NODES + PODS[:1]):
+            self.write("c", listed(items))
+            self.assertNotIn("incomplete", self.unwrapped("drain -f c"))
+
+    def test_unrendered_template(self):
+        self.write("c", "kind: Deployment\nspec:\n  replicas: {{ .Values.replicas }}\n")
+        self.assertRegex(self.tightfit("requests -f c", status=3).stderr, "c:3:.*helm template")
 
     def test_gate_with_an_unreadable_pod(self):
         self.write("c", listed(NODES + PODS))
@@ -101,7 +120,7 @@ class Files(InputCase):
             self.write("dump", "".join(parts).replace("\n", end))
             self.assert_whole("-f dump")
         self.write("dump", "".join(parts[:3]))
-        self.assertRegex(self.tightfit("drain -f dump").stdout, NOT_SURE + ".*cluster-info dump -A")
+        self.assertRegex(self.unwrapped("drain -f dump"), NOT_SURE + ".*cluster-info dump -A")
 
     def test_indented_yaml(self):
         for documents in ([json.loads(listed(NODES + PODS))], NODES + PODS):
@@ -161,7 +180,7 @@ esac
 
     def test_forbidden_budgets(self):
         self.kubectl(NODES + PODS, ["poddisruptionbudgets.policy"])
-        self.assertRegex(self.tightfit("drain").stdout, NOT_SURE + "listing poddisruptionbudgets is forbidden")
+        self.assertRegex(self.unwrapped("drain"), NOT_SURE + "listing poddisruptionbudgets is forbidden")
         self.assertEqual(self.tightfit("drain -o name").stdout, "")
 
     def test_release_of_the_server(self):
@@ -183,7 +202,7 @@ esac
     def test_unsupported_release(self):
         for release, nearest in (("1.29", "1.34"), ("1.50", "1.38")):
             self.write("c", listed([node("ash", f"v{release}.0"), node("oak")] + PODS))
-            self.assertRegex(self.tightfit("explain web-1 -f c").stdout, f"^Not sure: .*Kubernetes {release}.*follows {nearest}")
+            self.assertRegex(self.unwrapped("explain web-1 -f c"), f"^Not sure: .*Kubernetes {release}.*follows {nearest}")
             self.assertEqual(self.semantics("-f c"), "k8s-" + nearest)
 
 

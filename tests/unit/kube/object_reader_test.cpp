@@ -214,10 +214,8 @@ TEST(ObjectReader, CountsWhatItSkips) {
   EXPECT_EQ(lines(snapshot.errors), "");
   EXPECT_TRUE(snapshot.pods.empty());
   EXPECT_EQ(lines(snapshot.warnings),
-            "in:1:5: skipped 1 object of kind \"Node\" of \"longhorn.io/v1beta2\"\n"
-            "in:3:1: skipped 2 objects of kind \"Secret\"\n"
-            "in:7:1: skipped 1 object of kind StatefulSet that another object controls, with "
-            "the same template");
+            "in:1:5: skipped 4 objects of kind \"Node\" of \"longhorn.io/v1beta2\", "
+            "\"Secret\", StatefulSet that another object controls, with the same template");
 }
 
 TEST(ObjectReader, TellsWhereAndWhat) {
