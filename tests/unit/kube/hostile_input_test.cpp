@@ -120,8 +120,8 @@ TEST(HostileInput, ManyValuesAreRefused) {
 
 // The API server accepts a pod with this many arguments, and kubectl prints each on its own line.
 TEST(HostileInput, WhiteSpaceDoesNotCount) {
-  std::string text = R"({"kind":"List","items":[{"kind":"Pod","metadata":{"name":"a \" }"},"spec":)"
-                     R"({"priority":7,"containers":[{"args":[)";
+  std::string text = R"({"kind":"List","items":[{"kind":"Pod","metadata":{"name":"a"},"spec":)"
+                     R"({"schedulerName":"a \" }","priority":7,"containers":[{"args":[)";
   for (int i = 0; i < 700'000; ++i) text += "\n                        \"\",";
   text += "\n \"\\\"]}\"]}]}}, {\"kind\":\"Pod\",\"metadata\":{\"name\":\"b\"}}]}";
   ASSERT_GT(text.size(), kMaxObjectBytes);
@@ -129,7 +129,7 @@ TEST(HostileInput, WhiteSpaceDoesNotCount) {
   EXPECT_EQ(lines(snapshot.errors), "");
   EXPECT_EQ(lines(snapshot.warnings), "");
   ASSERT_EQ(snapshot.pods.size(), 2U);
-  EXPECT_EQ(snapshot.pods[0].name, "a \" }");
+  EXPECT_EQ(snapshot.pods[0].scheduler_name, "a \" }");
   EXPECT_EQ(snapshot.pods[0].priority, 7);
   EXPECT_EQ(snapshot.pods[1].place.line, 700'002U);
   // But there is a limit.
@@ -187,15 +187,17 @@ TEST(HostileInput, ManyItemsOfOneDocumentTakeNoLonger) {
                   return "- kind: K" + i + " #" + comment;
                 }));
   EXPECT_EQ(lines(snapshot.errors), "");
-  ASSERT_EQ(snapshot.warnings.size(), 101U);
-  EXPECT_EQ(lines({snapshot.warnings[0]}), "in:102:3: skipped 1 object of kind \"K89901\"");
+  ASSERT_EQ(snapshot.warnings.size(), 1U);
+  EXPECT_EQ(lines({snapshot.warnings[0]}),
+            R"(in:3:3: skipped 90000 objects of kind "K90000", "K89999", "K89998", ...)");
 }
 
 TEST(HostileInput, ManyKindsAreNotKept) {
   std::string text;
   for (int i = 0; i < 1000; ++i) text += "{\"kind\":\"K" + std::to_string(i) + "\"}\n";
   const Snapshot snapshot = read_text(text);
-  EXPECT_EQ(snapshot.warnings.size(), 101U);
+  EXPECT_EQ(lines(snapshot.warnings),
+            R"(in:1:1: skipped 1000 objects of kind "K0", "K1", "K2", ...)");
 }
 
 TEST(HostileInput, AliasesDoNotExplode) {

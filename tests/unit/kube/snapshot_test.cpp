@@ -11,6 +11,7 @@
 #include <iterator>
 #include <string>
 
+#include "kube/input_gaps.hpp"
 #include "support/snapshot_text.hpp"
 
 namespace tightfit::snapshot_test {
