@@ -9,6 +9,7 @@ trap 'rm -rf "$OUT"' EXIT
 
 plugins/test/vectors/generate.sh "$OUT/recorded"
 plugins/test/vectors/compare.py "$OUT/recorded"
+plugins/test/vectors/openb_totals.py | diff tests/golden/data/openb/totals.json -
 
 plugins/test/vectors/generate.sh "$OUT/random" 7 100
 plugins/test/vectors/compare.py --form "$OUT/random"
