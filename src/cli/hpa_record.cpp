@@ -8,6 +8,7 @@
 #include "cli/hpa_inputs.hpp"
 #include "cli/log.hpp"
 #include "hpa/record_replay.hpp"
+#include "kube/byte_source.hpp"
 #include "report/hpa_report.hpp"
 #include "report/table.hpp"
 

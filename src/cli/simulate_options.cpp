@@ -129,7 +129,10 @@ Result<Prices, Failure> PriceOptions::load() const {
   }
   const FileText table = read_file(file, kMostTableBytes);
   if (!table.problem.empty()) return Failure{ExitCode::kUnreadable, {table.problem}};
-  RETURN_IF_FAILED(unreadable(read_prices(table.text, file, prices.by_name, choices)));
+  bool assumed_hour = false;
+  RETURN_IF_FAILED(
+      unreadable(read_prices(table.text, file, prices.by_name, choices, &assumed_hour)));
+  if (assumed_hour) log_note(file + " names no period: prices are per hour (see --price-period)");
   return prices;
 }
 

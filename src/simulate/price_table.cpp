@@ -32,7 +32,7 @@ bool names_price(std::string_view title) {
 // "vCPU" and "price per GiB" are not what a node costs.
 bool names_hardware(std::string_view title) {
   return has_any_word(title, {"cpu", "cpus", "vcpu", "vcpus", "core", "cores", "memory", "ram",
-                              "gb", "gi", "gib", "gpu", "gpus", "count", "cent", "cents"});
+                              "gb", "gi", "gib", "gpu", "gpus", "count"});
 }
 
 class PriceTableReader {
@@ -51,6 +51,8 @@ class PriceTableReader {
     return std::move(findings_);
   }
 
+  bool assumed_hour() const { return assumed_hour_; }
+
  private:
   bool refuse(const TableCell& cell, std::string message) {
     findings_.push_back({{file_, cell.line, cell.column}, std::move(message)});
@@ -60,7 +62,9 @@ class PriceTableReader {
     return refuse(cell, "expected NAME,PRICE with a price such as 0.192, got " + got);
   }
   bool is_amount(const TableCell& cell) const {
-    return parse_written_price(table_, cell.text).has_value();
+    std::string plain = cell.text;
+    std::erase(plain, ',');  // an unclear comma must not make a row the heading
+    return parse_written_price(table_, plain).has_value();
   }
   const TableRow& first() const { return heading_.empty() ? rows_.front() : heading_; }
   std::string_view title(std::size_t column) const {
@@ -75,9 +79,10 @@ class PriceTableReader {
       const bool above = heading_.empty() && rows_.empty();
       const auto filled = std::count_if(row.begin(), row.end(),
                                         [](const TableCell& cell) { return !cell.text.empty(); });
-      if (row.front().text.starts_with('#')) continue;
-      if (above && filled == 1) {
-        caption_ += " " + row.front().text;
+      const bool comment = row.front().text.starts_with('#');
+      if (comment && !above) continue;
+      if (above && (comment || filled == 1)) {
+        for (const TableCell& cell : row) caption_ += " " + cell.text;
       } else if (above && std::none_of(row.begin(), row.end(), [&](const TableCell& cell) {
                    return is_amount(cell) && cell.text.find_first_of("yY") != 1;  // "1yr"
                  })) {
@@ -187,6 +192,7 @@ class PriceTableReader {
     if (hours != 0) return hours;
     // A caption such as "Monthly report" may or may not mean the prices.
     const double above = period_hours(caption_).value_or(-1);
+    assumed_hour_ = assumed_hour_ || above == 0;
     return above == 0 || above == 1 ? 1 : unclear(row[price_], trimmed(caption_));
   }
 
@@ -208,6 +214,12 @@ class PriceTableReader {
     const TableCell& cell = row[price_];
     if (says_no_price(cell.text) || cell.text == title(price_)) return true;
     const std::optional<WrittenPrice> price = parse_written_price(table_, cell.text);
+    if (std::string plain = cell.text;
+        !price && std::erase(plain, ',') == 1 && parse_written_price(table_, plain)) {
+      return refuse(cell, fmt::format("cannot tell whether the comma in {} marks thousands or "
+                                      "decimals; remove it, or write a point",
+                                      quoted(cell.text)));
+    }
     if (!price) return expected(cell, quoted(cell.text));
     if (currency_.empty()) currency_ = price->currency;
     if (!price->currency.empty() && price->currency != currency_) {
@@ -215,7 +227,9 @@ class PriceTableReader {
     }
     const double hours = hours_of(row, *price);
     if (hours == 0) return false;
-    const std::optional<Money> money = parse_money(decimal_text(price->amount / hours, 6));
+    const double amount =
+        price->amount / (has_any_word(title(price_), {"cent", "cents"}) ? 100 : 1);
+    const std::optional<Money> money = parse_money(decimal_text(amount / hours, 6));
     if (!money) return expected(cell, quoted(cell.text));
     const std::string& name = row[name_].text;
     const TableRow& earlier = *seen_.try_emplace(name, &row).first->second;
@@ -244,6 +258,7 @@ class PriceTableReader {
   std::size_t price_ = 1;
   std::size_t unit_ = std::string::npos;
   std::string currency_;
+  bool assumed_hour_ = false;
   std::map<std::string_view, const TableRow*> seen_;
   std::vector<Finding> findings_;
 };
@@ -251,8 +266,12 @@ class PriceTableReader {
 }  // namespace
 
 std::vector<Finding> read_prices(std::string_view text, const std::string& file,
-                                 PricesByName& prices, const PriceChoices& choices) {
-  return PriceTableReader(text, file, choices).read(prices);
+                                 PricesByName& prices, const PriceChoices& choices,
+                                 bool* assumed_hour) {
+  PriceTableReader reader(text, file, choices);
+  std::vector<Finding> findings = reader.read(prices);
+  if (assumed_hour != nullptr) *assumed_hour = reader.assumed_hour();
+  return findings;
 }
 
 }  // namespace tightfit

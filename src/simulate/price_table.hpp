@@ -19,7 +19,9 @@ struct PriceChoices {
 
 // Reads a table of names and prices, and converts them to prices per hour. Returns the errors,
 // among them that the table has two readings; if there are any, do not use `prices`. Thread-safe.
+// `assumed_hour` is set to whether a price had no period.
 std::vector<Finding> read_prices(std::string_view text, const std::string& file,
-                                 PricesByName& prices, const PriceChoices& choices = {});
+                                 PricesByName& prices, const PriceChoices& choices = {},
+                                 bool* assumed_hour = nullptr);
 
 }  // namespace tightfit

@@ -37,7 +37,9 @@ double hours_of_word(std::string_view word) {
   if (has_any_word(word, {"h", "hr", "hrs", "hour", "hours", "hourly"})) return 1;
   if (has_any_word(word, {"d", "day", "days", "daily"})) return 24;
   if (has_any_word(word, {"wk", "week", "weekly"})) return 24 * 7;
-  if (has_any_word(word, {"mo", "mon", "mth", "month", "months", "monthly"})) return kHoursAMonth;
+  if (has_any_word(word, {"mo", "mon", "mth", "month", "months", "monthly", "monat", "monatlich",
+                          "mois", "mensuel", "mes", "mensual"}))
+    return kHoursAMonth;
   if (has_any_word(word, {"quarter", "quarterly"})) return 3 * kHoursAMonth;
   const bool year =
       has_any_word(word, {"y", "yr", "year", "years", "yearly", "annum", "annual", "annually"});
@@ -75,9 +77,11 @@ std::optional<double> period_hours(std::string_view text) {
   std::string before;
   for (const std::string& word : price_words(text)) {
     const double own = hours_of_word(word);
-    const bool counted = before.find_first_of(kPriceDigits) == 0 && !(before == "1" && own <= kHoursAMonth);
+    const bool counted =
+        before.find_first_of(kPriceDigits) == 0 && !(before == "1" && own <= kHoursAMonth);
     before = word;
-    if (own == 0) continue;
+    // A single letter is a unit only in "USD/h", not in "team's".
+    if (own == 0 || (word.size() == 1 && text.find('/') == text.npos)) continue;
     if (counted || (hours != 0 && hours != own)) return std::nullopt;
     hours = own;
   }
@@ -110,7 +114,8 @@ std::optional<WrittenPrice> parse_written_price(const TableText& table, std::str
     if (has_any_word(word, {"usd", "eur", "gbp", "chf", "jpy", "cny", "inr", "cad", "aud", "nzd",
                             "brl", "sek", "nok", "dkk", "pln", "czk", "sgd", "hkd", "krw"})) {
       price.currency = word;
-    } else if (hours_of_word(word) == 0 && !has_any_word(word, {"per", "a", "an"})) {
+    } else if ((*hours == 0 || hours_of_word(word) == 0) &&
+               !has_any_word(word, {"per", "a", "an"})) {
       return std::nullopt;
     }
   }

@@ -16,6 +16,7 @@ EXAMPLE = Path(__file__).resolve().parents[2] / "configs/examples/compare"
 MONTHLY = (9 * 0.428 + 3 * 0.379) * 730
 
 CLEAR = [
+    "# the team's list\ntype,cents per hour\n{m},42.8\n{i},37.9",
     "{m},0.428\n{i},0.379",
     "instance type,price per month\n{m},312.44\n{i},276.67",
     "type,PricePerDay\n{m},10.272\n{i},9.096",
@@ -36,6 +37,8 @@ AMBIGUOUS = [
     ("Monthly bill,\ntype,cost\n{m},312.44\n{i},276.67", "Monthly bill", "--price-period=month"),
 ]
 WRONG = [
+    ('{m},"$1,752"\n{i},900', "thousands or decimals"),
+    ("# USD per month\n{m},312.44", "--price-period"),
     ("type,vCPU\n{m},8", "vCPU"),
     ("type,price\n{m},$1\n{i},1 EUR", "currency"),
     ("type,hourly price\n{m},300/month", "different periods"),
@@ -72,6 +75,9 @@ class Prices(unittest.TestCase):
             with self.subTest(table):
                 self.assert_refused(table, f"{named}.*{flag.split('=')[0]}")
                 self.assert_sum(table, flag)
+
+    def test_an_assumed_hour_is_said(self):
+        self.assertIn("per hour", compare("{m},312\n{i},276").stderr)
 
     def test_wrong(self):
         for table, named in WRONG:
