@@ -69,7 +69,16 @@ class Tables(unittest.TestCase):
             self.refused(replay(text), "ambiguous.*" + flags)
             self.same(replay(text, *flags.split()), replay(table()))
         self.refused(replay(table(row="01/02/2026 {t:%T},{v}")), "2026-01-02.*mdy.*2026-02-01.*dmy")
-        self.refused(replay(table("Time,web-a,web-total", "{s},{v},{v}")), "ambiguous")
+        self.refused(replay(table("Time,web-a,web-b,db", "{s},{v},{v},{v}")), '"db" is ambiguous')
+
+    def test_totals_are_no_pods(self):
+        for flags in [], ["--pod-columns"]:
+            self.same(replay(table("Time,web-a,web-b,Total,web-a limit", "{s},{half},{half},{v},9"), *flags), replay(table()))
+
+    def test_a_wrong_format_is_named_once(self):
+        for text, cause in [(table("Date,Time,cpu", "{t:%F,%T},{v}"), "join"), (table("Time (CET),cpu"), "time zone"),
+                            (table("time,cpu %"), "in cores"), (table(row="{t:%b %d @ %T},{v}"), "must be a time")]:
+            self.refused(replay(text), rf"\Aerror.*{cause}.*\n\Z")
 
     def test_units_must_suit_the_metric(self):
         self.refused(replay(table(row="{s},{milli} MiB")), ":2:12: cpu: must be in cores, not in MiB")

@@ -55,11 +55,25 @@ bool is_pod_heading(const std::string& heading, const std::string& workload) {
          });
 }
 
+// "Total", "CPU requests" or "web-1 limit".
+bool is_summary_heading(const std::string& heading) {
+  constexpr std::string_view kWords[] = {"total",   "sum",      "all",   "avg",
+                                         "average", "mean",     "max",   "min",
+                                         "request", "requests", "limit", "limits"};
+  const std::string text = lower_case(heading);
+  const std::string first = text.substr(0, text.find_first_of(" :("));
+  const std::string last(
+      trimmed(std::string_view(text).substr(text.find_last_of(" _-(") + 1), ")"));
+  return std::ranges::any_of(kWords,
+                             [&](std::string_view word) { return word == first || word == last; });
+}
+
 // What the title of a column, or the cell "Metric" of a row, says about its values.
 struct SeriesTitle {
   TableCell cell{};
   Series series{};  // without points
   std::string unit{};
+  bool summary = false;   // of the pods beside it, and so left out
   bool labelled = false;  // Grafana's legend: {pod="web-1"}
 };
 
@@ -131,17 +145,33 @@ class CsvReader {
     time_ = find_time_column(header_).value_or(kNone);
     pod_ = find_column(header_, "pod").value_or(kNone);
     container_ = find_column(header_, "container").value_or(kNone);
-    if (time_ == kNone) {
-      report(
-          header_.front(), "",
-          "must be CSV with a header that has a column \"time\", or Prometheus' answer to a range "
-          "query as JSON");
-    }
+    check_time_column();
     if (!findings_.empty()) return false;
     find_titles();
     if (!metric_.empty()) find_pod_titles();
     check_titles();
     return findings_.empty();
+  }
+
+  void check_time_column() {
+    if (time_ != kNone) {
+      const TableRow first = TableText(table_).next();
+      if (find_column(header_, "date") && time_ < first.size() &&
+          first[time_].text.find(':') <= 2) {
+        report(first[time_], "time", "has no date: join the columns date and time into one");
+      }
+      return;
+    }
+    for (const TableCell& cell : header_) {
+      const HeadingParts parts = split_heading(cell.text);
+      if (!parts.bracketed || !equals_but_for_case(parts.name, "time")) continue;
+      return report(cell, "time",
+                    "unknown time zone or unit " + tightfit::quoted(parts.unit) +
+                        ": name the column \"time\", with times in UTC or with an offset");
+    }
+    report(header_.front(), "",
+           "must be CSV with a header that has a column \"time\", or Prometheus' answer to a range "
+           "query as JSON");
   }
 
   void check_names() {
@@ -227,15 +257,20 @@ class CsvReader {
       if (!title.labelled) plain.push_back(&title);
     }
     if (plain.size() < 2) return;
-    const auto owns_all = [&](const std::string& workload) {
-      return std::ranges::all_of(plain, [&](const SeriesTitle* title) {
-        return is_pod_heading(title->cell.text, workload);
-      });
-    };
-    if (pod_ != kNone ||
-        !(options_.pod_columns || std::ranges::any_of(options_.workloads, owns_all))) {
-      return report(plain[1]->cell, "",
-                    tightfit::quoted(plain[1]->cell.text) +
+    const SeriesTitle* const second = plain[1];
+    for (SeriesTitle* title : plain) title->summary = is_summary_heading(title->cell.text);
+    std::erase_if(plain, [](const SeriesTitle* title) { return title->summary; });
+    // The first title that is no pod of the workload that fits best.
+    auto odd = options_.pod_columns ? plain.end() : plain.begin();
+    for (const std::string& workload : options_.workloads) {
+      odd = std::max(odd, std::ranges::find_if_not(plain, [&](const SeriesTitle* title) {
+                       return is_pod_heading(title->cell.text, workload);
+                     }));
+    }
+    if (pod_ != kNone || plain.empty() || odd != plain.end()) {
+      const TableCell& cell = (odd == plain.begin() || odd == plain.end() ? second : *odd)->cell;
+      return report(cell, "",
+                    tightfit::quoted(cell.text) +
                         " is ambiguous: a second metric (leave out NAME=) or a pod to add up "
                         "(--pod-columns)");
     }
@@ -246,6 +281,7 @@ class CsvReader {
     if (!findings_.empty()) return;
     std::set<std::array<std::string, 4>> seen;
     for (const SeriesTitle& title : titles_) {
+      if (title.summary) continue;
       const Series& series = title.series;
       if (series.metric.empty()) {
         report(title.cell, "", "must name its metric, or a name be given with the file");
@@ -266,12 +302,14 @@ class CsvReader {
     }
     const std::optional<Millis> at = times.read(cells[time_].text);
     if (!at) {
+      if (!said_.insert("time").second) return;
       return report(cells[time_], "time",
                     "must be a time such as 2026-12-01T08:00:00Z or seconds since 1970, got " +
                         tightfit::quoted(cells[time_].text));
     }
     for (std::size_t i = 0; i < values_.size(); ++i) {
       const std::size_t title = names_ == kNone ? i : title_index_.at(cells[names_].text);
+      if (titles_[title].summary) continue;
       if (const auto value = read_value(cells[values_[i]], titles_[title])) {
         add_point(series_of(cells, title), {*at, *value}, cells[time_]);
       }
@@ -285,6 +323,7 @@ class CsvReader {
     if (value.gap) {
       ++set_.gaps;
     } else if (!value.milli) {
+      if (value.wrong_unit && !said_.insert(value.expected).second) return std::nullopt;
       if (!metric_.empty() || options_.metrics.empty() || options_.metrics.contains(metric)) {
         report(cell, metric, "must be " + value.expected + ", got " + tightfit::quoted(cell.text));
       }
@@ -335,6 +374,7 @@ class CsvReader {
   bool decimal_comma_ = false;
   std::optional<TableCell> dotted_;  // the first value such as 1.200
   bool in_order_ = true;
+  std::set<std::string> said_;  // errors of format, which every row would repeat
   SeriesSet set_;
   std::vector<Finding> findings_;
 };

@@ -88,7 +88,7 @@ SeriesValue table_value(std::string_view text, std::string_view unit, std::strin
     // Grafana also abbreviates a billion as B: "1.2B req/s".
     if (found->measures != Measures::kAnything && !words.empty()) return plain;
     const std::string needed = unit_mismatch(*found, metric);
-    if (!needed.empty()) return {.milli = {}, .expected = needed};
+    if (!needed.empty()) return {.milli = {}, .expected = needed, .wrong_unit = true};
     quantity += found->suffix;
   }
   return series_value(quantity, semantics);

@@ -16,6 +16,7 @@ struct SeriesValue {
   std::optional<std::int64_t> milli{};
   bool gap = false;
   std::string expected{};  // for an error: "a quantity such as ..."
+  bool wrong_unit = false;
 };
 
 SeriesValue series_value(std::string_view text, Semantics semantics);
