@@ -61,6 +61,8 @@ func TestValuesThatTurnThingsOff(t *testing.T) {
 	for _, test := range []struct{ text, with, without string }{
 		{"PodDisruptionBudget", "", "podDisruptionBudget: false"},
 		{"PodDisruptionBudget", "{replicas: 1, config: {profiles: [{}]}}", "replicas: 1"},
+		{"percentageOfNodesToScore: 100", "", "config: {profiles: [{}]}"},
+		{"percentageOfNodesToScore: 100", "", "config: {percentageOfNodesToScore: 0}"},
 		{"topologyKey", "affinity: {nodeAffinity: {}}", "affinity: {podAntiAffinity: {}}"},
 		{"- --tightfit-replace-spread-and-affinity=false", "replaceSpreadAndAffinity: false", ""},
 	} {

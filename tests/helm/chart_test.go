@@ -144,7 +144,8 @@ func TestSwitches(t *testing.T) {
 
 func TestBadValues(t *testing.T) {
 	for _, values := range []string{"replica: 2", "replicas: two", "config: {profiles: []}", "args: [verbose]",
-		"serviceMonitor: {interval: often}", "image: {repository: ''}", "lease: kube-scheduler"} {
+		"serviceMonitor: {interval: often}", "image: {repository: ''}", "lease: kube-scheduler",
+		"{lease: mine, config: {profiles: [{}]}}", "config: {leaderElection: {leaderElect: false}}"} {
 		if _, err := render(values); err == nil {
 			t.Errorf("%s is not refused", values)
 		}

@@ -2,7 +2,6 @@
 # all pods and shares the Lease with the old scheduler, which takes over if this one stops.
 lease: kube-scheduler
 config:
-  percentageOfNodesToScore: 0  # kube-scheduler's default; the chart's is for its packing profile
   profiles:
     - schedulerName: default-scheduler
 nodeSelector:

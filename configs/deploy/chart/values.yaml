@@ -14,8 +14,8 @@ lease: ""
 podDisruptionBudget: true
 
 # A KubeSchedulerConfiguration; check it with `tightfit validate`. This one packs.
+# percentageOfNodesToScore is 100 unless you set it or a profile is named default-scheduler.
 config:
-  percentageOfNodesToScore: 100
   profiles:
     - schedulerName: tightfit
       plugins:

@@ -12,7 +12,6 @@ data:
       leaderElect: true
       resourceName: kube-scheduler
       resourceNamespace: kube-system
-    percentageOfNodesToScore: 0
     profiles:
     - schedulerName: default-scheduler
 ---
@@ -33,7 +32,7 @@ spec:
       labels:
         app.kubernetes.io/name: tightfit-scheduler
       annotations:
-        checksum/config: 205bef777a20d9bf34764d41f63fac4385504f8d2f34d1a6b53223d22510765a
+        checksum/config: d6fce33f8ed148e1c05e4a0ca35064a9a2053bf4654589c27a16a843febf8c21
     spec:
       serviceAccountName: tightfit-scheduler
       priorityClassName: system-cluster-critical
