@@ -50,7 +50,7 @@ class DrainPlanner {
   }
 
   DrainPlan choose(const Prices& prices) {
-    if (progress_ != nullptr) progress_->total = (kDrainSearchEffort + 1) * check_.effort();
+    if (progress_ != nullptr) progress_->total = check_.search_effort() + check_.effort();
     std::vector<Money> by_node(nodes_.size());
     for (NodeId node = 0; node < nodes_.size(); ++node) {
       by_node[node] = prices.of(scene_.node(node)).value_or(0);

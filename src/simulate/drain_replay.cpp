@@ -43,10 +43,11 @@ class DrainReplay::Run {
         random_(order) {
     replay.schedulers_.memory() = {0, order};
     if (order <= kSmallestFirst) return;
-    // 2, 3 and 5 have no common factor, so consecutive orders go through all combinations.
+    // 2, 3, 5 and 7 have no common factor, so consecutive orders go through all combinations.
     stops_slowly_ = order % 2 == 0;
     late_ = static_cast<Late>(order % 3);
     shuffles_nodes_ = order % 5 >= 2;
+    favours_small_ = order % 7 % 2 == 1;
   }
 
   ReplayResult drain(const NodeList& nodes, const PodsByNode& where) {
@@ -79,7 +80,9 @@ class DrainReplay::Run {
     std::vector<PodOnNode> ordered;
     const std::uint64_t seed = order_ > kSmallestFirst ? random_() : 0;
     for (const std::size_t i : arrival_order(pods.size(), seed)) ordered.push_back(pods[i]);
-    if (order_ == kSmallestFirst) {
+    // Large pods that come last fail most often. Plain shuffles would rarely try that on many
+    // nodes.
+    if (order_ == kSmallestFirst || (favours_small_ && random_() % 4 != 0)) {
       std::stable_sort(ordered.begin(), ordered.end(),
                        [](const auto& a, const auto& b) { return a.pod->size < b.pod->size; });
     }
@@ -207,6 +210,7 @@ class DrainReplay::Run {
   std::mt19937_64 random_;
   bool stops_slowly_ = false;  // evicted pods still terminate while their replacements are placed
   bool shuffles_nodes_ = false;
+  bool favours_small_ = false;
   Late late_ = Late::kAfterNode;
 
   const NodeList* nodes_ = nullptr;

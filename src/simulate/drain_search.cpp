@@ -11,9 +11,7 @@ namespace {
 using schedule::NodeId;
 
 constexpr std::size_t kFewestReplays = 20;
-constexpr std::size_t kMostReplays = 150;
-// Enough to tell a promising list from a hopeless one.
-constexpr std::size_t kQuickReplays = 30;
+constexpr std::size_t kMostReplays = 300;
 constexpr std::size_t kMostSwaps = 500;
 constexpr std::uint64_t kLeastEffort = 60'000;
 
@@ -35,7 +33,7 @@ class DrainSearch {
 
   NodeList run() {
     NodeList first = first_guess();
-    check_.trim(first, std::min(kQuickReplays, check_.replays_for(first) / 5));
+    check_.trim(first, quick_replays(first));
     found_ = {first};
     add_nodes();
     swap_nodes();
@@ -44,7 +42,7 @@ class DrainSearch {
     for (auto list = found_.rbegin(); list != found_.rend() && value(*list) > value(best); ++list) {
       check_.trim(*list);
       if (value(*list) > value(best)) best = *list;
-      if (replay_.work() > (kDrainSearchEffort + 1) * check_.effort()) break;
+      if (replay_.work() > 2 * check_.search_effort()) break;
     }
     return best;
   }
@@ -116,7 +114,10 @@ class DrainSearch {
     return list;
   }
 
-  bool has_time() const { return replay_.work() < kDrainSearchEffort * check_.effort(); }
+  bool has_time() const { return replay_.work() < check_.search_effort(); }
+
+  // Enough to tell a promising list from a hopeless one.
+  std::size_t quick_replays(const NodeList& list) const { return check_.replays_for(list) / 5; }
 
   NodeList unlisted() const {
     std::vector<bool> listed(nodes_.size());
@@ -133,8 +134,7 @@ class DrainSearch {
       if (!remaining.objections(node).empty()) return;
       remaining.remove(node);
     }
-    if (check_.passes(list, std::min(kQuickReplays, check_.replays_for(list) / 5)))
-      found_.push_back(std::move(list));
+    if (check_.passes(list, quick_replays(list))) found_.push_back(std::move(list));
   }
 
   void add_nodes() {
@@ -181,6 +181,11 @@ class DrainSearch {
 DrainCheck::DrainCheck(DrainReplay& replay)
     : replay_(replay),
       effort_(std::max<std::uint64_t>(kLeastEffort, replay.cluster().pods().size())) {}
+
+std::uint64_t DrainCheck::search_effort() const {
+  constexpr std::size_t kFewNodes = 80;
+  return 3 * kLeastEffort * kFewNodes / std::max(kFewNodes, replay_.pods().size());
+}
 
 std::size_t DrainCheck::replays_for(const NodeList& nodes) const {
   std::size_t pods = 1;

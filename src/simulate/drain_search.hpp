@@ -22,6 +22,9 @@ class DrainCheck {
 
   // How many pods the replays of one list may place.
   std::uint64_t effort() const { return effort_; }
+  // The same for the search. Placing a pod costs more in a large cluster, and one node matters
+  // less.
+  std::uint64_t search_effort() const;
   // How many replays the list must pass: fewer if it moves many pods.
   std::size_t replays_for(const NodeList& nodes) const;
   bool passes(const NodeList& nodes, std::size_t replays);
@@ -45,8 +48,5 @@ class DrainCheck {
 // gives the same list.
 NodeList search_drain(DrainReplay& replay, DrainCheck& check, const RemainingNodes& all,
                       const std::vector<Money>& prices);
-
-// The search ends after about so many times DrainCheck::effort().
-inline constexpr std::uint64_t kDrainSearchEffort = 3;
 
 }  // namespace tightfit
