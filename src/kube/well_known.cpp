@@ -54,6 +54,7 @@ bool is_well_known(std::string_view text) {
     topology.kubernetes.io/zone topology.kubernetes.io/region
     failure-domain.beta.kubernetes.io/zone failure-domain.beta.kubernetes.io/region
     node-role.kubernetes.io/control-plane node-role.kubernetes.io/master
+    node-role.kubernetes.io/controlplane node-role.kubernetes.io/etcd
     node-role.kubernetes.io/worker node.kubernetes.io/instance-type node.kubernetes.io/not-ready
     node.kubernetes.io/unreachable node.kubernetes.io/unschedulable
     node.kubernetes.io/disk-pressure node.kubernetes.io/memory-pressure

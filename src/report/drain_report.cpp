@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "base/names.hpp"
+#include "explain/protection.hpp"
 #include "report/cluster_report.hpp"
 #include "report/document_text.hpp"
 #include "report/explain_words.hpp"
@@ -47,6 +48,10 @@ HoldLabel hold_label(HoldReason reason) {
       return {"Protected", "protected by {}"};
     case HoldReason::kHostPath:
       return {"HostPath", "hostPath data stays behind"};
+    case HoldReason::kLocalVolume:
+      return {"LocalVolume", "the only node with the volume of claim {}"};
+    case HoldReason::kNotRecreated:
+      return {"NotRecreated", "its replacement would be refused"};
     case HoldReason::kNotSimulated:
       return {"NotSimulated", "cannot be judged"};
     case HoldReason::kUnreachable:
@@ -70,7 +75,7 @@ HoldLabel hold_label(HoldReason reason) {
 // Whether the detail is about one pod, and follows its name.
 bool follows_pod(HoldReason reason) {
   return reason == HoldReason::kNoNode || reason == HoldReason::kNoNodeInSomeOrders ||
-         reason == HoldReason::kNotSimulated;
+         reason == HoldReason::kNotSimulated || reason == HoldReason::kNotRecreated;
 }
 
 // "emptyDir (--delete-emptydir-data): shop/web-1 and 2 more; no other node: ...".
@@ -152,6 +157,18 @@ std::vector<std::string> workloads_on_one_node(const Scene& scene, const DrainPl
   for (const auto& [name, replicas] : workloads) {
     if (replicas.before.size() > 1 && replicas.after.size() == 1) {
       names.push_back(fmt::format("{} ({})", name, replicas.count));
+    }
+  }
+  return names;
+}
+
+// Replays may keep no room for these, or keep it on a node that cannot run them.
+std::vector<std::string> unjudged_pending_pods(const Scene& scene) {
+  std::vector<std::string> names;
+  for (const SnapshotPod& pod : scene.snapshot().pods) {
+    if (pod.state != PodState::kPending || pod.terminating) continue;
+    if (pod.gated || !pod.unmodelled.empty() || pod.scheduler_name != "default-scheduler") {
+      names.push_back(pod_title(pod));
     }
   }
   return names;
@@ -286,6 +303,8 @@ std::vector<std::string> drain_warnings(const Scene& scene, const DrainPlan& pla
                                         const DrainListing& listing) {
   std::vector<std::string> warnings;
   std::vector<std::string> deleted;
+  std::vector<std::string> jobs;
+  std::vector<std::string> other_platform;
   std::set<std::string> controllers;
   for (const DrainedNode& one : plan.nodes) {
     if (!one.warnings.empty()) {
@@ -295,6 +314,14 @@ std::vector<std::string> drain_warnings(const Scene& scene, const DrainPlan& pla
     for (const MovedPod& moved : one.moved) {
       const auto& controller = moved.pod->controller;
       if (controller && !is_built_in(*controller)) controllers.insert(controller->kind);
+      if (controller && controller->kind == "Job") jobs.push_back(pod_title(*moved.pod));
+      const auto differs = [&](std::string_view key) {
+        return value_at(scene.node(one.node).labels, key) !=
+               value_at(scene.node(moved.to).labels, key);
+      };
+      if (differs("kubernetes.io/os") || differs("kubernetes.io/arch")) {
+        other_platform.push_back(pod_title(*moved.pod));
+      }
     }
   }
   const auto add_list = [&](const char* words, const std::vector<std::string>& names) {
@@ -303,6 +330,8 @@ std::vector<std::string> drain_warnings(const Scene& scene, const DrainPlan& pla
   add_list("deleted for good, having no controller: ", deleted);
   add_list("assumed to recreate their pods unchanged: controllers of the kind ",
            {controllers.begin(), controllers.end()});
+  add_list("Jobs lose their work, and may reach their backoffLimit: ", jobs);
+  add_list("may move to another OS or architecture: ", other_platform);
   add_list("all replicas may end up on one node: ", workloads_on_one_node(scene, plan));
 
   const bool drains = plan.replays > 0;
@@ -315,6 +344,7 @@ std::vector<std::string> drain_warnings(const Scene& scene, const DrainPlan& pla
     warnings.push_back("unschedulable already: " +
                        counted(static_cast<std::int64_t>(plan.unschedulable_pods), "Pending pod"));
   }
+  if (drains) add_list("Pending, and may need a drained node: ", unjudged_pending_pods(scene));
   if (!listing.not_considered.empty()) {
     warnings.push_back(not_considered_text(listing.not_considered).substr(1));
   }

@@ -237,7 +237,7 @@ DrainReplay::DrainReplay(const Scene& scene, const Configuration& configuration,
       add_leaving(scene.snapshot_cluster().pod(pod), pod, eviction, evictions);
     }
     // The taint that keeps pods away may lag behind the condition, or be missing from the input.
-    if (scene.node(node).not_ready) cluster_.cordon(node);
+    if (scene.node(node).not_ready || scene.node(node).terminating) cluster_.cordon(node);
   }
   add_pending(evictions);
   measure_pods();

@@ -2,10 +2,13 @@
 #include "simulate/eviction.hpp"
 
 #include <algorithm>
+#include <optional>
 
 #include "base/names.hpp"
+#include "explain/creation.hpp"
 #include "explain/pod_answer.hpp"
 #include "explain/protection.hpp"
+#include "simulate/local_volumes.hpp"
 
 namespace tightfit {
 namespace {
@@ -36,6 +39,21 @@ bool is_need_of_pod(const Doubt& doubt) {
          doubt.kind == DoubtKind::kClaim;
 }
 
+// Webhooks add to a pod, so a template that asks for less is no sign of a change.
+bool asks_for_more(const SnapshotPod& next, const SnapshotPod& pod) {
+  const auto has_new = [](const auto& wanted, const auto& present) {
+    return std::any_of(wanted.begin(), wanted.end(), [&](const auto& each) {
+      return std::find(present.begin(), present.end(), each) == present.end();
+    });
+  };
+  const schedule::Resources& then = next.filter_request;
+  const schedule::Resources& now = pod.filter_request;
+  return then.milli_cpu > now.milli_cpu || then.memory > now.memory ||
+         then.ephemeral_storage > now.ephemeral_storage || has_new(then.scalars, now.scalars) ||
+         has_new(next.node_selector, pod.node_selector) ||
+         (next.node_affinity.required && next.node_affinity.required != pod.node_affinity.required);
+}
+
 }  // namespace
 
 bool is_built_in(const schedule::ControllerReference& controller) {
@@ -45,7 +63,10 @@ bool is_built_in(const schedule::ControllerReference& controller) {
 
 EvictionRules::EvictionRules(const Scene& scene, const Configuration& configuration,
                              const DrainRules& rules)
-    : scene_(scene), configuration_(configuration), rules_(rules) {
+    : scene_(scene),
+      configuration_(configuration),
+      rules_(rules),
+      local_claims_(idle_local_claims(scene)) {
   for (const schedule::BudgetState& each : scene.cluster().objects().disruption_budgets()) {
     budgets_[each.budget.namespace_name].push_back(&each);
   }
@@ -59,6 +80,27 @@ EvictionRules::EvictionRules(const Scene& scene, const Configuration& configurat
   }
   const auto& nodes = scene.snapshot().nodes;
   control_plane_nodes_ = std::count_if(nodes.begin(), nodes.end(), is_control_plane);
+  for (const Workload& workload : scene.snapshot().workloads) {
+    if (workload.kind != "StatefulSet" || workload.pod == nullptr) continue;
+    templates_[{workload.namespace_name, workload.name}] = workload.pod;
+  }
+  find_refused_replacements();
+}
+
+// A quota may have been lowered, or a LimitRange added, since a pod was created.
+void EvictionRules::find_refused_replacements() {
+  const Snapshot& snapshot = scene_.snapshot();
+  if (snapshot.quotas.empty() && snapshot.limit_ranges.empty()) return;
+  std::optional<PodCreation> creation;
+  for (const SnapshotPod& pod : snapshot.pods) {
+    if (pod.state != PodState::kBound || !needs_node(fate_of(pod))) continue;
+    if (!creation) creation.emplace(snapshot, configuration_.profiles.front().semantics);
+    creation->remove(pod);
+    if (const auto refusal = creation->create(pod)) {
+      refused_[&pod] = refusal->message;
+      creation.reset();  // the pod stays, and keeps its quota
+    }
+  }
 }
 
 // Source: filters.go of k8s.io/kubectl pkg/drain, 1.37.
@@ -88,6 +130,9 @@ Eviction EvictionRules::of_pod(schedule::PodId id) const {
   }
   if (!needs_node(eviction.fate)) return eviction;
 
+  if (const auto refused = refused_.find(&pod); refused != refused_.end()) {
+    hold(HoldReason::kNotRecreated, refused->second);
+  }
   for (const std::string& volume : pod.host_paths) {
     if (!may_lose_volume(pod, volume)) hold(HoldReason::kHostPath, volume);
   }
@@ -166,6 +211,11 @@ std::vector<std::string> EvictionRules::not_simulated(const SnapshotPod& pod,
     if (first != first_unready_.end() && has_lower_ordinal(*first->second, pod)) {
       needs.push_back("its StatefulSet may wait until " + first->second->name + " is Ready");
     }
+    const auto next = templates_.find({pod.namespace_name, pod.controller->name});
+    if (next != templates_.end() && asks_for_more(*next->second, pod)) {
+      needs.emplace_back(
+          "the template of its StatefulSet now requests more or selects other nodes");
+    }
   }
   return needs;
 }
@@ -180,6 +230,9 @@ std::vector<Hold> EvictionRules::of_node(schedule::NodeId id) const {
   }
   if (std::string annotation = protecting_annotation(node); !annotation.empty()) {
     holds.push_back({nullptr, HoldReason::kProtected, std::move(annotation)});
+  }
+  if (const auto claim = local_claims_.find(id); claim != local_claims_.end()) {
+    holds.push_back({nullptr, HoldReason::kLocalVolume, claim->second});
   }
   const bool unreachable = std::any_of(
       node.taints.begin(), node.taints.end(),

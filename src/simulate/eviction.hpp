@@ -39,6 +39,8 @@ enum class HoldReason : std::uint8_t {
   // kubectl would go ahead: see is_advice().
   kProtected,     // detail: the annotation
   kHostPath,      // detail: the volume
+  kLocalVolume,   // detail: its claim
+  kNotRecreated,  // detail: the ResourceQuota or LimitRange that refuses the replacement
   kNotSimulated,  // detail: what the pod needs
   kUnreachable,   // no kubelet confirms that its pods have stopped
   kInvalidName,
@@ -92,6 +94,7 @@ class EvictionRules {
   schedule::Pod replacement(const SnapshotPod& pod) const;
 
  private:
+  void find_refused_replacements();
   void check_budgets(schedule::PodId id, Eviction& eviction) const;
   std::vector<std::string> not_simulated(const SnapshotPod& pod,
                                          const schedule::Profile& profile) const;
@@ -103,6 +106,10 @@ class EvictionRules {
   std::map<std::string_view, std::vector<const schedule::BudgetState*>> budgets_;  // by namespace
   // The first pod that is not Ready, by namespace and StatefulSet.
   std::map<std::pair<std::string_view, std::string_view>, const SnapshotPod*> first_unready_;
+  // By namespace and StatefulSet. A ReplicaSet keeps the template of its pods.
+  std::map<std::pair<std::string_view, std::string_view>, const SnapshotPod*> templates_;
+  std::map<const SnapshotPod*, std::string> refused_;  // why its replacement is not admitted
+  std::map<schedule::NodeId, std::string> local_claims_;
   std::int64_t control_plane_nodes_ = 0;
 };
 

@@ -19,7 +19,7 @@ std::string_view zone_label(const SnapshotNode& node) {
 
 // Taints of a node pool do not count: the pool has pods of its own.
 bool takes_pods(const SnapshotNode& node) {
-  return !node.unschedulable && !node.not_ready &&
+  return !node.unschedulable && !node.not_ready && !node.terminating &&
          std::none_of(node.taints.begin(), node.taints.end(), [&](const schedule::Taint& taint) {
            return taint.effect != schedule::TaintEffect::kPreferNoSchedule &&
                   (is_control_plane(node) || taint.key.starts_with("node.kubernetes.io/") ||

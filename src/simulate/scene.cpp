@@ -68,7 +68,10 @@ std::int64_t count_pods(const Snapshot& snapshot, const SceneOptions& options) {
 bool is_control_plane(const SnapshotNode& node) {
   return std::any_of(node.labels.begin(), node.labels.end(), [](const schedule::Label& label) {
     return label.key == "node-role.kubernetes.io/control-plane" ||
-           label.key == "node-role.kubernetes.io/master";
+           label.key == "node-role.kubernetes.io/master" ||
+           // RKE and k3s
+           label.key == "node-role.kubernetes.io/controlplane" ||
+           label.key == "node-role.kubernetes.io/etcd";
   });
 }
 

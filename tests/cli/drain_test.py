@@ -207,6 +207,38 @@ class Advice(unittest.TestCase):
         self.assertEqual(listed(items), ["a"])
         self.assertEqual(run(items, "drain", "b'x", "-o", "name").stdout, "")
 
+    def test_control_planes_of_rke_and_k3s(self):
+        for role in "etcd", "controlplane":
+            items = [node("a", labels={"node-role.kubernetes.io/" + role: "true"}), *kept("b", 4)]
+            self.assertEqual(reasons(plan(items)["a"]), ["ControlPlane"])
+
+    def test_a_terminating_node_is_no_room(self):
+        items = [node("a"), pod("x", "a"), *kept("b", 4, meta={"deletionTimestamp": "2026-12-01T08:00:00Z"})]
+        self.assertEqual(reasons(plan(items, "a")["a"]), ["NoNode"])
+
+    def test_an_empty_node_with_data(self):
+        term = {"matchExpressions": [{"key": HOST, "operator": "In", "values": ["a"]}]}
+        volume = thing("v1", "PersistentVolume", "v", spec={
+            "claimRef": {"namespace": "default", "name": "data"}, "nodeAffinity": {"required": {"nodeSelectorTerms": [term]}}})
+        self.assertEqual(listed([node("a"), node("c"), volume, *kept("b", 4)]), ["c"])
+
+    def test_an_overdrawn_quota(self):
+        for hard, expected in ("2", []), ("1", ["NotRecreated"]):
+            quota = thing("v1", "ResourceQuota", "q", spec={"hard": {"pods": hard}},
+                          status={"hard": {"pods": hard}, "used": {"pods": "2"}})
+            self.assertEqual(reasons(plan([node("a"), pod("x", "a"), quota, *kept("b", 4)])["a"]), expected)
+
+    def test_a_template_that_has_grown(self):
+        for cpu, expected in (1, ["a"]), (5, []):
+            template = {"spec": {"containers": pod("db", "", cpu)["spec"]["containers"]}}
+            owner = thing("apps/v1", "StatefulSet", "db", spec={"selector": selector("db"), "template": template})
+            self.assertEqual(listed([node("a"), stateful("db-0", "a"), owner, *kept("b", 4)]), expected)
+
+    def test_risks_that_hold_no_node(self):
+        items = [node("a", labels={"kubernetes.io/arch": "amd64"}), pod("job", "a", owner="batch/v1/Job"),
+                 pod("other", "", phase="Pending", schedulerName="volcano"), *kept("b", 4, labels={"kubernetes.io/arch": "arm64"})]
+        self.assertRegex(run(items, "drain", "-o", "name").stderr, "(?s)backoffLimit.*architecture.*Pending.*default/other")
+
     def test_empty_nodes_come_first(self):
         self.assertEqual(listed([node("a"), node("b"), node("c"), pod("x", "a")]), ["b", "c"])
 
