@@ -35,6 +35,7 @@ while [[ "$#" -gt 0 ]]; do
       prefix="$2"
       shift
       ;;
+    --prefix=?*) prefix="${1#*=}" ;;
     -h | --help)
       usage
       exit 0

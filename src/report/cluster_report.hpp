@@ -118,7 +118,7 @@ std::string band_name(std::size_t band);
 std::string fill_table(const std::vector<NodeFill>& now, const std::vector<NodeFill>& then,
                        const OutputStyle& style);
 
-// "For 14 pods several nodes scored the same, up to 9."; "" if there were none.
+// "14 pods had a tie between up to 9 nodes."; "" if there were none.
 std::string ties_text(const TieWidth& width);
 
 // The members "fill" and "ties" of a placement.

@@ -110,8 +110,8 @@ std::string fill_table(const std::vector<NodeFill>& now, const std::vector<NodeF
 
 std::string ties_text(const TieWidth& width) {
   if (width.pods == 0) return "";
-  return "For " + counted(width.pods, "pod") + " several nodes scored the same, up to " +
-         std::to_string(width.most) + ".";
+  return counted(width.pods, "pod") + " had a tie between up to " + std::to_string(width.most) +
+         " nodes.";
 }
 
 Json fill_json(const std::vector<NodeFill>& nodes) {
