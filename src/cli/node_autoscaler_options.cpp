@@ -29,20 +29,24 @@ Result<NodeAutoscaling, Failure> NodeAutoscalerOptions::find(const Snapshot& sna
     return Failure{ExitCode::kUsage, {"--autoscaler-flag: " + problem}};
   };
   const bool karpenter = name_ == "karpenter";
-  if (karpenter && !flags_.empty())
+  if (karpenter && !flags_.empty()) {
     return refuse("Karpenter takes its settings from NodePools; pass them with -f");
+  }
   ClusterAutoscalerFlags own;
   for (const std::string& flag : flags_) {
     if (const std::string problem = own.set(flag); !problem.empty()) return refuse(problem);
   }
-  for (const SnapshotNode& node : snapshot.nodes)
+  for (const SnapshotNode& node : snapshot.nodes) {
     own.min_sizes.erase(std::string(node_group(node)));
-  if (!own.min_sizes.empty())
+  }
+  if (!own.min_sizes.empty()) {
     return refuse("no node has the label of node group " +
                   tightfit::quoted(own.min_sizes.begin()->first));
+  }
   std::optional<NodeAutoscaler> chosen;
-  if (!name_.empty())
+  if (!name_.empty()) {
     chosen = karpenter ? NodeAutoscaler::kKarpenter : NodeAutoscaler::kClusterAutoscaler;
+  }
   return find_node_autoscaling(snapshot, semantics, chosen, flags_);
 }
 

@@ -92,8 +92,9 @@ MaybeTime compact_time(std::string_view text) {
   if (!text.starts_with("20")) return std::nullopt;
   std::string digits(trimmed(text, "Z"));
   if (digits.find_first_of("T _-") == kDate) digits.erase(kDate, 1);
-  if (digits.size() < kDate || digits.size() > kWhole || digits.size() % 2 != 0)
+  if (digits.size() < kDate || digits.size() > kWhole || digits.size() % 2 != 0) {
     return std::nullopt;
+  }
   digits.resize(kWhole, '0');
   digits.insert(12, ":").insert(10, ":").insert(8, "T").insert(6, "-").insert(4, "-");
   return parse_time(digits + 'Z');
@@ -125,8 +126,9 @@ MaybeTime time_in_unit(double number, std::string_view unit) {
     unit = "s";
   }
   for (const auto& [name, millis] : kMillis) {
-    if (name == unit && std::fabs(number * millis) <= kEndOf9999)
+    if (name == unit && std::fabs(number * millis) <= kEndOf9999) {
       return std::llround(number * millis);
+    }
   }
   return std::nullopt;
 }
@@ -176,8 +178,9 @@ std::optional<std::size_t> find_time_column(const TableRow& heading) {
 TimeColumn::TimeColumn(TableText rows, const TableRow& heading, std::size_t column,
                        std::string_view format)
     : format_(format) {
-  if (format_.empty())
+  if (format_.empty()) {
     format_ = format_of_unit(split_heading(heading[column].text).unit).value_or("");
+  }
   if (format_ != "mdy" && format_ != "dmy") detect(rows, column);
 }
 

@@ -247,8 +247,9 @@ class CounterfactualSearch {
     change.runner_up_score = trials_.score(contest_.runner_up, trial).value_or(0);
     change.winner_score = trials_.score(contest_.winner, trial);
     for (const NodeId node : cluster_.order()) {
-      if (node != contest_.runner_up && trials_.score(node, trial) == change.runner_up_score)
+      if (node != contest_.runner_up && trials_.score(node, trial) == change.runner_up_score) {
         ++change.ties;
+      }
     }
     smallest_[kind] = {size, std::move(change)};
   }
@@ -292,8 +293,9 @@ class CounterfactualSearch {
     const std::int64_t from = trials_.counted_use(node, id);
     FitTrial trial = trials_.unchanged();
     std::vector<std::int64_t> points;
-    if (const auto request = scored_amount(trial, name))
+    if (const auto request = scored_amount(trial, name)) {
       points = step_points(allocatable, *request);
+    }
     // Where only defaults are left, and where the pod stops fitting.
     const std::int64_t empty = schedule::saturated(from - cluster_.requested(node, id));
     const Int128 full =

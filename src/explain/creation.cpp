@@ -49,16 +49,18 @@ std::string broken_bound(const LimitBounds& bounds, const Container& own, Semant
     const Quantity* const request = own.requests.find(min.first);
     const Quantity* const limit = own.limits.find(min.first);
     const Int128 least = thousandths(min.second);
-    if (request == nullptr || thousandths(*request) < least)
+    if (request == nullptr || thousandths(*request) < least) {
       return say("minimum", min, "request", request);
+    }
     if (limit != nullptr && thousandths(*limit) < least) return say("minimum", min, "limit", limit);
   }
   for (const auto& max : bounds.max) {
     const Quantity* const request = own.requests.find(max.first);
     const Quantity* const limit = own.limits.find(max.first);
     const Int128 most = thousandths(max.second);
-    if (request != nullptr && thousandths(*request) > most)
+    if (request != nullptr && thousandths(*request) > most) {
       return say("maximum", max, "request", request);
+    }
     if (limit == nullptr || thousandths(*limit) > most) return say("maximum", max, "limit", limit);
   }
   for (const auto& ratio : bounds.max_ratio) {
@@ -82,8 +84,9 @@ std::string broken_default(const LimitRange& range, const Container& own, Semant
     const Quantity* const request = own.requests.find(name);
     const Quantity* const limit = own.limits.find(name);
     if (request == nullptr || limit == nullptr) continue;
-    if (thousandths(*limit) != thousandths(given) || thousandths(*request) <= thousandths(given))
+    if (thousandths(*limit) != thousandths(given) || thousandths(*request) <= thousandths(given)) {
       continue;
+    }
     return fmt::format("sets a default {} limit of {}, but container {} has a request of {}", name,
                        given.text(semantics), own.name, request->text(semantics));
   }
@@ -175,8 +178,9 @@ std::optional<CreationRefusal> unstated(const ResourceQuota& quota, std::string_
                                         const Pod& pod) {
   const std::string_view resource = entry.substr(entry.find('.') + 1);
   if (resource != kCpu && resource != kMemory) return std::nullopt;
-  if (has_pod_level_resource(pod.requests) || has_pod_level_resource(pod.limits))
+  if (has_pod_level_resource(pod.requests) || has_pod_level_resource(pod.limits)) {
     return std::nullopt;
+  }
   for (const Container* container : every_container(pod)) {
     if (counted_by(entry, *container) != nullptr) continue;
     return CreationRefusal{
@@ -259,8 +263,9 @@ const PodCreation::Demand& PodCreation::demand_of(const SnapshotPod& pod) {
 }
 
 std::optional<CreationRefusal> PodCreation::create(const SnapshotPod& pod) {
-  if (!pod.suspended && snapshot_.quotas.empty() && snapshot_.limit_ranges.empty())
+  if (!pod.suspended && snapshot_.quotas.empty() && snapshot_.limit_ranges.empty()) {
     return std::nullopt;
+  }
   const Demand& demand = demand_of(pod);
   if (demand.refusal) return demand.refusal;
   for (const auto& [allowance, amount] : demand.amounts) {

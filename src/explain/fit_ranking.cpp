@@ -59,8 +59,9 @@ std::vector<std::string> fit_notes(schedule::Cluster& cluster, const SnapshotPod
                       ", which the scoring strategy does not list");
     }
   }
-  for (std::string& note : request_notes(pod.pod, profile.semantics))
+  for (std::string& note : request_notes(pod.pod, profile.semantics)) {
     notes.push_back(std::move(note));
+  }
   return notes;
 }
 

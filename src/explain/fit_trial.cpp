@@ -65,8 +65,9 @@ std::vector<schedule::Shortage> FitTrials::shortages(schedule::NodeId node,
   if (!has_filter(profile_, schedule::Plugin::kNodeResourcesFit)) return found;
   const schedule::NodeResources& resources = cluster().resources(node);
   std::int64_t pods = resources.pod_count;
-  for (const schedule::Pod& other : cluster().nominated_pods(node))
+  for (const schedule::Pod& other : cluster().nominated_pods(node)) {
     pods += yields_to(other) ? 1 : 0;
+  }
   if (pods >= resources.allowed_pods) found.push_back({"pods", 1, pods, resources.allowed_pods});
   for (const auto& [resource, amount] : trial.filtered) {
     const bool changed = node == trial.changed_node && resource == trial.change.resource;

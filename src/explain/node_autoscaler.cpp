@@ -70,11 +70,17 @@ std::string_view read_autoscaler_flag(std::string_view name, std::string_view te
     if (name == known) return read_flag_value(text, *value);
   }
   if (name == "scale-down-utilization-threshold") return read_flag_value(text, flags.threshold);
-  if (name == "scale-down-gpu-utilization-threshold")
+  if (name == "scale-down-gpu-utilization-threshold") {
     return read_flag_value(text, flags.gpu_threshold);
+  }
   if (name == "min-replica-count") return read_flag_value(text, flags.min_replica_count);
-  if (name == "expendable-pods-priority-cutoff")
+  if (name == "expendable-pods-priority-cutoff") {
     return read_flag_value(text, flags.expendable_priority);
+  }
+  if (name.ends_with("-total")) {
+    flags.has_min_total = flags.has_min_total || !text.starts_with("0:");
+    return "";
+  }
   if (name == "nodes") return read_group_size(text, flags);
   const std::optional<std::int64_t> nanos = parse_duration(text);
   if (!nanos) return "a duration such as 1h";
@@ -87,8 +93,9 @@ int minor_of_version(std::string_view version) {
   if (version.starts_with("k8s-")) version.remove_prefix(4);
   if (version.starts_with('v')) version.remove_prefix(1);
   int minor = 0;
-  if (version.starts_with("1."))
+  if (version.starts_with("1.")) {
     std::from_chars(version.data() + 2, version.data() + version.size(), minor);
+  }
   return minor;
 }
 
@@ -130,12 +137,14 @@ std::int64_t latest_time(const Snapshot& snapshot) {
 void read_pod_flags(const SnapshotPod& pod, bool overridden, NodeAutoscaling& found) {
   for (const std::string& flag : pod.autoscaler_flags) {
     const std::string problem = found.flags.set(flag);
-    if (!problem.empty())
+    if (!problem.empty()) {
       found.doubts.push_back("a flag of cluster-autoscaler's pod is ignored: " + problem);
+    }
   }
   if (pod.autoscaler_flags.empty() && !overridden) {
     found.doubts.emplace_back(
-        "cluster-autoscaler's pod shows no flags for scale-down, so this assumes the defaults");
+        "cluster-autoscaler's pod shows no flags for scale-down, so this assumes the defaults "
+        "(a shell command is not read: use --autoscaler-flag)");
   }
   if (pod.state == PodState::kPending || pod.replicas == 0 ||
       pod.pod.status.ready == ReadyStatus::kFalse) {

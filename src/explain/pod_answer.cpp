@@ -109,6 +109,13 @@ PodAnswer explain_pod(SnapshotCluster& cluster, const SnapshotPod& pod,
   choose_rival(cluster, rival, answer);
   if (is_daemon(pod) && placement.placed()) {
     answer.rival.reset();
+    if (is_to_be_created(pod) && !pod.has_workload && !answer.creation) {
+      PodCreation creation(cluster.snapshot(), profile.semantics);
+      for (; answer.admitted < answer.fitting(); ++answer.admitted) {
+        answer.rest_refused = creation.create(pod);
+        if (answer.rest_refused) break;
+      }
+    }
     return answer;
   }
   if (placement.placed() && pod.state != PodState::kBound && !pod.terminating) {

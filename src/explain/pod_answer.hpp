@@ -244,6 +244,10 @@ struct PodAnswer {
   std::optional<Departure> departure;
   std::size_t competitors = 0;  // other pods that wait for the same room
 
+  // Of a new DaemonSet for which a quota admits only some pods: how many, and why no more.
+  std::size_t admitted = 0;
+  std::optional<CreationRefusal> rest_refused;
+
   // On how many nodes the pod fits.
   std::size_t fitting() const { return placement.ranking.size() + placement.passed_over.size(); }
 };

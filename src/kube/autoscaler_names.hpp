@@ -26,11 +26,13 @@ inline constexpr std::array<std::string_view, 7> kAutoscalerAnnotations = {
 inline constexpr std::string_view kNodePoolLabel = "karpenter.sh/nodepool";
 
 // cluster-autoscaler's flags that decide whether a node is removed.
-inline constexpr std::array<std::string_view, 13> kAutoscalerFlags = {
+inline constexpr std::array<std::string_view, 15> kAutoscalerFlags = {
     "blocking-system-pod-distruption-timeout",  // upstream's spelling
+    "cores-total",
     "expendable-pods-priority-cutoff",
     "ignore-daemonsets-utilization",
     "ignore-mirror-pods-utilization",
+    "memory-total",
     "min-replica-count",
     "nodes",
     "scale-down-enabled",

@@ -36,7 +36,7 @@ enum class GapLevel : std::uint8_t {
   kProbable,  // something that matters seems to be missing; the user may know better
 };
 
-struct GapTraits {
+struct GapTraits {  // NOLINT(clang-analyzer-optin.performance.Padding): in the order of its table
   GapReason reason;
   std::string_view name;  // in JSON and in snapshots
   GapLevel level;

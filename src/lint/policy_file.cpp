@@ -62,8 +62,9 @@ class PolicyReader {
 
   void read(const Value& root) {
     for (const Member& entry : root.members) read_member(entry);
-    if (list(root, "predicates") == nullptr)
+    if (list(root, "predicates") == nullptr) {
       filters_.insert(std::begin(kChosen), std::end(kChosen));
+    }
     filters_.insert(std::begin(kMandatory), std::end(kMandatory));
     if (list(root, "priorities") == nullptr) {
       profile_.scores.assign(std::begin(kDefaultScores), std::end(kDefaultScores));
@@ -176,8 +177,9 @@ class PolicyReader {
     };
     const RetiredPlugin* known = find_priority(name.text);
     const Value* ratio = nullptr;
-    if (known == nullptr || known->strategy == kRatio)
+    if (known == nullptr || known->strategy == kRatio) {
       ratio = given("requestedToCapacityRatioArguments");
+    }
     if (ratio != nullptr) {
       strategies_.push_back({name.text, kRatio, weight, name.offset, ratio});
       return;

@@ -245,6 +245,11 @@ std::string pod_verdict(const SnapshotCluster& cluster, const PodAnswer& answer)
                " would wait for its schedulingGates to be removed: " + listed_names(pod.gates) +
                ". Without them it " + would + outcome;
       }
+      if (answer.rest_refused) {
+        return text + title + " would get only " + std::to_string(answer.admitted) + " of " +
+               counted(answer.fitting(), "pod") + ": then " + answer.rest_refused->message + "." +
+               doubts_sentence(answer.doubts);
+      }
       if (is_daemon(pod) && placement.placed()) {
         return text + (text.empty() ? title : "The DaemonSet") +
                " has a pod on each node that takes it: " + std::to_string(answer.fitting()) +

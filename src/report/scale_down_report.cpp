@@ -115,8 +115,9 @@ Json node_answer_json(const NodeAnswer& answer, const NodeAutoscaling& autoscali
   json["blockers"] = Json::array();
   for (const Blocker& blocker : answer.blockers) json["blockers"].push_back(blocker_json(blocker));
   json["moves"] = Json::array();
-  for (const auto& [pod, node] : answer.moves)
+  for (const auto& [pod, node] : answer.moves) {
     json["moves"].push_back({{"pod", pod_title(*pod)}, {"node", node->name}});
+  }
   return json;
 }
 
@@ -142,8 +143,9 @@ std::string price_remark(const SnapshotNodes& nodes, const Prices& prices) {
 Json node_list_json(const SnapshotNodes& nodes, const Prices& prices) {
   Json json = {{"nodes", Json::array()}, {"monthlyPrice", Json()}};
   for (const SnapshotNode* node : nodes) json["nodes"].push_back(node->name);
-  if (const auto price = monthly_price_of(nodes, prices))
+  if (const auto price = monthly_price_of(nodes, prices)) {
     json["monthlyPrice"] = Json::parse(money_text(*price));
+  }
   return json;
 }
 
@@ -229,9 +231,11 @@ std::string scale_down_text(const ScaleDownAnswer& answer, const Prices& prices,
   }
   std::vector<std::string> others;
   others.reserve(answer.others.size());
-  for (const auto& [rule, nodes] : answer.others)
+  for (const auto& [rule, nodes] : answer.others) {
     others.push_back(fmt::format("{} {}", nodes, rule));
-  if (!others.empty()) summary += fmt::format(" The rest stay: {}.", fmt::join(others, ", "));
+  }
+  if (!others.empty())
+    summary += fmt::format(" After that, the rest stay: {}.", fmt::join(others, ", "));
   std::string text = "\n" + heading_text("Node autoscaling", style.color) + "\n" +
                      doubt_lines(answer.doubts, style) + wrapped("", summary, style.width);
   if (answer.at_higher_threshold) {
@@ -250,8 +254,9 @@ Json scale_down_json(const ScaleDownAnswer& answer, const Prices& prices) {
   Json json = {{"certain", answer.doubts.empty()},
                {"caveats", answer.doubts},
                {"autoscalers", Json::array()}};
-  for (const NodeAutoscaler autoscaler : answer.autoscalers)
+  for (const NodeAutoscaler autoscaler : answer.autoscalers) {
     json["autoscalers"].push_back(lower_case(autoscaler_name(autoscaler)));
+  }
   json["removable"] = node_list_json(answer.removable, prices);
   json["blocked"] = node_list_json(answer.blocked, prices);
   json["workloads"] = Json::array();

@@ -48,8 +48,9 @@ std::optional<Blocker> check_replicas(const ScaleDownFacts& facts, const Snapsho
                    fmt::format("belongs to {} {}, which is not in the input", kind, name),
                    "If its controller is gone, delete the pod."};
   }
-  if (kind == "StatefulSet" || workload->replicas.value_or(1) >= flags.min_replica_count)
+  if (kind == "StatefulSet" || workload->replicas.value_or(1) >= flags.min_replica_count) {
     return std::nullopt;
+  }
   return Blocker{"MinReplicasReached", &pod,
                  fmt::format("belongs to {} {}, which has fewer than {} replicas", kind, name,
                              flags.min_replica_count),
@@ -58,9 +59,10 @@ std::optional<Blocker> check_replicas(const ScaleDownFacts& facts, const Snapsho
 
 std::optional<Blocker> check_controller(const ClusterAutoscalerFlags& flags,
                                         const SnapshotPod& pod) {
-  if (!pod.controller)
+  if (!pod.controller) {
     return Blocker{"NotReplicated", &pod, "has no controller",
                    or_annotate("Run it in a Deployment or Job")};
+  }
   const std::string& kind = pod.controller->kind;
   if (!flags.skip_custom_controllers || kind == "ReplicaSet" || kind == "StatefulSet" ||
       kind == "Job" || kind == "ReplicationController") {
@@ -111,8 +113,9 @@ std::optional<Blocker> check_eviction(
   const bool spares_unhealthy =
       budget.always_allow_unhealthy ||
       (budget.desired_healthy > 0 && budget.current_healthy >= budget.desired_healthy);
-  if (budget.disruptions_allowed > 0 || (status.ready != ReadyStatus::kTrue && spares_unhealthy))
+  if (budget.disruptions_allowed > 0 || (status.ready != ReadyStatus::kTrue && spares_unhealthy)) {
     return std::nullopt;
+  }
   return used_up_budget(pod, budget);
 }
 
@@ -199,7 +202,11 @@ RuleFindings check(const ScaleDownFacts& facts, const SnapshotNode& node, const 
     if (auto blocker = check_pod(facts, *pod)) blockers.push_back(std::move(*blocker));
   }
   if (!flags.min_sizes.contains(node_group(node))) {
-    found.doubts.emplace_back("the minimum sizes of node groups are not known");
+    found.doubts.emplace_back(
+        "which node groups are autoscaled, and their minimum sizes, are not known");
+  }
+  if (flags.has_min_total) {
+    found.doubts.emplace_back("the minimum of --cores-total or --memory-total is not checked");
   }
   return found;
 }

@@ -148,8 +148,9 @@ class DrainReplay::Run {
       if (++progress->done > progress->total) ++progress->total;
     }
     // Where kube-scheduler's search begins decides its sample of the nodes, and ties.
-    if (shuffles_nodes_)
+    if (shuffles_nodes_) {
       replay_.schedulers_.memory().next_start = random_() % cluster_.node_count();
+    }
     const schedule::Pod& pod = next.pod->replacement;
     next.number = run_.add_waiting(pod, next.pod->profile);
     waiting_.push_back(next);

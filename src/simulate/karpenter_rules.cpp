@@ -41,8 +41,9 @@ std::optional<Blocker> check_pod(const ScaleDownFacts& facts, const SnapshotPod&
   // Karpenter never evicts these, so their budgets do not matter.
   const std::vector<schedule::Taint> disrupted = {
       {kDisruptedTaint, "", schedule::TaintEffect::kNoSchedule}};
-  if (is_static(pod) || schedule::untolerated_taint(disrupted, pod.tolerations) == nullptr)
+  if (is_static(pod) || schedule::untolerated_taint(disrupted, pod.tolerations) == nullptr) {
     return std::nullopt;
+  }
   const auto budgets = facts.budgets_of(pod);
   if (budgets.empty()) return std::nullopt;
   if (budgets.size() > 1) return several_budgets(pod, budgets);

@@ -38,8 +38,9 @@ double hours_of_word(std::string_view word) {
   if (has_any_word(word, {"d", "day", "days", "daily"})) return 24;
   if (has_any_word(word, {"wk", "week", "weekly"})) return 24 * 7;
   if (has_any_word(word, {"mo", "mon", "mth", "month", "months", "monthly", "monat", "monatlich",
-                          "mois", "mensuel", "mes", "mensual"}))
+                          "mois", "mensuel", "mes", "mensual"})) {
     return kHoursAMonth;
+  }
   if (has_any_word(word, {"quarter", "quarterly"})) return 3 * kHoursAMonth;
   const bool year =
       has_any_word(word, {"y", "yr", "year", "years", "yearly", "annum", "annual", "annually"});
@@ -101,8 +102,9 @@ std::optional<WrittenPrice> parse_written_price(const TableText& table, std::str
       {"US$", " USD "},  {"$", " $ "},        {"\u20ac", " EUR "}, {"\u00a3", " GBP "},
       {"\u00a5", " $ "}, {"\u20b9", " INR "}, {"\u00a0", " "}};
   for (const auto& [sign, code] : kSigns) {
-    if (const std::size_t at = rest.find(sign); at != rest.npos)
+    if (const std::size_t at = rest.find(sign); at != rest.npos) {
       rest.replace(at, sign.size(), code);
+    }
   }
   if (lower_case(rest).find_first_not_of("abcdefghijklmnopqrstuvwxyz /.$") != rest.npos) {
     return std::nullopt;

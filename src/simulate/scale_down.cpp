@@ -45,7 +45,8 @@ class NodeRemoval {
       : source_(source),
         profile_(profile),
         autoscaling_(autoscaling),
-        cluster_(source.scheduled()) {
+        cluster_(source.scheduled()),
+        shows_initialized_(std::ranges::any_of(source.snapshot().nodes, has_initialized_label)) {
     for (PodId pod = 0; pod < cluster_.pods().size(); ++pod) pods_.push_back(&source.pod(pod));
     const ScaleDownFacts facts(source.snapshot(), autoscaling);
     std::vector<std::tuple<bool, bool, bool, double, NodeId>> ranks;
@@ -53,9 +54,14 @@ class NodeRemoval {
       const SnapshotNode& node = source.node(id);
       if (!is_karpenters(id)) drop_expendable(id);
       const NodePods pods = pods_on(id);
-      const RuleFindings& found =
+      RuleFindings& found =
           findings_.emplace_back(is_karpenters(id) ? karpenter::check(facts, node, pods)
                                                    : cluster_autoscaler::check(facts, node, pods));
+      if (is_karpenters(id) && is_unregistered(node)) {
+        found.blockers.insert(found.blockers.begin(),
+                              {"NotInitialized", nullptr, "Karpenter has not registered it yet",
+                               "Look at the conditions of its NodeClaim."});
+      }
       if (!found.being_deleted) ++group_sizes_[node_group(node)];
       const bool stays =
           !rule_of_node(found).empty() || check_threshold(id, autoscaling.flags.threshold);
@@ -145,8 +151,9 @@ class NodeRemoval {
     std::erase_if(open, [](const SnapshotPod* pod) {
       return pod->unmodelled.empty() && pod->claims.empty();
     });
-    for (const std::string& what : not_considered(source_, open, configuration))
+    for (const std::string& what : not_considered(source_, open, configuration)) {
       all.push_back("this does not consider " + what);
+    }
     return all;
   }
 
@@ -178,9 +185,20 @@ class NodeRemoval {
     }
   }
 
+  // Hand-written inputs omit Karpenter's labels of progress. Where other nodes have them, their
+  // absence means something.
+  bool is_unregistered(const SnapshotNode& node) const {
+    return shows_initialized_ && !value_at(node.labels, kNodePoolLabel).empty() &&
+           !has_initialized_label(node) && karpenter::is_initialized(node);
+  }
+  static bool has_initialized_label(const SnapshotNode& node) {
+    return value_at(node.labels, "karpenter.sh/initialized") == "true";
+  }
+
   bool takes_pods(NodeId id) const {
     const SnapshotNode& node = source_.node(id);
-    return !findings_[id].being_deleted && !node.not_ready && karpenter::is_initialized(node);
+    return !findings_[id].being_deleted && !node.not_ready && karpenter::is_initialized(node) &&
+           !is_unregistered(node);
   }
 
   // Nodes that stay anyway come first, so that pods do not land on the next one to go.
@@ -211,6 +229,7 @@ class NodeRemoval {
   const schedule::Profile& profile_;
   const NodeAutoscaling& autoscaling_;
   schedule::Cluster cluster_;
+  bool shows_initialized_;
   NodePods pods_;                       // by PodId
   std::vector<RuleFindings> findings_;  // by NodeId
   std::vector<NodeId> order_;
@@ -268,8 +287,9 @@ NodeAnswer explain_node_removal(const SnapshotCluster& cluster, const schedule::
     answer.doubts = autoscaling.doubts;
   }
   if (auto blocker = removal.check_group(node)) blockers.push_back(std::move(*blocker));
-  if (auto blocker = removal.check_threshold(node, answer.threshold))
+  if (auto blocker = removal.check_threshold(node, answer.threshold)) {
     blockers.push_back(std::move(*blocker));
+  }
   const auto of_pods =
       std::stable_partition(blockers.begin(), blockers.end(),
                             [](const Blocker& blocker) { return blocker.pod == nullptr; });
@@ -288,8 +308,9 @@ NodeAnswer explain_node_removal(const SnapshotCluster& cluster, const schedule::
                         "Make room elsewhere, or relax the pod's requests or constraints."});
   }
   if (blockers.empty()) merge_doubts(removal.doubts(), answer.doubts);
-  for (const Blocker& blocker : blockers)
+  for (const Blocker& blocker : blockers) {
     doubt_system_pod(cluster.snapshot(), blocker, answer.doubts);
+  }
   return answer;
 }
 

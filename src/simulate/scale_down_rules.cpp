@@ -55,14 +55,15 @@ Blocker used_up_budget(const SnapshotPod& pod, const schedule::DisruptionBudget&
               ? fmt::format(
                     "Make more of its pods ready ({} are, it requires {}), or relax the budget.",
                     budget.current_healthy, budget.desired_healthy)
-              : "Add a replica, or relax the budget."};
+              : "Relax the budget, or add a replica if it sets minAvailable."};
 }
 
 Blocker several_budgets(const SnapshotPod& pod,
                         const std::vector<const schedule::DisruptionBudget*>& budgets) {
   std::string names;
-  for (const schedule::DisruptionBudget* budget : budgets)
+  for (const schedule::DisruptionBudget* budget : budgets) {
     names.append(names.empty() ? "" : ", ").append(budget->name);
+  }
   return {"MultiplePdbs", &pod,
           fmt::format("is under several PodDisruptionBudgets ({}), so it cannot be evicted", names),
           "Change their selectors so that only one matches."};

@@ -169,8 +169,9 @@ Status add_part(std::string_view text, std::size_t begin, const std::string& key
 
 std::optional<Shard> parse_shard(std::string_view text) {
   Shard shard;
-  const char* const end = text.data() + text.size();
-  const auto [slash, error] = std::from_chars(text.data(), end, shard.index);
+  const char* const begin = text.data();
+  const char* const end = begin + text.size();
+  const auto [slash, error] = std::from_chars(begin, end, shard.index);
   if (error != std::errc() || slash == end || *slash != '/') return std::nullopt;
   const auto [last, second_error] = std::from_chars(slash + 1, end, shard.count);
   if (second_error != std::errc() || last != end || shard.index >= shard.count) return std::nullopt;

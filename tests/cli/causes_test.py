@@ -52,6 +52,10 @@ class Creation(unittest.TestCase):
         self.check(7, "Insufficient cpu", quota({"requests.nvidia.com/gpu": "0"}, {"requests.nvidia.com/gpu": "1"}))
         self.check(7, "Insufficient cpu", meta(quota({"pods": "0"}), namespace="other"))
 
+    def test_quota_for_part_of_a_daemon_set(self):
+        items = [node("a"), node("b"), quota({"pods": "1"}), workload("agent", kind="DaemonSet")]
+        self.assertIn("only 1 of 2 pods", document(items, "explain", "daemonset/agent")["answer"])
+
     def test_scopes(self):
         for scope, count in ("BestEffort", 7), ("NotBestEffort", 0), ("Terminating", 7), ("NotTerminating", 0), ("CrossNamespacePodAffinity", 7):
             self.check(count, "", quota({"pods": "0"}, scopes=[scope]))

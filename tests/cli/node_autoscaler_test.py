@@ -79,6 +79,9 @@ class ClusterAutoscaler137At33c3f97(Rules):
         self.check("", web(owner="", cpu="4", priority=-11))
         self.check("NotReplicated", web(owner="", priority=-10))
 
+    def test_a_minimum_for_the_cluster_is_a_doubt(self):
+        self.assertIn("--cores-total", self.check("", web(), autoscaler("1.37.0", "--cores-total=8:100"))["answer"])
+
     def test_controller(self):
         self.check("ControllerNotFound", web({SAFE: "true"}), workload("other", kind="ReplicaSet"))
         self.check("MinReplicasReached", web(), workload("web-5c8d7", kind="ReplicaSet"), flag="min-replica-count=2")
@@ -146,6 +149,7 @@ class KarpenterV1At2266468(Rules):
 
     def test_rules_of_the_node(self):
         self.check("NotAutoscaled", web(), own=node("a"))
+        self.check("NotInitialized", web(), own=node("a", {"karpenter.sh/nodepool": "general"}))
         self.check("NotInitialized", web(), own=node("a", {"karpenter.sh/nodepool": "general", "karpenter.sh/registered": "true"}))
 
     def test_rules_of_the_pool(self):

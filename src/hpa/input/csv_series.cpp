@@ -184,8 +184,9 @@ class CsvReader {
       }
       if (!seen.insert(cell.text).second) report(cell, cell.text, "must not name two columns");
       // pandas and R write their row numbers first, without a name.
-      if (cell.text.empty() && &cell != &header_.front())
+      if (cell.text.empty() && &cell != &header_.front()) {
         report(cell, "", "must name a column, got nothing");
+      }
     }
   }
 
@@ -201,8 +202,9 @@ class CsvReader {
       return;
     }
     for (std::size_t i = 0; i < header_.size(); ++i) {
-      if (i != time_ && i != pod_ && i != container_ && !header_[i].text.empty())
+      if (i != time_ && i != pod_ && i != container_ && !header_[i].text.empty()) {
         values_.push_back(i);
+      }
     }
     if (!metric_.empty() && values_.size() > 1) drop_text_columns();
     for (const std::size_t column : values_) add_title(header_[column]);
@@ -246,8 +248,9 @@ class CsvReader {
         title.unit = name;
       }
     }
-    if (metric_.empty())
+    if (metric_.empty()) {
       set_name(title.series, is_resource_heading(name) ? lower_case(name) : name);
+    }
   }
 
   // Several titles for one metric are pods, as the legend {{pod}} gives them, or else a mistake.

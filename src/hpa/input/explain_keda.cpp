@@ -21,8 +21,9 @@ TriggerValues external_values(const SyncView& view) {
   TriggerValues values;
   for (const MetricAnswer& answer : view.answers) {
     std::optional<std::int64_t>& sum = values.emplace_back();
-    for (const ValueSample& sample : answer.external)
+    for (const ValueSample& sample : answer.external) {
       sum = saturating_add(sum.value_or(0), sample.value);
+    }
   }
   return values;
 }
@@ -75,8 +76,9 @@ std::string step_text(const ScaledObject& object, const KedaStep& step,
 
 // What matters of the operator while the autoscaler decides; "" if nothing does.
 std::string remark_text(const ScaledObject& object, bool inactive, const std::string& activity) {
-  if (object.scale_in_paused && object.scale_out_paused)
+  if (object.scale_in_paused && object.scale_out_paused) {
     return "scale-in and scale-out are paused by annotations";
+  }
   if (object.scale_in_paused) return "scale-in is paused by the annotation paused-scale-in";
   if (const auto end = cooldown_end(object); end && inactive && object.can_deactivate()) {
     return fmt::format("{}: scales to {} when the cooldown ends at {}", activity,

@@ -47,8 +47,9 @@ bool is_pod_of_target(const SnapshotPod& pod, const Workload& target) {
 
 std::string unscalable_reason(const ObjectReference& reference) {
   const std::string_view group = api_group(reference.api_version);
-  if (group.find('.') != std::string_view::npos)
+  if (group.find('.') != std::string_view::npos) {
     return "";  // that of every custom resource has one
+  }
   for (const auto& [kind, version] : kScalableKinds) {
     if (!equals_but_for_case(kind, reference.kind)) continue;
     if (group != api_group(version)) {
