@@ -9,6 +9,8 @@
 
 #include "base/text.hpp"
 #include "explain/find_pods.hpp"
+#include "explain/protection.hpp"
+#include "kube/autoscaler_names.hpp"
 #include "schedule/cycle/decide.hpp"
 #include "simulate/simulation.hpp"
 

@@ -57,6 +57,8 @@ def lint_go(files: list[Path]) -> bool:
         subprocess.run(["go", "install", package], env={**os.environ, "GOBIN": str(tool.parent)}, check=True)
     packages: dict[Path, set[Path]] = defaultdict(set)
     for file in files:
+        if "testdata" in file.parts:  # these compile only with upstream's sources laid over them
+            continue
         module = next(folder for folder in (ROOT / file).parents if (folder / "go.mod").exists())
         packages[module].add(ROOT / file.parent)
     clean = True
