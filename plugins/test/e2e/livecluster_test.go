@@ -5,7 +5,6 @@ package e2e
 import (
 	"context"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"sync"
 	"testing"
@@ -57,15 +56,4 @@ func useKubectl(t *testing.T) {
 	t.Setenv("PATH", filepath.Dir(path)+string(os.PathListSeparator)+os.Getenv("PATH"))
 	t.Setenv("KUBECONFIG", kubeconfig)
 	t.Setenv("KUBECACHEDIR", t.TempDir())
-}
-
-// runKubectl returns the standard output of a kubectl command that must succeed.
-func runKubectl(t *testing.T, args ...string) string {
-	t.Helper()
-	useKubectl(t)
-	out, err := exec.CommandContext(t.Context(), "kubectl", args...).Output()
-	if err != nil {
-		t.Fatalf("kubectl %v: %v: %s", args, err, stderrOf(err))
-	}
-	return string(out)
 }
