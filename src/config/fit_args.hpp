@@ -41,6 +41,7 @@ bool is_tightfit_args(const Value& args);
 struct TightFitScoring {
   Policy policy;
   std::vector<schedule::FitRule> rules;
+  std::vector<schedule::DeviceClassResource> device_classes;
 };
 
 // `args` must be TightFitArgs without findings.

@@ -70,6 +70,14 @@ struct FitRule {
   Policy policy;
 };
 
+// An entry of deviceClasses in TightFitArgs: when scoring, the devices of a DeviceClass count as an
+// extended resource.
+struct DeviceClassResource {
+  std::string name;      // of the DeviceClass; no two entries have the same
+  std::string resource;  // several classes may have the same
+  bool operator==(const DeviceClassResource&) const = default;
+};
+
 // An extender that filters or scores: a server that kube-scheduler asks about pods.
 struct Extender {
   std::string url;
@@ -98,10 +106,11 @@ struct Profile {
   // nodes.
   std::int32_t percentage_of_nodes_to_score = 0;
 
-  Policy fit;                                   // NodeResourcesFitArgs, or TightFitArgs
-  std::vector<FitRule> fit_rules;               // of TightFitArgs
-  std::vector<std::string> balanced_resources;  // of NodeResourcesBalancedAllocationArgs
-  NodeAffinity added_affinity;                  // of NodeAffinityArgs
+  Policy fit;                                       // NodeResourcesFitArgs, or TightFitArgs
+  std::vector<FitRule> fit_rules;                   // of TightFitArgs
+  std::vector<DeviceClassResource> device_classes;  // likewise
+  std::vector<std::string> balanced_resources;      // of NodeResourcesBalancedAllocationArgs
+  NodeAffinity added_affinity;                      // of NodeAffinityArgs
   SpreadDefaults spread;
   std::int32_t hard_pod_affinity_weight = 1;  // 0..100
   bool ignore_preferred_terms_of_existing_pods = false;
