@@ -23,6 +23,9 @@ inline constexpr std::array<std::string_view, 7> kAutoscalerAnnotations = {
     kSafeToEvict,  kSafeToEvictVolumes, kDaemonSetPod,    kScaleDownDisabled,
     kDoNotDisrupt, kDoNotEvict,         kDoNotConsolidate};
 
+// A ReplicaSet that shrinks deletes pods with a lower cost first.
+inline constexpr std::string_view kDeletionCost = "controller.kubernetes.io/pod-deletion-cost";
+
 inline constexpr std::string_view kNodePoolLabel = "karpenter.sh/nodepool";
 
 // cluster-autoscaler's flags that decide whether a node is removed.

@@ -72,6 +72,7 @@ struct ReadObject {
   schedule::Namespace name_space;
   schedule::Service service;
   Workload workload;
+  std::optional<UpdateStrategy> update;  // without the names of its workload
   schedule::DisruptionBudget disruption_budget;
   std::int64_t revision = 0;  // of a ReplicaSet, among those of its Deployment
   PriorityClass priority_class;

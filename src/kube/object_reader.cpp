@@ -427,6 +427,14 @@ bool ObjectReader::add(ReadObject object, TextPosition position, bool listed) {
 
 void ObjectReader::add_workload(ReadObject object, TextPosition position) {
   add_controller(object);
+  if (object.update) {
+    UpdateStrategy& update = snapshot_.updates.emplace_back(*object.update);
+    update.namespace_name = object.pod.namespace_name;
+    update.kind = object.pod.workload_kind;
+    update.name = object.pod.name;
+    update.created = object.created;
+    update.replicas = object.workload.replicas;
+  }
   Workload* workload = nullptr;
   if (can_be_scaled(*object.kind)) {
     workload = &snapshot_.workloads.emplace_back(object.workload);

@@ -19,6 +19,7 @@
 #include "kube/resource_list.hpp"
 #include "kube/snapshot.hpp"
 #include "kube/storage_schema.hpp"
+#include "kube/update_schema.hpp"
 #include "schedule/model.hpp"
 
 namespace tightfit {
@@ -241,8 +242,11 @@ class ObjectSchema {
   void read_pod_annotations(const Node& annotations, const FieldPath& path, SnapshotPod& pod) {
     constexpr std::string_view kKey = schedule::kStrategyAnnotation;
     // The others are how Volcano, the KAI scheduler and Coscheduling name a pod's group.
-    const auto [strategy, volcano, kai] = fields_.template members<3>(
-        annotations, path, {kKey, "scheduling.k8s.io/group-name", "pod-group-name"});
+    const auto [strategy, volcano, kai, cost] = fields_.template members<4>(
+        annotations, path, {kKey, "scheduling.k8s.io/group-name", "pod-group-name", kDeletionCost});
+    const std::string_view digits = disruption_.word(cost);
+    const char* const last = digits.data() + digits.size();
+    if (std::from_chars(digits.data(), last, pod.deletion_cost).ptr != last) pod.deletion_cost = 0;
     pod.strategy = fields_.text(strategy, path.key(kKey));
     pod.annotations = disruption_.annotations(annotations, path);
     pod.in_pod_group =
@@ -259,10 +263,6 @@ class ObjectSchema {
     pod.controller = object.owner;
     pods_.read_spec(spec, spec_path, pod, object.admission);
     if (pod.controller && pod.controller->kind == "Node") pod.controller->name = pod.node_name;
-    if (pod.terminating) {
-      const Node grace = disruption_.member(spec, spec_path, "terminationGracePeriodSeconds");
-      if (grace.kind() == ValueKind::kNumber) pod.grace_seconds = grace.integer().value_or(0);
-    }
     const auto [nominated, start] = pods_.read_status(status, status_path, pod.pod.status);
     for (const PodCondition& condition : pod.pod.status.conditions) {
       pod.preempted = pod.preempted || condition.type == kDisruptionTarget;
@@ -393,11 +393,10 @@ class ObjectSchema {
 
   void read_workload(ObjectKind kind, const Node& spec, const Node& status,
                      const FieldPath& spec_path, const FieldPath& status_path, ReadObject& object) {
-    const auto [replicas, parallelism, completions, pod_template, job_template, selector, claims,
-                strategy] = fields_.template members<8>(spec, spec_path,
-                                                        {"replicas", "parallelism", "completions",
-                                                         "template", "jobTemplate", "selector",
-                                                         "volumeClaimTemplates", "strategy"});
+    const auto [replicas, parallelism, completions, pod_template, job_template, selector, claims] =
+        fields_.template members<7>(spec, spec_path,
+                                    {"replicas", "parallelism", "completions", "template",
+                                     "jobTemplate", "selector", "volumeClaimTemplates"});
     if (kind == ObjectKind::kJob || kind == ObjectKind::kCronJob) {
       const auto [suspend] = fields_.template members<1>(spec, spec_path, {"suspend"});
       if (fields_.flag(suspend, spec_path.child("suspend"))) object.pod.suspended = true;
@@ -435,7 +434,12 @@ class ObjectSchema {
       selects = scheduling_.label_selector(selector, spec_path.child("selector"));
     }
     if (kind == ObjectKind::kDeployment) {
-      object.workload.surges = surges(strategy, spec_path.child("strategy"));
+      const UpdateStrategy& update =
+          object.update.emplace(UpdateSchema(fields_).read(spec, spec_path, "strategy"));
+      object.workload.surges = update.type != UpdateStrategy::Type::kRecreate &&
+                               (!update.max_surge || update.max_surge->value != 0);
+    } else if (kind == ObjectKind::kStatefulSet || kind == ObjectKind::kDaemonSet) {
+      object.update = UpdateSchema(fields_).read(spec, spec_path, "updateStrategy");
     }
     fields_.items(claims, spec_path.child("volumeClaimTemplates"),
                   [&](const Node& item, const FieldPath& at) {
@@ -453,17 +457,6 @@ class ObjectSchema {
     if (!count) return std::nullopt;
     if (*count < 0) fields_.report().wrong(node, path, "an integer of at least 0");
     return static_cast<std::int32_t>(*count);
-  }
-
-  // Whether a Deployment's rollout runs more pods than there are replicas: by default it does.
-  bool surges(const Node& strategy, const FieldPath& path) {
-    const auto [type, rolling] =
-        fields_.template members<2>(strategy, path, {"type", "rollingUpdate"});
-    if (fields_.text(type, path.child("type")) == "Recreate") return false;
-    const FieldPath within = path.child("rollingUpdate");
-    const auto [surge] = fields_.template members<1>(rolling, within, {"maxSurge"});
-    if (surge.kind() == ValueKind::kString) return surge.string() != "0%" && surge.string() != "0";
-    return surge.kind() != ValueKind::kNumber || surge.integer() != 0;
   }
 
   // The pods of a Deployment belong to a ReplicaSet, which ObjectReader has to find.

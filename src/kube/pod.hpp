@@ -37,6 +37,7 @@ struct ContainerStatus {
   std::string name;
   std::optional<ResourceList> allocated_resources;
   std::optional<ResourceStatus> resources;
+  std::int32_t restarts = 0;  // restartCount
 };
 
 struct PodCondition {

@@ -34,23 +34,35 @@ class PodSchema {
                  AdmissionFields& admission) {
     const auto [containers, init_containers, overhead, resources, node_name, scheduler, priority,
                 priority_class, preemption, gates, tolerations, node_selector, affinity, spreading,
-                host_network, host_users, volumes, runtime_class, claims, group, workload,
-                deadline] =
-        fields_.template members<22>(node, path, {"containers",       "initContainers",
-                                                  "overhead",         "resources",
-                                                  "nodeName",         "schedulerName",
-                                                  "priority",         "priorityClassName",
-                                                  "preemptionPolicy", "schedulingGates",
-                                                  "tolerations",      "nodeSelector",
-                                                  "affinity",         "topologySpreadConstraints",
-                                                  "hostNetwork",      "hostUsers",
-                                                  "volumes",          "runtimeClassName",
-                                                  "resourceClaims",   "schedulingGroup",
-                                                  "workloadRef",      "activeDeadlineSeconds"},
-                                     [&](std::string_view other) {
-                                       if (is_other_field(other)) return;
-                                       fields_.refuse(path.child(other));
-                                     });
+                host_network, host_users, volumes, runtime_class, claims, group, workload, deadline,
+                grace] = fields_.template members<23>(node, path,
+                                                      {"containers",
+                                                       "initContainers",
+                                                       "overhead",
+                                                       "resources",
+                                                       "nodeName",
+                                                       "schedulerName",
+                                                       "priority",
+                                                       "priorityClassName",
+                                                       "preemptionPolicy",
+                                                       "schedulingGates",
+                                                       "tolerations",
+                                                       "nodeSelector",
+                                                       "affinity",
+                                                       "topologySpreadConstraints",
+                                                       "hostNetwork",
+                                                       "hostUsers",
+                                                       "volumes",
+                                                       "runtimeClassName",
+                                                       "resourceClaims",
+                                                       "schedulingGroup",
+                                                       "workloadRef",
+                                                       "activeDeadlineSeconds",
+                                                       "terminationGracePeriodSeconds"},
+                                                      [&](std::string_view other) {
+                                                        if (is_other_field(other)) return;
+                                                        fields_.refuse(path.child(other));
+                                                      });
     const bool on_host = fields_.flag(host_network, path.child("hostNetwork"));
     read_containers(init_containers, path.child("initContainers"), on_host, true,
                     pod.pod.init_containers, pod);
@@ -66,6 +78,7 @@ class PodSchema {
     if (pod.scheduler_name.empty()) pod.scheduler_name = "default-scheduler";
     admission.priority_class = fields_.text(priority_class, path.child("priorityClassName"));
     pod.priority_class = admission.priority_class;
+    if (grace.kind() == ValueKind::kNumber) pod.grace_seconds = grace.integer().value_or(0);
     pod.has_deadline = deadline.kind() == ValueKind::kNumber;
     const std::optional<std::int64_t> own_priority =
         fields_.count(priority, path.child("priority"));
@@ -166,7 +179,6 @@ class PodSchema {
   // Whether a PodSpec may have this field, besides those that are read.
   static bool is_other_field(std::string_view name) {
     constexpr std::string_view kOthers[] = {"restartPolicy",
-                                            "terminationGracePeriodSeconds",
                                             "dnsPolicy",
                                             "serviceAccountName",
                                             "serviceAccount",
@@ -358,11 +370,14 @@ class PodSchema {
   std::vector<ContainerStatus> read_statuses(const Node& list, const FieldPath& path) {
     std::vector<ContainerStatus> statuses;
     fields_.items(list, path, [&](const Node& item, const FieldPath& at) {
-      const auto [name, allocated, resources] =
-          fields_.template members<3>(item, at, {"name", "allocatedResources", "resources"});
+      const auto [name, allocated, resources, restarts] = fields_.template members<4>(
+          item, at, {"name", "allocatedResources", "resources", "restartCount"});
       statuses.push_back({std::string(fields_.name(name, at.child("name"))),
                           fields_.amounts(allocated, at.child("allocatedResources")),
                           read_resource_status(resources, at.child("resources"))});
+      if (restarts.kind() == ValueKind::kNumber) {
+        statuses.back().restarts = static_cast<std::int32_t>(restarts.integer().value_or(0));
+      }
     });
     return statuses;
   }

@@ -15,6 +15,7 @@
 #include "kube/input_record.hpp"
 #include "kube/namespace_limits.hpp"
 #include "kube/pod.hpp"
+#include "kube/update_strategy.hpp"
 #include "schedule/model.hpp"
 
 // The nodes and pods of a cluster, read from what kubectl prints or from manifests.
@@ -54,11 +55,13 @@ struct SnapshotPod : schedule::Pod {  // of a template: with the workload's name
   std::vector<std::string> memory_dirs{};  // those of empty_dirs with medium Memory
   std::int64_t creation_time = 0;          // seconds since 1970; 0: none
   std::int64_t deletion_time = 0;          // the same
-  std::int64_t grace_seconds = 30;         // terminationGracePeriodSeconds, if it is terminating
+  std::int64_t grace_seconds = 30;         // terminationGracePeriodSeconds
   // Its template or its creator sets spec.nodeName, so a replacement returns to the same node.
   bool pinned = false;
   bool in_pod_group = false;         // it is scheduled together with others, or not at all
   std::vector<std::string> gates{};  // the names of its schedulingGates
+
+  std::int32_t deletion_cost = 0;  // the annotation kDeletionCost; 0 if it is invalid
 
   // What decides whether the pod is created.
   bool is_new = false;        // a template or manifest: the API server has yet to admit it
@@ -141,6 +144,8 @@ struct Snapshot {
   std::deque<SnapshotNode> nodes;
   std::deque<SnapshotPod> pods;
   std::vector<Workload> workloads;
+  // Of all Deployments, StatefulSets and DaemonSets. One that is in the input twice has two.
+  std::vector<UpdateStrategy> updates;
   schedule::Surroundings surroundings;
   std::vector<DeviceClass> device_classes;
   std::vector<LimitRange> limit_ranges;

@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+namespace tightfit {
+
+// A number of pods, or a percentage of a workload's replicas. Never negative.
+struct CountOrPercent {
+  std::int32_t value = 0;
+  bool percent = false;
+  bool operator==(const CountOrPercent&) const = default;
+};
+
+// How a Deployment, StatefulSet or DaemonSet replaces its pods. What the object leaves out is
+// absent here, because the API's defaults differ by kind.
+struct UpdateStrategy {
+  enum class Type : std::uint8_t { kRollingUpdate, kRecreate, kOnDelete };
+
+  std::string namespace_name;
+  std::string kind;
+  std::string name;
+  bool created = false;  // the API server has the object; false for a manifest
+  std::optional<std::int32_t> replicas;
+
+  Type type = Type::kRollingUpdate;
+  std::optional<CountOrPercent> max_surge;
+  std::optional<CountOrPercent> max_unavailable;
+  std::int32_t min_ready_seconds = 0;
+  bool paused = false;         // of a Deployment
+  std::int32_t partition = 0;  // of a StatefulSet
+  bool parallel = false;       // the same: podManagementPolicy Parallel
+};
+
+}  // namespace tightfit
