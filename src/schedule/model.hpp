@@ -8,6 +8,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -195,6 +196,9 @@ struct PodRequirements {
   std::vector<Toleration> tolerations;
   Labels node_selector;
   NodeAffinity node_affinity;
+  // Where the bound volumes can be used, if the caller has resolved the claims itself: a node must
+  // match a term of each.
+  std::vector<std::vector<NodeSelectorTerm>> volume_node_selectors;
   PodAffinity pod_affinity;
   PodAffinity pod_anti_affinity;
   std::vector<TopologySpreadConstraint> spread_constraints;
@@ -209,6 +213,8 @@ struct PodRequirements {
   // The names of the features that a node must declare to run this spec, in any release.
   std::vector<std::string> required_features;
   std::string strategy;  // the annotation kStrategyAnnotation
+  // The devices that it needs, by number in Devices::needs; 0: none.
+  std::uint32_t devices = 0;
   bool operator==(const PodRequirements&) const = default;
 };
 
@@ -228,12 +234,26 @@ struct Pod : PodRequirements {
   std::int64_t start_time = 0;  // status.startTime, seconds since 1970; 0: none
   std::vector<PodClaim> claims;
   std::vector<UnmodelledUse> unmodelled;
+  // The devices that it has on the node where it runs, by number in Devices::running; 0: none.
+  std::uint32_t allocation = 0;
 };
 
 struct NodeImage {
   std::vector<std::string> names;
   std::int64_t size = 0;  // bytes
   bool operator==(const NodeImage&) const = default;
+};
+
+// The devices of a node that count as one resource.
+struct DeviceCount {
+  std::int64_t total = 0;
+  std::int64_t in_use = 0;
+  bool operator==(const DeviceCount&) const = default;
+};
+struct DeviceAmount {
+  std::string resource;
+  DeviceCount count;
+  bool operator==(const DeviceAmount&) const = default;
 };
 
 struct Node {
@@ -245,6 +265,9 @@ struct Node {
   std::int64_t allowed_pods = 0;  // allocatable "pods"
   std::vector<NodeImage> images;
   std::vector<std::string> declared_features;
+  // For the resources of Profile::device_classes, if the caller counts devices itself and so gives
+  // no Surroundings::devices.
+  std::vector<DeviceAmount> device_amounts{};
 };
 
 struct Namespace {
@@ -377,6 +400,8 @@ struct Storage {
   } unknown;
 };
 
+struct Devices;  // of schedule/device_model.hpp
+
 // The objects other than nodes and pods that plugins look up.
 struct Surroundings {
   std::vector<Namespace> namespaces;
@@ -384,6 +409,7 @@ struct Surroundings {
   std::vector<Controller> controllers;
   std::vector<DisruptionBudget> disruption_budgets;
   Storage storage;
+  std::shared_ptr<const Devices> devices{};  // null: there are none, or they are not known
 };
 
 }  // namespace tightfit::schedule
