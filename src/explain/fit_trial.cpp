@@ -41,7 +41,7 @@ bool FitTrials::yields_to(const schedule::Pod& nominated) const {
 
 std::int64_t FitTrials::filtered_use(schedule::NodeId node, schedule::ResourceId resource) const {
   Int128 used = cluster().requested(node, resource);
-  for (const schedule::Pod& other : cluster().nominated_pods(node)) {
+  for (const auto& [state, other] : cluster().nominations(node)) {
     if (!yields_to(other)) continue;
     for (const schedule::Amount& amount : cluster().facts().amounts_of(other.node_request)) {
       if (amount.resource == resource) used += amount.amount;
@@ -65,7 +65,7 @@ std::vector<schedule::Shortage> FitTrials::shortages(schedule::NodeId node,
   if (!has_filter(profile_, schedule::Plugin::kNodeResourcesFit)) return found;
   const schedule::NodeResources& resources = cluster().resources(node);
   std::int64_t pods = resources.pod_count;
-  for (const schedule::Pod& other : cluster().nominated_pods(node)) {
+  for (const auto& [state, other] : cluster().nominations(node)) {
     pods += yields_to(other) ? 1 : 0;
   }
   if (pods >= resources.allowed_pods) found.push_back({"pods", 1, pods, resources.allowed_pods});

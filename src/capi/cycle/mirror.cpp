@@ -55,7 +55,8 @@ bool Mirror::is_full() const {
   const std::size_t kinds = facts.labels_count() + facts.loads_count() + facts.terms_count();
   return kinds > 3 * pod_count_ + most_.kinds ||
          facts.texts().size() > 10 * pod_count_ + 300 * cluster_->node_count() + most_.texts ||
-         cluster_->counters().counter_count() * cluster_->node_count() > most_.counted_nodes;
+         cluster_->counters().watched_count() * cluster_->node_count() > most_.counted_nodes ||
+         cluster_->counters().counter_count() > 3 * pod_count_ + most_.kinds;
 }
 
 std::string_view Mirror::change(FlatReader& changes) {

@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "schedule/cycle/spare_room.hpp"
 #include "schedule/plugins/plugin.hpp"
 #include "schedule/plugins/plugins.hpp"
 #include "schedule/profile.hpp"
@@ -86,8 +87,11 @@ FilterPlan prepare_filter(Plugin plugin, const Cycle& cycle);
 // pod.
 bool needs_pre_filter(Plugin plugin);
 
-// Pods of the same or a higher priority that are nominated to the node. As long as this lives, they
-// are there.
+// Whether the cycle's pod must leave room for the nominated one: another pod, of the same or a
+// higher priority.
+bool counts_as_nominated(const Cycle& cycle, const Nomination& nomination);
+
+// The pods that count as nominated to the node. As long as this lives, they are there.
 class NominatedPods {
  public:
   NominatedPods(const Cycle& cycle, NodeId node);
@@ -120,6 +124,18 @@ class NodeFilters {
   // removed (-1).
   void count_pod(PodId pod, int sign);
 
+  // The code of refuse(), without its words.
+  Code code(NodeId node);
+
+  // For trying many sets of pods on a node. A pod that the filters do not heed only takes room, so
+  // it need not move in the cluster: it is enough to count it in the room.
+  bool heeds(const PodState& other) const;
+  // Beside the node's pods and nominated pods; null if NodeResourcesFit does not filter. Valid
+  // until the next call of this or code().
+  SpareRoom* room(NodeId node);
+  // Whether all filters but NodeResourcesFit accept the node.
+  bool accepts_but_for_room(NodeId node);
+
  private:
   struct Prepared {
     Plugin plugin;
@@ -127,11 +143,14 @@ class NodeFilters {
   };
 
   void prepare();
-  std::optional<Refusal> run(NodeId node);
+  std::optional<Refusal> run(NodeId node, bool with_room);
+  std::optional<Refusal> run_with_nominated(NodeId node, bool with_room);
+  bool heeds_nominated(NodeId node) const;
 
   const Cycle& cycle_;
   std::vector<Prepared> filters_;          // in the order of the profile
-  std::optional<FitRequest> fit_request_;  // set once it is needed to name what is insufficient
+  std::optional<FitRequest> fit_request_;  // set if NodeResourcesFit filters
+  SpareRoom room_;
   std::optional<Refusal> refused_pod_;
   std::optional<std::vector<NodeId>> only_;
   std::vector<Plugin> narrowed_by_;
@@ -232,6 +251,9 @@ struct Victims {
 // Source: SelectVictimsOnNode and PodEligibleToPreemptOthers of the plugin.
 std::vector<Victims> find_victims(Cluster& cluster, const Profile& profile, const Pod& pod,
                                   const Account& account, Memory& memory);
+// The same for a pod that is known to fit nowhere, without the cost of an account.
+std::vector<Victims> find_victims(Cluster& cluster, const Profile& profile, const Pod& pod,
+                                  Memory& memory);
 
 // The index of the node with the smallest loss; the first one if several are equal. The list must
 // not be empty.

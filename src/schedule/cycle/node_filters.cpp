@@ -98,19 +98,20 @@ void NodeFilters::prepare() {
       plan = prepare_filter(plugin, cycle_);
     }
     if (plan.filter != nullptr) filters_.push_back({plugin, std::move(plan.filter)});
+    if (plugin == Plugin::kNodeResourcesFit) fit_request_.emplace(cycle_);
   }
 }
 
-std::optional<Refusal> NodeFilters::run(NodeId node) {
+std::optional<Refusal> NodeFilters::run(NodeId node, bool with_room) {
   for (const Prepared& prepared : filters_) {
     if (prepared.filter == nullptr) {
       return Refusal{prepared.plugin, {Code::kError, Reason::kNoPreparation}, {}};
     }
+    if (!with_room && prepared.plugin == Plugin::kNodeResourcesFit) continue;
     const Verdict verdict = prepared.filter->filter(node);
     if (verdict.ok()) continue;
     Refusal refusal{prepared.plugin, verdict, {}};
     if (verdict.reason == Reason::kResources) {
-      if (!fit_request_) fit_request_.emplace(cycle_);
       for (Shortage& shortage : fit_request_->shortages(cycle_.cluster, node)) {
         refusal.resources.push_back(std::move(shortage.name));
       }
@@ -127,13 +128,18 @@ void NodeFilters::count_pod(PodId pod, int sign) {
   }
 }
 
-NominatedPods::NominatedPods(const Cycle& cycle, NodeId node) : cluster_(cycle.cluster) {
+bool counts_as_nominated(const Cycle& cycle, const Nomination& nomination) {
+  if (nomination.state.priority < cycle.pod.priority) return false;
   // Releases before 1.37 learn where a pod is nominated when its last gate goes.
-  const bool heeds_gated = cycle.profile.semantics >= Semantics::k137;
-  for (const Pod& nominated : cluster_.nominated_pods(node)) {
-    if (nominated.priority < cycle.pod.priority || is_same_pod(nominated, cycle.pod)) continue;
-    if (nominated.gated && !heeds_gated) continue;
-    pods_.push_back(cluster_.add_pod(nominated, node));
+  if (cycle.profile.semantics < Semantics::k137 && nomination.pod.gated) return false;
+  return !is_same_pod(nomination.pod, cycle.pod);
+}
+
+NominatedPods::NominatedPods(const Cycle& cycle, NodeId node) : cluster_(cycle.cluster) {
+  for (const Nomination& nomination : cluster_.nominations(node)) {
+    if (counts_as_nominated(cycle, nomination)) {
+      pods_.push_back(cluster_.add_pod(nomination.pod, node));
+    }
   }
 }
 
@@ -143,16 +149,71 @@ NominatedPods::~NominatedPods() {
   for (auto pod = pods_.rbegin(); pod != pods_.rend(); ++pod) cluster_.remove_pod(*pod);
 }
 
-std::optional<Refusal> NodeFilters::refuse(NodeId node) {
+std::optional<Refusal> NodeFilters::refuse(NodeId node) { return run_with_nominated(node, true); }
+
+std::optional<Refusal> NodeFilters::run_with_nominated(NodeId node, bool with_room) {
   {
     const NominatedPods nominated(cycle_, node);
-    if (nominated.pods().empty()) return run(node);
+    if (nominated.pods().empty()) return run(node, with_room);
     for (const PodId pod : nominated.pods()) count_pod(pod, 1);
-    std::optional<Refusal> refusal = run(node);
+    std::optional<Refusal> refusal = run(node, with_room);
     for (const PodId pod : nominated.pods()) count_pod(pod, -1);
     if (refusal) return refusal;
   }
-  return run(node);
+  return run(node, with_room);
+}
+
+bool NodeFilters::heeds(const PodState& other) const {
+  return std::any_of(filters_.begin(), filters_.end(), [&](const Prepared& prepared) {
+    switch (prepared.plugin) {
+      case Plugin::kNodeName:
+      case Plugin::kNodeUnschedulable:
+      case Plugin::kTaintToleration:
+      case Plugin::kNodeAffinity:
+      case Plugin::kNodeDeclaredFeatures:
+      case Plugin::kNodeResourcesFit:
+        return false;
+      case Plugin::kNodePorts:
+        return !cycle_.cluster.facts().load(other.load).ports.empty();
+      default:
+        return prepared.filter != nullptr && prepared.filter->heeds(other);
+    }
+  });
+}
+
+bool NodeFilters::heeds_nominated(NodeId node) const {
+  const std::vector<Nomination>& nominations = cycle_.cluster.nominations(node);
+  return std::any_of(nominations.begin(), nominations.end(), [&](const Nomination& nomination) {
+    return heeds(nomination.state) && counts_as_nominated(cycle_, nomination);
+  });
+}
+
+SpareRoom* NodeFilters::room(NodeId node) {
+  if (!fit_request_) return nullptr;
+  const Cluster& cluster = cycle_.cluster;
+  room_.measure(*fit_request_, cluster, node);
+  for (const Nomination& nomination : cluster.nominations(node)) {
+    if (!counts_as_nominated(cycle_, nomination)) continue;
+    room_.count(cluster.facts().load(nomination.state.load), 1);
+  }
+  return &room_;
+}
+
+bool NodeFilters::accepts_but_for_room(NodeId node) {
+  return !(heeds_nominated(node) ? run_with_nominated(node, false) : run(node, false));
+}
+
+Code NodeFilters::code(NodeId node) {
+  if (heeds_nominated(node)) return refuse(node).value_or(Refusal{}).verdict.code;
+  for (const Prepared& prepared : filters_) {
+    if (prepared.filter == nullptr) return Code::kError;
+    const Verdict verdict = prepared.filter->filter(node);
+    if (!verdict.ok()) return verdict.code;
+    if (prepared.plugin == Plugin::kNodeResourcesFit && !room(node)->fits()) {
+      return Code::kUnschedulable;
+    }
+  }
+  return Code::kSuccess;
 }
 
 }  // namespace tightfit::schedule

@@ -12,14 +12,9 @@
 
 namespace tightfit::schedule {
 
-NodeView::NodeView(Cluster& cluster, const Profile& profile, const Pod& pod,
-                   const PodLabels& labels, Relations relations, const NodeAmounts& amounts,
+NodeView::NodeView(const Cycle& cycle, const Relations& relations, const NodeAmounts& amounts,
                    const WorthScale& scale)
-    : pod_(pod),
-      cycle_{cluster, profile, pod_, labels},
-      relations_(std::move(relations)),
-      amounts_(amounts),
-      scale_(scale) {
+    : cycle_(cycle), relations_(relations), amounts_(amounts), scale_(scale) {
   start_anew();
 }
 
@@ -27,9 +22,8 @@ void NodeView::start_anew() {
   related_.reset();
   node_version_ = cycle_.cluster.node_version();
   image_version_ = cycle_.cluster.image_version();
-  image_state_ = image_state(cycle_.cluster, pod_);
+  image_state_ = image_state(cycle_.cluster, cycle_.pod);
   worth_ = std::make_unique<NodeWorth>(cycle_, amounts_, scale_);
-  if (!is_judge()) return;
   related_ = std::make_unique<RelatedPods>(cycle_, relations_, /*scores=*/true);
   place_nodes();
   judge(cycle_.cluster.order());
@@ -40,7 +34,7 @@ void NodeView::start_anew() {
 bool NodeView::has_other_images() {
   if (image_version_ == cycle_.cluster.image_version()) return false;
   image_version_ = cycle_.cluster.image_version();
-  return image_state_ != image_state(cycle_.cluster, pod_);
+  return image_state_ != image_state(cycle_.cluster, cycle_.pod);
 }
 
 // Puts each node into its group.

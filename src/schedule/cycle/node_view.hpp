@@ -100,16 +100,11 @@ class NodeKeys {
 // each group has to be compared.
 class NodeView {
  public:
-  // All references must outlive this.
-  NodeView(Cluster& cluster, const Profile& profile, const Pod& pod, const PodLabels& labels,
-           Relations relations, const NodeAmounts& amounts, const WorthScale& scale);
+  // All references must outlive this. No plugin may refuse the pod before any node, or fail.
+  NodeView(const Cycle& cycle, const Relations& relations, const NodeAmounts& amounts,
+           const WorthScale& scale);
   NodeView(const NodeView&) = delete;
   NodeView& operator=(const NodeView&) = delete;
-
-  // False if a plugin refuses the pod before any node, or fails.
-  bool is_judge() const { return worth_->is_judge(); }
-  const Pod& pod() const { return pod_; }
-  const Relations& relations() const { return relations_; }
 
   // Decides like schedule::decide() for a pod of this kind. `amounts` must be up to date.
   Decision decide(Memory& memory);
@@ -132,9 +127,8 @@ class NodeView {
   std::size_t find_only(std::size_t start);
   std::size_t find_best(std::size_t start, std::size_t count, Memory& memory, std::size_t& ties);
 
-  Pod pod_;
-  Cycle cycle_;
-  Relations relations_;
+  const Cycle& cycle_;
+  const Relations& relations_;
   const NodeAmounts& amounts_;
   const WorthScale& scale_;
 

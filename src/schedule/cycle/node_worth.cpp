@@ -15,8 +15,6 @@ namespace tightfit::schedule {
 
 namespace {
 
-enum Trait : std::size_t { kTaints, kAffinity, kImage };
-
 // Whether the plugin looks at pods on other nodes.
 bool relates_pods(Plugin plugin) {
   return plugin == Plugin::kPodTopologySpread || plugin == Plugin::kInterPodAffinity;
@@ -75,6 +73,7 @@ void NodeWorth::add_filter(Plugin plugin, const Cycle& cycle) {
 
 void NodeWorth::add_scorer(const ScorePlugin& plugin, const Cycle& cycle) {
   if (plugin.plugin == Plugin::kNodeResourcesFit) {
+    fit_weight_ = plugin.weight;
     fit_policy_ = &fit_policy(cycle.profile, cycle.pod);
     PodFacts& facts = cycle.cluster.facts();
     const Resources& request = cycle.pod.score_request;
@@ -97,6 +96,7 @@ void NodeWorth::add_scorer(const ScorePlugin& plugin, const Cycle& cycle) {
       break;
     default:  // NodeResourcesBalancedAllocation: no other plugin scores
       scores_balanced_ = true;
+      balanced_weight_ = plugin.weight;
       if (!amounts_.balances_common()) balanced_scorer_ = std::move(scorer.scorer);
       balanced_request_ =
           requested_amounts(columns_of(cycle.profile.balanced_resources, cycle.cluster.facts()),
@@ -123,10 +123,8 @@ std::int64_t NodeWorth::score(Traits traits, const std::array<std::int32_t, kTra
          traits[kImage] * lasting_scorers_[kImage].weight;
 }
 
-void NodeWorth::judge(std::span<const NodeId> nodes, std::uint32_t refused,
-                      std::uint32_t* worths) const {
-  std::uint8_t fit[kBatch] = {};
-  std::uint8_t balanced[kBatch] = {};
+void NodeWorth::score_batch(std::span<const NodeId> nodes, std::uint8_t* fit,
+                            std::uint8_t* balanced) const {
   if (fit_policy_ != nullptr) amounts_.score_fit(*fit_policy_, fit_request_, nodes, fit);
   if (scores_balanced_ && balanced_scorer_ == nullptr) {
     amounts_.score_balanced(balanced_request_, nodes, balanced);
@@ -136,6 +134,41 @@ void NodeWorth::judge(std::span<const NodeId> nodes, std::uint32_t refused,
       balanced[i] = static_cast<std::uint8_t>(balanced_scorer_->score(nodes[i]));
     }
   }
+}
+
+std::span<NodeId> NodeWorth::keep_fitting(std::span<NodeId> nodes) const {
+  if (fit_filter_) {
+    nodes = keep_nodes(nodes,
+                       [&](NodeId node) { return fit_filter_->fits_common(cluster_.room(node)); });
+  }
+  if (fit_filter_ && fit_filter_->has_scalars()) {
+    nodes =
+        keep_nodes(nodes, [&](NodeId node) { return fit_filter_->fits_scalars(cluster_, node); });
+  }
+  for (const auto& filter : pod_filters_) {
+    nodes = keep_nodes(nodes, [&](NodeId node) { return filter->filter(node).ok(); });
+  }
+  return nodes;
+}
+
+void NodeWorth::add_scores(std::span<const NodeId> nodes, std::int64_t* totals) const {
+  std::uint8_t fit[kBatch] = {};
+  std::uint8_t balanced[kBatch] = {};
+  while (!nodes.empty()) {
+    const std::size_t count = std::min(nodes.size(), kBatch);
+    score_batch(nodes.first(count), fit, balanced);
+    for (std::size_t i = 0; i < count; ++i) {
+      *totals++ += fit[i] * fit_weight_ + balanced[i] * balanced_weight_;
+    }
+    nodes = nodes.subspan(count);
+  }
+}
+
+void NodeWorth::judge(std::span<const NodeId> nodes, std::uint32_t refused,
+                      std::uint32_t* worths) const {
+  std::uint8_t fit[kBatch] = {};
+  std::uint8_t balanced[kBatch] = {};
+  score_batch(nodes, fit, balanced);
   for (std::size_t i = 0; i < nodes.size(); ++i) {
     const bool fits = !fit_filter_ || fit_filter_->fits_common(cluster_.room(nodes[i]));
     worths[i] = fits ? scale_.number(fit[i], balanced[i]) : refused;

@@ -161,6 +161,18 @@ class WorthScale {
   std::vector<std::int64_t> sums_;
 };
 
+// Moves the nodes that `keep` accepts to the front, in their order, and returns them. Without
+// branches, because nobody can predict which nodes are full.
+template <typename Keep>
+std::span<NodeId> keep_nodes(std::span<NodeId> nodes, Keep keep) {
+  std::size_t kept = 0;
+  for (const NodeId node : nodes) {
+    nodes[kept] = node;
+    kept += keep(node) ? 1 : 0;
+  }
+  return nodes.first(kept);
+}
+
 // What each node is worth to a pod by itself, by the plugins that look at one node at a time.
 class NodeWorth {
  public:
@@ -177,6 +189,7 @@ class NodeWorth {
   // two are normalized over all feasible nodes. Returns false if the node is refused whatever pods
   // are on it.
   static constexpr std::size_t kTraits = 3;
+  enum Trait : std::size_t { kTaints, kAffinity, kImage };
   bool read_traits(NodeId node, std::int32_t* traits) const;
   // The weighted score for traits that begin with these. `most` has the highest value of each
   // trait.
@@ -187,6 +200,13 @@ class NodeWorth {
   static constexpr std::size_t kBatch = 256;
   void judge(std::span<const NodeId> nodes, std::uint32_t refused, std::uint32_t* worths) const;
 
+  // The two halves of judge(), for any number of nodes. The first is like keep_nodes(). The second
+  // adds the weighted scores.
+  std::span<NodeId> keep_fitting(std::span<NodeId> nodes) const;
+  void add_scores(std::span<const NodeId> nodes, std::int64_t* totals) const;
+  // Null if NodeResourcesFit does not filter.
+  const FitRequest* fit_request() const { return fit_filter_ ? &*fit_filter_ : nullptr; }
+
  private:
   struct Scorer {
     std::unique_ptr<NodeScorer> scorer;
@@ -195,6 +215,8 @@ class NodeWorth {
 
   void add_filter(Plugin plugin, const Cycle& cycle);
   void add_scorer(const ScorePlugin& plugin, const Cycle& cycle);
+  // Leaves the scores of a plugin that does not score as they are.
+  void score_batch(std::span<const NodeId> nodes, std::uint8_t* fit, std::uint8_t* balanced) const;
 
   const Cluster& cluster_;
   const NodeAmounts& amounts_;
@@ -209,6 +231,8 @@ class NodeWorth {
   std::optional<FitRequest> fit_filter_;
   const Policy* fit_policy_ = nullptr;  // null: NodeResourcesFit does not score
   std::vector<std::int64_t> fit_request_;
+  std::int64_t fit_weight_ = 0;
+  std::int64_t balanced_weight_ = 0;
   bool scores_balanced_ = false;
   std::vector<std::int64_t> balanced_request_;
   std::unique_ptr<NodeScorer> balanced_scorer_;  // for resources that NodeAmounts does not have

@@ -16,32 +16,60 @@ std::int64_t started(const PodState& pod) {
 
 class VictimSearch {
  public:
-  VictimSearch(const Cycle& cycle)
-      : cycle_(cycle), cluster_(cycle.cluster), priority_(cycle.pod.priority), filters_(cycle) {}
+  VictimSearch(const Cycle& cycle, NodeFilters& filters)
+      : cluster_(cycle.cluster), priority_(cycle.pod.priority), filters_(filters) {}
 
   // Returns no pods if the node cannot be used.
   Victims look(NodeId node) {
     Victims victims{node, {}, 0};
-    std::vector<PodId> lower;
-    for (const PodId pod : cluster_.node(node).pods) {
-      if (cluster_.pods()[pod].priority < priority_) lower.push_back(pod);
+    if (!find_lower(node)) return victims;
+    for (Lower& pod : lower_) {
+      pod.is_heeded = filters_.heeds(cluster_.pods()[pod.id]);
+      if (pod.is_heeded) leave(pod.id);
     }
-    if (lower.empty()) return victims;
-    std::sort(lower.begin(), lower.end());  // in the order in which they came
-    for (const PodId pod : lower) leave(pod);
-    if (!filters_.refuse(node)) {
-      put_in_order(lower);
-      const std::vector<PodId> violating = take_violating(lower);
-      victims.violations = keep_what_fits(violating, victims);
-      keep_what_fits(lower, victims);
-      if (!violating.empty() && !lower.empty()) put_in_order(victims.pods);
-      lower = victims.pods;
+    if (filters_.accepts_but_for_room(node)) {
+      std::sort(lower_.begin(), lower_.end(), [](const Lower& a, const Lower& b) {
+        // Ids are in the order in which the pods came.
+        return std::tie(b.priority, a.started, a.id) < std::tie(a.priority, b.started, b.id);
+      });
+      find_violating();
+      keep_what_fits(/*violating=*/true, victims);
+      victims.violations = static_cast<std::int64_t>(victims.pods.size());
+      keep_what_fits(/*violating=*/false, victims);
+      if (victims.violations > 0) put_in_order(victims.pods);
     }
-    for (const PodId pod : lower) come_back(pod, node);
+    for (const Lower& pod : lower_) {
+      if (pod.is_heeded && cluster_.pods()[pod.id].node == kNoNode) come_back(pod.id, node);
+    }
     return victims;
   }
 
  private:
+  // A pod with a lower priority.
+  struct Lower {
+    std::int64_t started = 0;
+    std::int32_t priority = 0;
+    PodId id = 0;
+    const PodLoad* load = nullptr;
+    bool is_heeded = false;  // by a filter other than NodeResourcesFit
+    bool violates = false;   // its removal would violate a PodDisruptionBudget
+  };
+
+  // Whether the node has such pods, and room without them.
+  bool find_lower(NodeId node) {
+    lower_.clear();
+    for (const PodId id : cluster_.node(node).pods) {
+      const PodState& pod = cluster_.pods()[id];
+      if (pod.priority >= priority_) continue;
+      lower_.push_back({started(pod), pod.priority, id, &cluster_.facts().load(pod.load)});
+    }
+    if (lower_.empty()) return false;
+    room_ = filters_.room(node);
+    if (room_ == nullptr) return true;
+    for (const Lower& pod : lower_) room_->count(*pod.load, -1);
+    return room_->fits();
+  }
+
   void leave(PodId pod) {
     filters_.count_pod(pod, -1);
     cluster_.set_aside(pod);
@@ -60,49 +88,46 @@ class VictimSearch {
     });
   }
 
-  // Removes from the list the pods whose removal would violate a PodDisruptionBudget, and returns
-  // them.
-  std::vector<PodId> take_violating(std::vector<PodId>& pods) const {
+  void find_violating() {
     const std::vector<BudgetState>& budgets = cluster_.objects().disruption_budgets();
-    std::vector<std::int32_t> allowed;
-    for (const BudgetState& state : budgets) allowed.push_back(state.budget.disruptions_allowed);
-    const auto violates = [&](PodId id) {
-      const PodState& pod = cluster_.pods()[id];
-      const PodLabels& labels = cluster_.facts().labels(pod.labels);
-      if (labels.labels.empty()) return false;
-      for (std::size_t i = 0; i < budgets.size(); ++i) {
-        const auto& [budget, selector] = budgets[i];
-        if (budget.namespace_name == cycle_.texts()[labels.namespace_name] &&
-            !selector.is_empty() && selector.matches(labels.labels, cycle_.texts()) &&
-            !pod.disrupted && --allowed[i] < 0) {
-          return true;
-        }
+    if (budgets.empty()) return;
+    disruptions_.clear();
+    for (Lower& lower : lower_) {
+      const PodState& pod = cluster_.pods()[lower.id];
+      if (pod.disrupted) continue;
+      for (const std::uint32_t budget : cluster_.budgets_of(pod.labels)) {
+        disruptions_.push_back(budget);
+        lower.violates = std::count(disruptions_.begin(), disruptions_.end(), budget) >
+                         budgets[budget].budget.disruptions_allowed;
+        if (lower.violates) break;
       }
-      return false;
-    };
-    std::vector<PodId> violating;
-    std::vector<PodId> others;
-    for (const PodId pod : pods) (violates(pod) ? violating : others).push_back(pod);
-    pods = std::move(others);
-    return violating;
-  }
-
-  // Puts back each pod that leaves enough room. Returns how many do not.
-  std::int64_t keep_what_fits(const std::vector<PodId>& pods, Victims& victims) {
-    const std::size_t before = victims.pods.size();
-    for (const PodId pod : pods) {
-      come_back(pod, victims.node);
-      if (!filters_.refuse(victims.node)) continue;
-      leave(pod);
-      victims.pods.push_back(pod);
     }
-    return static_cast<std::int64_t>(victims.pods.size() - before);
   }
 
-  const Cycle& cycle_;
+  // Puts back each pod that leaves enough room. The others are victims.
+  void keep_what_fits(bool violating, Victims& victims) {
+    for (const Lower& pod : lower_) {
+      if (pod.violates != violating) continue;
+      if (room_ != nullptr) room_->count(*pod.load, 1);
+      bool stays = room_ == nullptr || room_->fits();
+      if (stays && pod.is_heeded) {
+        come_back(pod.id, victims.node);
+        stays = filters_.accepts_but_for_room(victims.node);
+        if (!stays) leave(pod.id);
+      }
+      if (stays) continue;
+      if (room_ != nullptr) room_->count(*pod.load, -1);
+      victims.pods.push_back(pod.id);
+    }
+  }
+
   Cluster& cluster_;
   std::int32_t priority_;
-  NodeFilters filters_;
+  NodeFilters& filters_;
+  // These are of one node.
+  SpareRoom* room_ = nullptr;
+  std::vector<Lower> lower_;
+  std::vector<std::uint32_t> disruptions_;  // the budget of each
 };
 
 // Nodes where the pod would fit if there were fewer pods.
@@ -120,6 +145,20 @@ std::vector<NodeId> nodes_to_search(Cluster& cluster, const Account& account) {
   return nodes;
 }
 
+// The same without an account. `start`: where the search for the pod begins.
+std::vector<NodeId> nodes_to_search(Cluster& cluster, NodeFilters& filters, std::size_t start) {
+  if (const auto& refusal = filters.refused_pod()) {
+    return refusal->verdict.code == Code::kUnschedulable ? cluster.order() : std::vector<NodeId>{};
+  }
+  std::vector<NodeId> nodes = filters.only() ? *filters.only() : cluster.order();
+  if (!filters.only() && !nodes.empty()) {
+    std::rotate(nodes.begin(), nodes.begin() + static_cast<std::ptrdiff_t>(start % nodes.size()),
+                nodes.end());
+  }
+  std::erase_if(nodes, [&](NodeId node) { return filters.code(node) != Code::kUnschedulable; });
+  return nodes;
+}
+
 // Whether pods on the nominated node are already being removed for this one, so that it only has to
 // wait.
 bool is_waiting_for_victims(const Cluster& cluster, const Pod& pod,
@@ -133,11 +172,11 @@ bool is_waiting_for_victims(const Cluster& cluster, const Pod& pod,
   });
 }
 
-}  // namespace
-
-std::vector<Victims> find_victims(Cluster& cluster, const Profile& profile, const Pod& pod,
-                                  const Account& account, Memory& memory) {
-  const std::vector<NodeId> nodes = nodes_to_search(cluster, account);
+std::vector<Victims> search_victims(const Cycle& cycle, NodeFilters& filters,
+                                    const std::vector<NodeId>& nodes, Memory& memory) {
+  Cluster& cluster = cycle.cluster;
+  const Profile& profile = cycle.profile;
+  const Pod& pod = cycle.pod;
   if (nodes.empty() || pod.never_preempts || is_waiting_for_victims(cluster, pod, nodes)) return {};
 
   const auto percentage = static_cast<std::size_t>(profile.preemption.least_percentage);
@@ -145,9 +184,7 @@ std::vector<Victims> find_victims(Cluster& cluster, const Profile& profile, cons
                                       static_cast<std::size_t>(profile.preemption.least_nodes));
   const std::size_t start = nodes.size() > wanted ? random_tie(nodes.size(), memory) : 0;
   const std::uint64_t changes = cluster.changes().count();
-  PodFacts& facts = cluster.facts();
-  const Cycle cycle{cluster, profile, pod, facts.labels(facts.labels_of(pod))};
-  VictimSearch search(cycle);
+  VictimSearch search(cycle, filters);
   std::vector<Victims> candidates;
   bool is_allowed = false;  // on one of them no budget is violated
   for (std::size_t i = 0; i < nodes.size(); ++i) {
@@ -159,6 +196,25 @@ std::vector<Victims> find_victims(Cluster& cluster, const Profile& profile, cons
   }
   cluster.take_back_changes(changes);
   return candidates;
+}
+
+}  // namespace
+
+std::vector<Victims> find_victims(Cluster& cluster, const Profile& profile, const Pod& pod,
+                                  const Account& account, Memory& memory) {
+  PodFacts& facts = cluster.facts();
+  const Cycle cycle{cluster, profile, pod, facts.labels(facts.labels_of(pod))};
+  NodeFilters filters(cycle);
+  return search_victims(cycle, filters, nodes_to_search(cluster, account), memory);
+}
+
+std::vector<Victims> find_victims(Cluster& cluster, const Profile& profile, const Pod& pod,
+                                  Memory& memory) {
+  PodFacts& facts = cluster.facts();
+  const Cycle cycle{cluster, profile, pod, facts.labels(facts.labels_of(pod))};
+  NodeFilters filters(cycle);
+  return search_victims(cycle, filters, nodes_to_search(cluster, filters, memory.next_start),
+                        memory);
 }
 
 std::size_t choose_victims(const Cluster& cluster, const std::vector<Victims>& candidates) {

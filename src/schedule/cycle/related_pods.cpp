@@ -39,7 +39,8 @@ std::optional<std::vector<Relations::Spread>> spread_relations(const Cycle& cycl
     relations.push_back({cycle.cluster.counter(counted), constraint.topology_key,
                          constraint.by_hostname, constraint.max_skew, constraint.min_domains,
                          constraint.selector.matches(cycle.labels.labels, cycle.texts()),
-                         constraint.honor_node_affinity, constraint.honor_node_taints});
+                         constraint.honor_node_affinity, constraint.honor_node_taints,
+                         counts_none});
   }
   return relations;
 }
@@ -87,8 +88,8 @@ void add_terms_of_others(const Cycle& cycle, std::size_t first, Relations& relat
     counted.weight = own;
     list.push_back({cluster.counter(counted), cluster.facts().term(term).topology_key, weight});
   };
-  for (std::size_t i = first; i < cluster.facts().terms_count(); ++i) {
-    const PodTerms& terms = cluster.facts().terms(static_cast<std::uint32_t>(i));
+  for (const std::uint32_t id : cluster.facts().terms_that_may_match(cycle.labels, first)) {
+    const PodTerms& terms = cluster.facts().terms(id);
     if (filters) {
       for (const TermId term : terms.required_anti_affinity) {
         add(relations.unwanted, TermPlace::kRequiredAntiAffinity, term, 0, 0);
@@ -179,7 +180,7 @@ RelatedPods::RelatedPods(const Cycle& cycle, const Relations& relations, bool sc
       affinity_weight_(score_weight(cycle.profile, Plugin::kInterPodAffinity).value_or(0)),
       needs_all_labels_(!cycle.pod.spread_constraints.empty() || !cycle.profile.spread.system) {
   if (!relations.hard.empty()) {
-    const std::vector<std::uint8_t> nodes = nodes_with(relations.hard);
+    const std::vector<std::uint8_t> nodes = nodes_with_labels(cycle.cluster, relations.hard);
     for (const Relations::Spread& relation : relations.hard) {
       hard_.push_back(make_hard(relation, nodes));
     }
@@ -194,7 +195,7 @@ RelatedPods::RelatedPods(const Cycle& cycle, const Relations& relations, bool sc
   }
   if (scores && !relations.soft.empty()) {
     const std::vector<std::uint8_t> nodes =
-        needs_all_labels_ ? nodes_with(relations.soft)
+        needs_all_labels_ ? nodes_with_labels(cycle.cluster, relations.soft)
                           : std::vector<std::uint8_t>(cycle.cluster.nodes().size(), 1);
     for (const Relations::Spread& relation : relations.soft) {
       soft_.push_back(make_soft(relation, nodes));
@@ -225,13 +226,13 @@ void RelatedPods::watch(const Domains& domains, PodCounters::CounterId counter) 
     return watched.counter == counter;
   });
   if (!domains.single || is_known) return;
-  watched_.push_back({counter, cycle_.cluster.counters().changes(counter).count()});
+  watched_.push_back({counter, cycle_.cluster.counters().watch(counter).changes.count()});
 }
 
 std::optional<std::vector<NodeId>> RelatedPods::take_changed() {
   std::vector<NodeId> nodes;
   for (Watched& watched : watched_) {
-    const NodeChanges& changes = cycle_.cluster.counters().changes(watched.counter);
+    const NodeChanges& changes = cycle_.cluster.counters().watch(watched.counter).changes;
     const auto since = changes.since(watched.seen);
     if (!since) return std::nullopt;
     nodes.insert(nodes.end(), since->begin(), since->end());
@@ -240,10 +241,8 @@ std::optional<std::vector<NodeId>> RelatedPods::take_changed() {
   return nodes;
 }
 
-// The nodes that have the topology labels of all constraints.
-std::vector<std::uint8_t> RelatedPods::nodes_with(
-    const std::vector<Relations::Spread>& relations) const {
-  Cluster& cluster = cycle_.cluster;
+std::vector<std::uint8_t> nodes_with_labels(Cluster& cluster,
+                                            const std::vector<Relations::Spread>& relations) {
   std::vector<std::uint8_t> nodes(cluster.nodes().size(), 1);
   for (const Relations::Spread& relation : relations) {
     const auto id = cluster.counters().topology(relation.topology_key, cluster.nodes());
@@ -253,16 +252,15 @@ std::vector<std::uint8_t> RelatedPods::nodes_with(
   return nodes;
 }
 
-// The nodes in `nodes` whose pods count for the constraint.
-std::vector<std::uint8_t> RelatedPods::eligible(const Relations::Spread& relation,
-                                                const std::vector<std::uint8_t>& nodes) const {
-  const SpreadEligibility eligibility(cycle_);
+std::vector<std::uint8_t> eligible_nodes(const Cycle& cycle, const Relations::Spread& relation,
+                                         const std::vector<std::uint8_t>& nodes) {
+  const SpreadEligibility eligibility(cycle);
   SpreadConstraint constraint;
   constraint.honor_node_affinity = relation.honor_node_affinity;
   constraint.honor_node_taints = relation.honor_node_taints;
   std::vector<std::uint8_t> eligible(nodes.size(), 0);
   for (NodeId node = 0; node < nodes.size(); ++node) {
-    const NodeState& state = cycle_.cluster.node(node);
+    const NodeState& state = cycle.cluster.node(node);
     if (state.exists && nodes[node] != 0 && eligibility.counts(state, constraint)) {
       eligible[node] = 1;
     }
@@ -276,7 +274,7 @@ RelatedPods::Spread RelatedPods::make_hard(const Relations::Spread& relation,
   const auto id = counters.topology(relation.topology_key, cycle_.cluster.nodes());
   Spread spread;
   spread.relation = &relation;
-  spread.sum = counters.add_sum(relation.counter, id, eligible(relation, nodes));
+  spread.sum = counters.add_sum(relation.counter, id, eligible_nodes(cycle_, relation, nodes));
   const Topology& topology = counters.topology(id);
   spread.domains = {topology.has_label.data(), topology.domains.data(),
                     &counters.domain_pods(spread.sum), 0, !topology.is_shared};
@@ -292,10 +290,10 @@ RelatedPods::Spread RelatedPods::make_soft(const Relations::Spread& relation,
   if (relation.by_hostname) {
     // Counts the pods of all nodes with this hostname, even if the node itself is not eligible.
     spread.domains = {counters.topology(id).has_label.data(), nullptr,
-                      &counters.pods(relation.counter), 0, true};
+                      &counters.watch(relation.counter).pods, 0, true};
     return spread;
   }
-  spread.sum = counters.add_sum(relation.counter, id, eligible(relation, nodes));
+  spread.sum = counters.add_sum(relation.counter, id, eligible_nodes(cycle_, relation, nodes));
   const Topology& topology = counters.topology(id);
   // The number of domains matters as well, so the trait must be the domain.
   spread.domains = {topology.has_label.data(), topology.domains.data(),

@@ -26,6 +26,7 @@ struct Relations {
     bool selects_itself = false;
     bool honor_node_affinity = true;
     bool honor_node_taints = false;
+    bool counts_none = false;  // its selector is empty, and the release counts no pods then
     bool operator==(const Spread&) const = default;
   };
   // A counter of pods, by the domains of a topology.
@@ -50,6 +51,13 @@ std::optional<Relations> make_relations(const Cycle& cycle);
 
 // Whether any of the PodTerms from number `first` on match the pod.
 bool has_new_relations(const Cycle& cycle, std::size_t first);
+
+// By NodeId, 0 or 1: the nodes that have the topology labels of all constraints.
+std::vector<std::uint8_t> nodes_with_labels(Cluster& cluster,
+                                            const std::vector<Relations::Spread>& relations);
+// The same for those of `nodes` whose pods count for a constraint of the cycle's pod.
+std::vector<std::uint8_t> eligible_nodes(const Cycle& cycle, const Relations::Spread& relation,
+                                         const std::vector<std::uint8_t>& nodes);
 
 // Feasible nodes with the same traits.
 struct NodesAlike {
@@ -122,9 +130,6 @@ class RelatedPods {
   Domains domains_of(const Relations::Pods& pods, SumId& sum) const;
   Spread make_hard(const Relations::Spread& relation, const std::vector<std::uint8_t>& nodes);
   Spread make_soft(const Relations::Spread& relation, const std::vector<std::uint8_t>& nodes);
-  std::vector<std::uint8_t> nodes_with(const std::vector<Relations::Spread>& relations) const;
-  std::vector<std::uint8_t> eligible(const Relations::Spread& relation,
-                                     const std::vector<std::uint8_t>& nodes) const;
   void watch(const Domains& domains, PodCounters::CounterId counter);
   void add_spread(std::vector<NodesAlike>& feasible);
   std::size_t count_domains(Spread& spread, std::size_t trait,

@@ -13,6 +13,12 @@ namespace {
 
 // What a view has besides its nodes takes as much memory as so many nodes.
 constexpr std::size_t kNodesPerView = 1000;
+// The same for a kind of pod.
+constexpr std::size_t kNodesPerKind = 100;
+// Making a view takes as long as scanning all nodes so many times.
+constexpr std::uint64_t kScansPerView = 6;
+// A scan looks up each relation among the others, and a view does that only once.
+constexpr std::size_t kMostScannedRelations = 64;
 
 // Whether each plugin that filters or scores also has its preFilter or preScore, and the reverse if
 // it matters.
@@ -43,6 +49,11 @@ std::uint64_t mix_text(std::uint64_t hash, std::string_view text) {
   return mix(hash, std::hash<std::string_view>{}(text));
 }
 
+Pod without_claims(Pod pod) {
+  pod.claims.clear();
+  return pod;
+}
+
 }  // namespace
 
 // Pods with the same requirements have the same hash.
@@ -53,6 +64,11 @@ std::uint64_t Scheduler::RequirementsHash::operator()(const PodRequirements& pod
   for (const std::string& image : pod.images) hash = mix_text(hash, image);
   for (const Label& label : pod.node_selector) hash = mix_text(hash, label.value);
   for (const Toleration& toleration : pod.tolerations) hash = mix_text(hash, toleration.key);
+  if (pod.node_affinity.required && !pod.node_affinity.required->empty()) {
+    for (const SelectorRequirement& each : pod.node_affinity.required->front().match_expressions) {
+      if (!each.values.empty()) hash = mix_text(hash, each.values.front());
+    }
+  }
   return mix(hash, pod.spread_constraints.size() * 64 + pod.pod_affinity.required.size() * 8 +
                        pod.pod_anti_affinity.required.size());
 }
@@ -66,35 +82,45 @@ std::uint64_t Scheduler::KnownPodHash::operator()(const KnownPod& pod) const noe
   return mix(mix(pod.requirements, pod.labels), pod.controller);
 }
 
-Scheduler::Scheduler(Cluster& cluster, Profile profile, MostKnown most)
+Scheduler::Kind::Kind(const Cycle& example, Relations related, const NodeAmounts& amounts,
+                      const WorthScale& scale)
+    : pod(without_claims(example.pod)),
+      cycle{example.cluster, example.profile, pod, example.labels},
+      relations(std::move(related)),
+      worth(cycle, amounts, scale) {}
+
+Scheduler::Scheduler(Cluster& cluster, Profile profile, MostKnown most, Views views)
     : cluster_(cluster),
       profile_(std::move(profile)),
       most_(most),
+      views_(views),
       is_regular_(is_regular(profile_)),
       scale_(profile_),
       amounts_(cluster, profile_) {}
 
 Decision Scheduler::decide(const Pod& pod) {
   if (can_remember(pod)) {
-    amounts_.catch_up();
-    if (names_its_nodes(pod.node_affinity)) {
-      if (const auto decision = decide_among_named(pod)) return *decision;
-    } else if (NodeView* view = find_view(pod)) {
-      return view->decide(memory_);
-    }
+    const auto decision =
+        names_its_nodes(pod.node_affinity) ? decide_among_named(pod) : decide_by_kind(pod);
+    if (decision) return *decision;
   }
   return schedule::decide(cluster_, profile_, pod, memory_);
 }
 
 bool Scheduler::can_remember(const Pod& pod) const {
-  return is_regular_ && pod.node_name.empty() && pod.nominated_node_name.empty() &&
-         pod.claims.empty() && !cluster_.has_nominated_pods() && cluster_.node_count() > 0 &&
+  return is_regular_ && pod.node_name.empty() && cluster_.node_count() > 0;
+}
+
+bool Scheduler::can_use_view(const Pod& pod) const {
+  return pod.nominated_node_name.empty() && pod.claims.empty() && !cluster_.has_nominated_pods() &&
          cluster_.node_count() < NodeKey::kMostGroups / 2;
 }
 
 // For pods of a DaemonSet: each is for one node, so caching does not help. Returns nothing if nodes
 // would have to be compared.
 std::optional<Decision> Scheduler::decide_among_named(const Pod& pod) {
+  if (!can_use_view(pod)) return std::nullopt;
+  amounts_.catch_up();
   PodFacts& facts = cluster_.facts();
   const Cycle cycle{cluster_, profile_, pod, facts.labels(facts.labels_of(pod))};
   const auto relations = make_relations(cycle);
@@ -126,51 +152,94 @@ std::optional<Decision> Scheduler::decide_among_named(const Pod& pod) {
   return decision;
 }
 
-NodeView* Scheduler::find_view(const Pod& pod) {
+std::optional<Decision> Scheduler::decide_by_kind(const Pod& pod) {
   forget_if_full();
   PodFacts& facts = cluster_.facts();
-  const KnownPod asking = {requirements_.insert(static_cast<const PodRequirements&>(pod)),
-                           facts.labels_of(pod),
-                           pod.controller ? controllers_.insert(*pod.controller) + 1 : 0};
-  const std::uint32_t id = known_.insert(asking);
-  const bool is_new = id == view_of_.size();
-  if (is_new) view_of_.emplace_back();
-  ViewOfPod& known = view_of_[id];
-  if (!is_new && known.terms == facts.terms_count()) return known.view;
-  const Cycle cycle{cluster_, profile_, pod, facts.labels(asking.labels)};
-  if (is_new || has_new_relations(cycle, known.terms)) {
-    known.view = make_view(cycle, asking.requirements);
+  const std::uint32_t labels = facts.labels_of(pod);
+  const Cycle cycle{cluster_, profile_, pod, facts.labels(labels)};
+  Kind* const kind = find_kind(cycle, labels);
+  if (kind == nullptr) return std::nullopt;
+  amounts_.catch_up();
+  kind->uses_view = can_use_view(pod) && prefers_view(*kind);
+  if (!kind->uses_view) {
+    kind->rules->catch_up(cluster_, kind->worth);
+    return scan_.decide(cycle, {kind->worth, kind->relations, *kind->rules}, memory_);
   }
-  known.terms = facts.terms_count();
-  return known.view;
+  if (kind->view == nullptr) {
+    kind->view = std::make_unique<NodeView>(kind->cycle, kind->relations, amounts_, scale_);
+    ++view_count_;
+  }
+  return kind->view->decide(memory_);
 }
 
-NodeView* Scheduler::make_view(const Cycle& cycle, std::uint32_t requirements) {
+// A scan looks at the nodes of its sample, and a view at those that have changed since the kind's
+// last pod. The view is made, or brought up to date, once it would have saved what that costs.
+bool Scheduler::prefers_view(Kind& kind) const {
+  if (views_ != Views::kWhereFaster) return views_ == Views::kAlways;
+  const Relations& relations = kind.relations;
+  if (relations.hard.size() + relations.soft.size() > kMostScannedRelations) return true;
+  const std::uint64_t nodes = cluster_.node_count();
+  const std::uint64_t changed =
+      cluster_.changes().count() - std::exchange(kind.last_change, cluster_.changes().count());
+  if (std::exchange(kind.node_version, cluster_.node_version()) != cluster_.node_version()) {
+    kind.saving = 0;
+    return false;
+  }
+  const std::uint64_t cost = kScansPerView * nodes;
+  const std::uint64_t saving = kind.saving + wanted_nodes(profile_, nodes);
+  kind.saving = std::min(cost, saving - std::min(saving, changed));
+  return kind.uses_view ? kind.saving > 0 : kind.saving == cost;
+}
+
+Scheduler::Kind* Scheduler::find_kind(const Cycle& cycle, std::uint32_t labels) {
+  const Pod& pod = cycle.pod;
+  const KnownPod asking = {requirements_.insert(static_cast<const PodRequirements&>(pod)), labels,
+                           pod.controller ? controllers_.insert(*pod.controller) + 1 : 0};
+  const std::uint32_t id = known_.insert(asking);
+  const bool is_new = id == kind_of_.size();
+  if (is_new) kind_of_.emplace_back();
+  KindOfPod& known = kind_of_[id];
+  const std::size_t terms = cluster_.facts().terms_count();
+  if (is_new || (known.terms != terms && has_new_relations(cycle, known.terms))) {
+    known.kind = make_kind(cycle, asking.requirements);
+  }
+  known.terms = terms;
+  return known.kind;
+}
+
+Scheduler::Kind* Scheduler::make_kind(const Cycle& cycle, std::uint32_t requirements) {
   auto relations = make_relations(cycle);
   if (!relations) return nullptr;
-  if (requirements >= views_.size()) views_.resize(requirements + 1);
-  std::vector<std::unique_ptr<NodeView>>& views = views_[requirements];
-  for (const auto& view : views) {
+  if (requirements >= kinds_.size()) kinds_.resize(requirements + 1);
+  std::vector<std::unique_ptr<Kind>>& kinds = kinds_[requirements];
+  for (const auto& kind : kinds) {
     // Pods with the same requirements are scored the same way, except for rules by namespace.
-    const bool scored_alike =
-        &fit_policy(profile_, view->pod()) == &fit_policy(profile_, cycle.pod);
-    if (scored_alike && view->relations() == *relations) return view.get();
+    if (kind->relations == *relations &&
+        &fit_policy(profile_, kind->pod) == &fit_policy(profile_, cycle.pod)) {
+      return kind.get();
+    }
   }
-  auto view = std::make_unique<NodeView>(cluster_, profile_, cycle.pod, cycle.labels,
-                                         std::move(*relations), amounts_, scale_);
-  if (!view->is_judge()) return nullptr;
-  ++view_count_;
-  return views.emplace_back(std::move(view)).get();
+  auto kind = std::make_unique<Kind>(cycle, std::move(*relations), amounts_, scale_);
+  if (!kind->worth.is_judge()) return nullptr;
+  const std::uint32_t rules = rule_keys_.insert(NodeRules::key(cycle.pod));
+  rules_.resize(rule_keys_.size());
+  kind->rules = &rules_[rules];
+  ++kind_count_;
+  return kinds.emplace_back(std::move(kind)).get();
 }
 
 void Scheduler::forget_if_full() {
-  const std::size_t nodes = view_count_ * (kNodesPerView + cluster_.node_count());
+  const std::size_t nodes = kind_count_ * kNodesPerKind +
+                            (view_count_ + rules_.size()) * (kNodesPerView + cluster_.node_count());
   if (known_.size() < most_.pods && nodes < most_.nodes_in_views) return;
   known_ = {};
-  view_of_.clear();
+  kind_of_.clear();
   requirements_ = {};
   controllers_ = {};
-  views_.clear();
+  kinds_.clear();
+  rule_keys_ = {};
+  rules_.clear();
+  kind_count_ = 0;
   view_count_ = 0;
 }
 

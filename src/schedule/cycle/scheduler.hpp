@@ -3,11 +3,14 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <deque>
 #include <memory>
 #include <optional>
 #include <vector>
 
 #include "schedule/cycle/decide.hpp"
+#include "schedule/cycle/node_rules.hpp"
+#include "schedule/cycle/node_scan.hpp"
 #include "schedule/cycle/node_view.hpp"
 #include "schedule/cycle/node_worth.hpp"
 
@@ -27,15 +30,20 @@ struct MostKnown {
   std::size_t nodes_in_views = 50'000'000;  // by all kinds of pods together
 };
 
+// For which kinds of pods a Scheduler keeps a NodeView. Decisions are the same.
+enum class Views : std::uint8_t { kWhereFaster, kAlways, kNever };
+
 // Decides like decide(), for one pod after another, and reuses results. Pods and nodes may come and
 // go between two decisions.
 //
-// Some cases need a full cycle of decide(): pods with PersistentVolumeClaims, nominated pods in the
-// cluster, and profiles that enable a filter plugin at only one of its extension points.
+// A kind of pod that comes often gets a NodeView. Others, pods with claims, and all pods while some
+// are nominated, take a NodeScan. A full cycle of decide() is left for pods that a plugin refuses
+// outright, and for profiles that enable a filter plugin at only one of its extension points.
 class Scheduler {
  public:
   // The cluster must outlive the scheduler.
-  Scheduler(Cluster& cluster, Profile profile, MostKnown most = {});
+  Scheduler(Cluster& cluster, Profile profile, MostKnown most = {},
+            Views views = Views::kWhereFaster);
   Scheduler(const Scheduler&) = delete;
   Scheduler& operator=(const Scheduler&) = delete;
 
@@ -54,30 +62,54 @@ class Scheduler {
   struct KnownPodHash {
     std::uint64_t operator()(const KnownPod& pod) const noexcept;
   };
-  struct ViewOfPod {
-    NodeView* view = nullptr;  // null: the pod needs a full cycle
-    std::size_t terms = 0;     // the PodFacts::terms_count() for which the view was made
+  // Pods that are filtered and scored alike, but for their claims.
+  struct Kind {
+    Kind(const Cycle& example, Relations related, const NodeAmounts& amounts,
+         const WorthScale& scale);
+
+    Pod pod;  // without claims
+    Cycle cycle;
+    Relations relations;
+    NodeWorth worth;
+    NodeRules* rules = nullptr;
+    std::unique_ptr<NodeView> view;
+    std::uint64_t last_change = 0;   // NodeChanges::count() at the last decision,
+    std::uint64_t node_version = 0;  // and Cluster::node_version()
+    std::uint64_t saving = 0;        // in nodes: the work that a view would have saved lately
+    bool uses_view = false;          // the last decision did
+  };
+  struct KindOfPod {
+    Kind* kind = nullptr;   // null: the pod needs a full cycle
+    std::size_t terms = 0;  // the PodFacts::terms_count() for which the kind was found
   };
 
   bool can_remember(const Pod& pod) const;
+  bool can_use_view(const Pod& pod) const;
   std::optional<Decision> decide_among_named(const Pod& pod);
-  NodeView* find_view(const Pod& pod);
-  NodeView* make_view(const Cycle& cycle, std::uint32_t requirements);
+  std::optional<Decision> decide_by_kind(const Pod& pod);
+  Kind* find_kind(const Cycle& cycle, std::uint32_t labels);
+  Kind* make_kind(const Cycle& cycle, std::uint32_t requirements);
+  bool prefers_view(Kind& kind) const;
   void forget_if_full();
 
   Cluster& cluster_;
   Profile profile_;
   MostKnown most_;
+  Views views_;
   Memory memory_;
   bool is_regular_ = true;
   WorthScale scale_;
   NodeAmounts amounts_;
+  NodeScan scan_;
 
   Distinct<PodRequirements, RequirementsHash> requirements_;
   Distinct<ControllerReference, ControllerHash> controllers_;
   Distinct<KnownPod, KnownPodHash> known_;
-  std::vector<ViewOfPod> view_of_;                             // by number in known_
-  std::vector<std::vector<std::unique_ptr<NodeView>>> views_;  // by number in requirements_
+  std::vector<KindOfPod> kind_of_;                         // by number in known_
+  std::vector<std::vector<std::unique_ptr<Kind>>> kinds_;  // by number in requirements_
+  Distinct<PodRequirements, RequirementsHash> rule_keys_;
+  std::deque<NodeRules> rules_;  // by number in rule_keys_
+  std::size_t kind_count_ = 0;
   std::size_t view_count_ = 0;
 };
 

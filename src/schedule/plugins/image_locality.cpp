@@ -72,7 +72,8 @@ ScorePlan score_image_locality(const Cycle& cycle) {
   if (semantics >= Semantics::k136) add(cycle.pod.volume_images);
   if (semantics >= Semantics::k137) count += cycle.pod.volume_images.size();
   const std::int64_t most = kMostPerImage * static_cast<std::int64_t>(count);
-  return {{}, std::make_unique<ImageScorer>(cycle, std::move(known), most)};
+  const bool on_no_node = known.empty();
+  return {{}, std::make_unique<ImageScorer>(cycle, std::move(known), most), on_no_node};
 }
 
 std::uint64_t image_state(const Cluster& cluster, const Pod& pod) {

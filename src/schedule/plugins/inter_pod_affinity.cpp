@@ -25,51 +25,37 @@ bool matches_all(const Cycle& cycle, const Terms& terms, const PodLabels& pod) {
   });
 }
 
-// Answers whether terms of other pods match the pod to be placed. Many pods share a term, so each
-// result is cached.
-class OthersTerms {
- public:
-  explicit OthersTerms(const Cycle& cycle)
-      : cycle_(cycle),
-        namespace_labels_(cycle.cluster.objects().namespace_labels(cycle.labels.namespace_name)) {}
-
-  bool match(TermId term) {
-    // Nominated pods, which are counted for a while, may add new terms.
-    if (term >= known_.size()) known_.resize(cycle_.cluster.facts().term_count(), kUnknown);
-    std::int8_t& known = known_[term];
-    if (known == kUnknown) {
-      const AffinityTerm& asked = cycle_.cluster.facts().term(term);
-      known = asked.matches(cycle_.labels, namespace_labels_, cycle_.texts()) ? 1 : 0;
-    }
-    return known == 1;
-  }
-
- private:
-  static constexpr std::int8_t kUnknown = -1;
-  const Cycle& cycle_;
-  const LabelSet& namespace_labels_;
-  std::vector<std::int8_t> known_;  // by TermId
-};
+// Whether a term of another pod matches the pod to be placed.
+bool matches_incoming(const Cycle& cycle, TermId term) {
+  const Cluster& cluster = cycle.cluster;
+  return cluster.facts().term(term).matches(
+      cycle.labels, cluster.objects().namespace_labels(cycle.labels.namespace_name), cycle.texts());
+}
 
 class PodAffinityFilter : public NodeFilter {
  public:
   PodAffinityFilter(const Cycle& cycle, Terms affinity, Terms anti_affinity)
-      : cycle_(cycle),
-        affinity_(std::move(affinity)),
-        anti_affinity_(std::move(anti_affinity)),
-        others_terms_(cycle) {
+      : cycle_(cycle), affinity_(std::move(affinity)), anti_affinity_(std::move(anti_affinity)) {
     const Cluster& cluster = cycle.cluster;
-    PodMatch all_affinity(
-        cluster, [&](const PodLabels& pod) { return matches_all(cycle_, affinity_, pod); });
-    PodMatch any_anti_affinity(cluster, [&](const PodLabels& pod) {
-      return std::any_of(anti_affinity_.begin(), anti_affinity_.end(),
-                         [&](const AffinityTerm& term) { return matches(cycle_, term, pod); });
-    });
-    for (const PodState& pod : cluster.pods()) {
-      if (pod.node == kNoNode) continue;
-      if (pod.terms != PodFacts::kNoTerms) count_others_terms(pod, 1);
-      if (!affinity_.empty() && all_affinity(pod)) count_affinity(pod, 1);
-      if (!anti_affinity_.empty() && any_anti_affinity(pod)) count_anti_affinity(pod, 1);
+    for (const std::uint32_t id : cluster.facts().terms_that_may_match(cycle.labels)) {
+      for (const TermId term : cluster.facts().terms(id).required_anti_affinity) {
+        if (!matches_incoming(cycle, term)) continue;
+        cluster.counters().with_terms(id).each(
+            true, [&](NodeId node, int pods) { count_others_term(term, node, pods); });
+      }
+    }
+    if (!affinity_.empty()) {
+      each_matching(cluster, affinity_.front(), [&](const PodLabels& labels, const auto& found) {
+        if (!matches_all(cycle, affinity_, labels)) return;
+        found.each(true, [&](NodeId node, int pods) { count_affinity(node, pods); });
+      });
+    }
+    for (const AffinityTerm& term : anti_affinity_) {
+      each_matching(cluster, term, [&](const PodLabels& /*labels*/, const PodsOfKind& found) {
+        found.each(true, [&](NodeId node, int pods) {
+          anti_affinity_counts_.add(cluster.node(node), term.topology_key, pods);
+        });
+      });
     }
   }
 
@@ -96,25 +82,33 @@ class PodAffinityFilter : public NodeFilter {
   void count_pod(PodId id, int sign) override {
     const PodState& pod = cycle_.cluster.pods()[id];
     const PodLabels& labels = cycle_.cluster.facts().labels(pod.labels);
-    if (pod.terms != PodFacts::kNoTerms) count_others_terms(pod, sign);
-    if (matches_all(cycle_, affinity_, labels)) count_affinity(pod, sign);
+    for (const TermId term : cycle_.cluster.facts().terms(pod.terms).required_anti_affinity) {
+      if (matches_incoming(cycle_, term)) count_others_term(term, pod.node, sign);
+    }
+    if (matches_all(cycle_, affinity_, labels)) count_affinity(pod.node, sign);
     count_anti_affinity(pod, sign);
   }
 
- private:
-  void count_others_terms(const PodState& pod, int sign) {
-    const Cluster& cluster = cycle_.cluster;
-    for (const TermId term : cluster.facts().terms(pod.terms).required_anti_affinity) {
-      if (!others_terms_.match(term)) continue;
-      const TextId key = cluster.facts().term(term).topology_key;
-      if (others_counts_.add(cluster.node(pod.node), key, sign)) others_count_ += sign;
-    }
+  bool heeds(const PodState& other) const override {
+    const PodLabels& labels = cycle_.cluster.facts().labels(other.labels);
+    const auto& repelling = cycle_.cluster.facts().terms(other.terms).required_anti_affinity;
+    return matches_all(cycle_, affinity_, labels) ||
+           std::any_of(anti_affinity_.begin(), anti_affinity_.end(),
+                       [&](const AffinityTerm& term) { return matches(cycle_, term, labels); }) ||
+           std::any_of(repelling.begin(), repelling.end(),
+                       [&](TermId term) { return matches_incoming(cycle_, term); });
   }
 
-  void count_affinity(const PodState& pod, int sign) {
+ private:
+  void count_others_term(TermId term, NodeId node, int pods) {
+    const TextId key = cycle_.cluster.facts().term(term).topology_key;
+    if (others_counts_.add(cycle_.cluster.node(node), key, pods)) others_count_ += pods;
+  }
+
+  void count_affinity(NodeId node, int pods) {
     for (const AffinityTerm& term : affinity_) {
-      if (affinity_counts_.add(cycle_.cluster.node(pod.node), term.topology_key, sign)) {
-        affinity_count_ += sign;
+      if (affinity_counts_.add(cycle_.cluster.node(node), term.topology_key, pods)) {
+        affinity_count_ += pods;
       }
     }
   }
@@ -141,7 +135,6 @@ class PodAffinityFilter : public NodeFilter {
   const Cycle& cycle_;
   Terms affinity_;
   Terms anti_affinity_;
-  OthersTerms others_terms_;
   TopologyCounts affinity_counts_;       // pods that match all terms of affinity_
   TopologyCounts anti_affinity_counts_;  // pods that match a term of anti_affinity_
   TopologyCounts others_counts_;         // pods with anti-affinity to this one
@@ -181,7 +174,7 @@ std::optional<Terms> incoming_terms(const Cycle& cycle, const std::vector<PodAff
   for (const PodAffinityTerm& given : terms) {
     auto term = cluster.facts().make_term(given, cycle.labels.namespace_name);
     if (!term) return std::nullopt;
-    if (!term->namespace_selector.is_empty()) {
+    if (!term->namespace_selector.is_empty() && !term->namespace_selector.selects_nothing()) {
       for (const auto& [name, labels] : cluster.objects().namespaces()) {
         if (term->namespace_selector.matches(labels, cycle.texts())) {
           term->namespaces.push_back(name);
@@ -242,22 +235,22 @@ ScorePlan score_inter_pod_affinity(const Cycle& cycle) {
 
   TopologyCounts weights;
   bool any = false;
+  const auto add_pods = [&](const PodsOfKind& found, TextId key, std::int64_t weight) {
+    found.each(true, [&](NodeId node, int pods) {
+      any |= weights.add(cluster.node(node), key, weight * pods);
+    });
+  };
   for (const OwnTerm& preferred : own) {
-    PodMatch matched(cluster,
-                     [&](const PodLabels& other) { return matches(cycle, preferred.term, other); });
-    for (const PodState& other : cluster.pods()) {
-      if (other.node == kNoNode || !matched(other)) continue;
-      any |= weights.add(cluster.node(other.node), preferred.term.topology_key, preferred.weight);
-    }
+    each_matching(cluster, preferred.term, [&](const PodLabels& /*labels*/, const auto& found) {
+      add_pods(found, preferred.term.topology_key, preferred.weight);
+    });
   }
-  OthersTerms others_terms(cycle);
   const std::int64_t hard_weight = cycle.profile.hard_pod_affinity_weight;
-  for (const PodState& other : cluster.pods()) {
-    if (other.node == kNoNode || other.terms == PodFacts::kNoTerms) continue;
-    const PodTerms& terms = cluster.facts().terms(other.terms);
+  for (const std::uint32_t id : cluster.facts().terms_that_may_match(cycle.labels)) {
+    const PodTerms& terms = cluster.facts().terms(id);
     const auto count = [&](TermId term, std::int64_t weight) {
-      if (!others_terms.match(term)) return;
-      any |= weights.add(cluster.node(other.node), cluster.facts().term(term).topology_key, weight);
+      if (!matches_incoming(cycle, term)) return;
+      add_pods(cluster.counters().with_terms(id), cluster.facts().term(term).topology_key, weight);
     };
     if (hard_weight > 0) {
       for (const TermId term : terms.required_affinity) count(term, hard_weight);

@@ -76,6 +76,8 @@ class NodeFilter {
   virtual std::vector<std::string> messages(NodeId /*node*/) const { return {}; }
   // Tells the plugin that a pod has been added to its node (`sign` 1) or is being removed (-1).
   virtual void count_pod(PodId /*pod*/, int /*sign*/) {}
+  // False if no verdict depends on where that pod is. The pod need not be on a node.
+  virtual bool heeds(const PodState& /*other*/) const { return true; }
 };
 
 // The result of a plugin's PreFilter.
@@ -106,6 +108,7 @@ class NodeScorer {
 struct ScorePlan {
   Verdict verdict;
   std::unique_ptr<NodeScorer> scorer;
+  bool same_for_all = false;  // all nodes get one score
 };
 
 // A score in percent of the largest one, `max`; `reversed`: 100 for 0 and 0 for the largest.
@@ -117,27 +120,15 @@ constexpr std::int64_t normalized_by_max(std::int64_t score, std::int64_t max,
   return reversed ? kMaxNodeScore - part : part;
 }
 
-// Evaluates a predicate on PodLabels for pods. Many pods have the same labels, so the result for
-// each set of labels is cached.
-template <typename Predicate>
-class PodMatch {
- public:
-  PodMatch(const Cluster& cluster, Predicate predicate)
-      : cluster_(cluster), predicate_(std::move(predicate)) {}
-
-  bool operator()(const PodState& pod) {
-    if (pod.labels >= known_.size()) known_.resize(cluster_.facts().labels_count(), kUnknown);
-    std::int8_t& known = known_[pod.labels];
-    if (known == kUnknown) known = predicate_(cluster_.facts().labels(pod.labels)) ? 1 : 0;
-    return known == 1;
+// Calls f(labels, pods) for the pods on nodes that match the term, by their labels.
+template <typename F>
+void each_matching(const Cluster& cluster, const AffinityTerm& term, F f) {
+  for (const std::uint32_t id : cluster.counters().labels_that_may_match(term)) {
+    const PodsOfKind& pods = cluster.counters().with_labels(id);
+    const PodLabels& labels = cluster.facts().labels(id);
+    if (!pods.empty() && term.matches(labels, {}, cluster.facts().texts())) f(labels, pods);
   }
-
- private:
-  static constexpr std::int8_t kUnknown = -1;
-  const Cluster& cluster_;
-  Predicate predicate_;
-  std::vector<std::int8_t> known_;  // by PodState::labels
-};
+}
 
 // Counts by topology key and its value.
 class TopologyCounts {

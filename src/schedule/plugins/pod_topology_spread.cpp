@@ -99,13 +99,11 @@ std::vector<std::int64_t> count_selected_pods(const Cycle& cycle,
   std::vector<std::int64_t> counts(cluster.nodes().size(), 0);
   // Up to 1.37 a selector that selects everything counts no pods.
   if (constraint.selector.is_empty() && cycle.profile.semantics < Semantics::k138) return counts;
-  PodMatch selected(cluster, [&](const PodLabels& pod) {
-    return pod.namespace_name == cycle.labels.namespace_name &&
-           constraint.selector.matches(pod.labels, cycle.texts());
+  const AffinityTerm term{
+      0, constraint.selector, {cycle.labels.namespace_name}, Selector::nothing()};
+  each_matching(cluster, term, [&](const PodLabels& /*labels*/, const PodsOfKind& pods) {
+    for (const auto& [node, count] : pods.running.entries()) counts[node] += count;
   });
-  for (const PodState& pod : cluster.pods()) {
-    if (pod.node != kNoNode && !pod.terminating && selected(pod)) ++counts[pod.node];
-  }
   return counts;
 }
 
@@ -175,6 +173,14 @@ class SpreadFilter : public NodeFilter {
       domains_[i][*find_label(node.labels, constraints_[i].topology_key)] += sign;
       find_min(i);
     }
+  }
+
+  bool heeds(const PodState& other) const override {
+    const PodLabels& labels = cycle_.cluster.facts().labels(other.labels);
+    return labels.namespace_name == cycle_.labels.namespace_name &&
+           std::any_of(constraints_.begin(), constraints_.end(), [&](const auto& constraint) {
+             return constraint.selector.matches(labels.labels, cycle_.texts());
+           });
   }
 
  private:

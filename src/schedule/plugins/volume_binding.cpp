@@ -90,6 +90,20 @@ class ClaimedVolumes {
   // Why the pod fits nowhere, or "".
   const std::string& refusal() const { return refusal_; }
 
+  // Whether find() has no reasons.
+  bool suit(NodeId node) const {
+    const auto is_there = [&](const auto& volume) { return volume && suits(*volume, node); };
+    return std::all_of(bound_.begin(), bound_.end(), is_there) &&
+           (waiting_.empty() || find(node).reasons.empty());
+  }
+
+  // False if no node can have a binding, or a capacity to provision from.
+  bool may_score() const {
+    return !candidates_.empty() ||
+           std::any_of(waiting_.begin(), waiting_.end(),
+                       [](const WaitingClaim& each) { return each.own || each.capacities; });
+  }
+
   NodeVolumes find(NodeId node) const {
     NodeVolumes found;
     check_bound(node, found);
@@ -329,12 +343,13 @@ class BindingFilter : public NodeFilter {
  public:
   explicit BindingFilter(ClaimedVolumes volumes) : volumes_(std::move(volumes)) {}
   Verdict filter(NodeId node) const override {
-    if (volumes_.find(node).reasons.empty()) return {};
+    if (volumes_.suit(node)) return {};
     return {Code::kUnresolvable, Reason::kVolumes};
   }
   std::vector<std::string> messages(NodeId node) const override {
     return volumes_.find(node).reasons;
   }
+  bool heeds(const PodState& /*other*/) const override { return false; }
 
  private:
   ClaimedVolumes volumes_;
@@ -389,7 +404,9 @@ FilterPlan filter_volume_binding(const Cycle& cycle) {
 
 ScorePlan score_volume_binding(const Cycle& cycle, const std::vector<NodeId>& feasible) {
   if (cycle.pod.claims.empty() || cycle.profile.semantics < Semantics::k137) return {};
-  auto scorer = std::make_unique<BindingScorer>(cycle, ClaimedVolumes(cycle));
+  ClaimedVolumes volumes(cycle);
+  if (!volumes.may_score()) return {};
+  auto scorer = std::make_unique<BindingScorer>(cycle, std::move(volumes));
   // It does not score volumes that are bound, or whose driver does not report capacity.
   const bool speaks = std::any_of(feasible.begin(), feasible.end(),
                                   [&](NodeId node) { return scorer->score(node) != 0; });

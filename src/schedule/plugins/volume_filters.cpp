@@ -59,8 +59,16 @@ class LimitsFilter : public NodeFilter {
     return {missing_.empty() ? Code::kUnschedulable : Code::kUnresolvable, Reason::kVolumes};
   }
   std::vector<std::string> messages(NodeId node) const override { return {find_refusal(node)}; }
+  bool heeds(const PodState& other) const override { return other.claims != PodFacts::kNoClaims; }
 
  private:
+  // Whether no limit would be passed even if all volumes were different and had one driver.
+  static bool is_far_from_limits(const CsiNode& csi_node, std::size_t volumes) {
+    return std::all_of(csi_node.drivers.begin(), csi_node.drivers.end(), [&](const auto& driver) {
+      return !driver.volumes || static_cast<std::int64_t>(volumes) <= *driver.volumes;
+    });
+  }
+
   std::string find_refusal(NodeId node) const {
     if (!missing_.empty()) return missing_;
     const Volumes& volumes = cycle_.cluster.volumes();
@@ -68,7 +76,7 @@ class LimitsFilter : public NodeFilter {
     const CsiNode* const csi_node = volumes.csi_node(name);
     const std::vector<Handle>& own = own_[csi_node != nullptr ? 1 : 0];
     if (own.empty()) return "";
-    if (needs_driver_) {
+    if (needs_driver_ && !volumes.objects().csi_drivers.empty()) {
       for (const Handle& handle : own) {
         if (!has_driver(handle.first, csi_node)) {
           return std::string(handle.first) + " CSI driver is not installed on the node";
@@ -76,6 +84,9 @@ class LimitsFilter : public NodeFilter {
       }
     }
     if (csi_node == nullptr) return "";
+    const std::size_t most =
+        own.size() + cycle_.cluster.node(node).claims + volumes.attachments(name).size();
+    if (is_far_from_limits(*csi_node, most)) return "";
 
     std::vector<Handle> attached;
     for (const PodId pod : cycle_.cluster.node(node).pods) {
@@ -196,6 +207,7 @@ class OnePodFilter : public NodeFilter {
         "node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode "
         "already in-use by another pod"};
   }
+  bool heeds(const PodState& other) const override { return other.claims != PodFacts::kNoClaims; }
   // Upstream compares only the names here, not the namespaces.
   void count_pod(PodId pod, int sign) override {
     const PodFacts& facts = cycle_.cluster.facts();
@@ -291,6 +303,7 @@ class ZoneFilter : public NodeFilter {
   std::vector<std::string> messages(NodeId /*node*/) const override {
     return {"node(s) had no available volume zone"};
   }
+  bool heeds(const PodState& /*other*/) const override { return false; }
 
  private:
   const Cycle& cycle_;

@@ -173,13 +173,11 @@ bool PodRun::preempt(std::size_t number) {
       preempting.preemptions == kMostPreemptions || is_like_hopeless(pod)) {
     return false;
   }
-  Account account;
-  Memory memory = schedulers_.memory();
-  decide(cluster_, profile, pod, memory, &account);
   const std::vector<Victims> candidates =
-      find_victims(cluster_, profile, pod, account, schedulers_.memory());
+      find_victims(cluster_, profile, pod, schedulers_.memory());
   if (candidates.empty()) {
-    hopeless_ = &pod;
+    // Nominations come and go without a change of the cluster.
+    hopeless_ = cluster_.has_nominated_pods(pod.priority) ? nullptr : &pod;
     hopeless_since_ = cluster_.changes().count();
     return false;
   }
@@ -198,8 +196,8 @@ bool PodRun::preempt(std::size_t number) {
   nominated.name += "#" + std::to_string(number);
   nominated.nominated_node_name = cluster_.node_name(chosen.node);
   // The room on the node is no longer kept for nominated pods with a lower priority.
-  for (const Pod& other : std::vector<Pod>(cluster_.nominated_pods(chosen.node))) {
-    if (other.priority < pod.priority) cluster_.end_nomination(other);
+  for (const Nomination& other : std::vector<Nomination>(cluster_.nominations(chosen.node))) {
+    if (other.pod.priority < pod.priority) cluster_.end_nomination(other.pod);
   }
   preempting.pod = &nominated;
   cluster_.nominate(nominated);

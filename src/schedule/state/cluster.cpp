@@ -206,7 +206,7 @@ void Cluster::change_nodes() {
 }
 
 PodCounters::CounterId Cluster::counter(const CountedPods& counted) {
-  return counters_.counter(counted, facts_, pods_, nodes_.size());
+  return counters_.counter(counted, facts_);
 }
 
 void Cluster::cordon(NodeId node) {
@@ -268,7 +268,12 @@ PodId Cluster::make_pod(const Pod& pod, TextId node_name) {
       });
     }
   }
-  PodState& state = pods_[id];
+  pods_[id] = state_of(pod, node_name);
+  return id;
+}
+
+PodState Cluster::state_of(const Pod& pod, TextId node_name) {
+  PodState state;
   state.labels = facts_.labels_of(pod);
   state.load = facts_.load_of(pod);
   state.terms = facts_.terms_of(pod);
@@ -279,7 +284,7 @@ PodId Cluster::make_pod(const Pod& pod, TextId node_name) {
   state.terminating = pod.terminating;
   state.preempted = pod.preempted;
   state.disrupted = objects_.is_disrupted(pod);
-  return id;
+  return state;
 }
 
 void Cluster::remove_pod(PodId pod) {
@@ -309,6 +314,8 @@ void Cluster::put_on_node(PodId pod, NodeId node) {
   state.node = node;
   state.position = static_cast<std::uint32_t>(target.pods.size());
   target.pods.push_back(pod);
+  if (state.claims != PodFacts::kNoClaims)
+    target.claims += facts_.claims(state.claims).claims.size();
   count_load(node, facts_.load(state.load), 1);
   counters_.count(state, facts_, 1);
   changes_.add(node);
@@ -326,6 +333,8 @@ void Cluster::take_off_node(PodId pod) {
     });
   }
   NodeState& source = nodes_[state.node];
+  if (state.claims != PodFacts::kNoClaims)
+    source.claims -= facts_.claims(state.claims).claims.size();
   count_load(state.node, facts_.load(state.load), -1);
   counters_.count(state, facts_, -1);
   changes_.add(state.node);
@@ -340,19 +349,38 @@ void Cluster::nominate(const Pod& pod) {
   if (pod.nominated_node_name.empty()) return;
   const TextId name = facts_.texts().insert(pod.nominated_node_name);
   record_entry(&Cluster::nominated_, name);
-  nominated_[name].push_back(pod);
+  nominated_[name].push_back({state_of(pod, name), pod});
 }
 
 void Cluster::end_nomination(const Pod& pod) {
   const auto place = nominated_.find(facts_.texts().find(pod.nominated_node_name));
   if (place == nominated_.end()) return;
   record_entry(&Cluster::nominated_, place->first);
-  std::erase_if(place->second, [&](const Pod& other) { return is_same_pod(other, pod); });
+  std::erase_if(place->second,
+                [&](const Nomination& other) { return is_same_pod(other.pod, pod); });
   if (place->second.empty()) nominated_.erase(place);
 }
 
-const std::vector<Pod>& Cluster::nominated_pods(NodeId node) const {
-  static const std::vector<Pod> kNone;
+bool Cluster::has_nominated_pods(std::int32_t priority) const {
+  for (const auto& [node, nominations] : nominated_) {
+    for (const Nomination& nomination : nominations) {
+      if (nomination.state.priority >= priority) return true;
+    }
+  }
+  return false;
+}
+
+const std::vector<std::uint32_t>& Cluster::budgets_of(std::uint32_t labels) {
+  if (labels >= budgets_.size()) budgets_.resize(facts_.labels_count());
+  if (!budgets_[labels]) {
+    const PodLabels& pod = facts_.labels(labels);
+    budgets_[labels] = objects_.budgets_of(pod.namespace_name, pod.labels, facts_.texts());
+  }
+  return *budgets_[labels];
+}
+
+const std::vector<Nomination>& Cluster::nominations(NodeId node) const {
+  static const std::vector<Nomination> kNone;
   if (nominated_.empty()) return kNone;
   const auto place = nominated_.find(nodes_[node].name);
   return place != nominated_.end() ? place->second : kNone;

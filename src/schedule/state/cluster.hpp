@@ -38,6 +38,12 @@ constexpr std::int64_t saturated(Int128 amount) noexcept {
 
 bool is_same_pod(const Pod& a, const Pod& b);
 
+// A waiting pod for which room is kept on a node.
+struct Nomination {
+  PodState state;  // as it would be on the node, but without one
+  Pod pod;
+};
+
 // Allows one writer at a time, and no readers meanwhile. A copy is independent.
 class Cluster {
  public:
@@ -84,8 +90,14 @@ class Cluster {
   // node.
   void nominate(const Pod& pod);
   void end_nomination(const Pod& pod);
-  const std::vector<Pod>& nominated_pods(NodeId node) const;
+  const std::vector<Nomination>& nominations(NodeId node) const;
   bool has_nominated_pods() const { return !nominated_.empty(); }
+  // The same for pods of at least this priority.
+  bool has_nominated_pods(std::int32_t priority) const;
+
+  // The indexes in Objects::disruption_budgets() of those that preemption applies to pods with this
+  // number of PodLabels. Valid until the next call.
+  const std::vector<std::uint32_t>& budgets_of(std::uint32_t labels);
 
   // The order in which the scheduler tries the nodes. Valid until a node is added or removed.
   const std::vector<NodeId>& order() { return order_.list(); }
@@ -141,6 +153,7 @@ class Cluster {
   void record_pod(PodId pod);
 
   void resize_nodes(std::size_t count);
+  PodState state_of(const Pod& pod, TextId node_name);
   PodId make_pod(const Pod& pod, TextId node_name);
   void put_on_node(PodId pod, NodeId node);
   void take_off_node(PodId pod);
@@ -174,7 +187,8 @@ class Cluster {
   std::vector<PodState> pods_;
   std::vector<PodId> free_pods_;
   std::unordered_map<TextId, std::vector<PodId>> waiting_;  // by the name of the missing node
-  std::unordered_map<TextId, std::vector<Pod>> nominated_;  // by the node's name
+  std::unordered_map<TextId, std::vector<Nomination>> nominated_;   // by the node's name
+  std::vector<std::optional<std::vector<std::uint32_t>>> budgets_;  // by PodState::labels
 
   std::vector<Checkpoint> checkpoints_;
   // The steps take the cluster as an argument, so that a copy can roll back on its own.

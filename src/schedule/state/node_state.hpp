@@ -102,6 +102,7 @@ struct NodeState {
   std::vector<TextId> images;  // names, sorted
   std::vector<std::string> declared_features;
   std::vector<PodId> pods;
+  std::size_t claims = 0;  // of these pods; one that several of them use counts for each
 };
 
 // What a node has and what its pods request. The sums are exact, so that pods can be subtracted

@@ -41,11 +41,24 @@ Objects::Objects(const Surroundings& surroundings, Texts& texts) {
   for (const DisruptionBudget& budget : surroundings.disruption_budgets) {
     auto selector = make_selector(budget.selector, texts);
     if (!selector) continue;
+    budget_places_[budget.namespace_name].push_back(static_cast<std::uint32_t>(budgets_.size()));
     budgets_.push_back({budget, std::move(*selector)});
     for (const std::string& pod : budget.disrupted_pods) {
       disrupted_.emplace(budget.namespace_name, pod);
     }
   }
+}
+
+std::vector<std::uint32_t> Objects::budgets_of(TextId namespace_name, const LabelSet& labels,
+                                               const Texts& texts) const {
+  std::vector<std::uint32_t> found;
+  const auto places = budget_places_.find(texts[namespace_name]);
+  if (labels.empty() || places == budget_places_.end()) return found;
+  for (const std::uint32_t place : places->second) {
+    const Selector& selector = budgets_[place].selector;
+    if (!selector.is_empty() && selector.matches(labels, texts)) found.push_back(place);
+  }
+  return found;
 }
 
 const LabelSet& Objects::namespace_labels(TextId name) const {

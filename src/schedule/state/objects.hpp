@@ -41,6 +41,9 @@ class Objects {
 
   // The budgets with a valid selector.
   const std::vector<BudgetState>& disruption_budgets() const { return budgets_; }
+  // The indexes of those that preemption applies to a pod: an empty selector selects none.
+  std::vector<std::uint32_t> budgets_of(TextId namespace_name, const LabelSet& labels,
+                                        const Texts& texts) const;
   // Whether a budget has counted the pod's disruption already.
   bool is_disrupted(const Pod& pod) const {
     return !disrupted_.empty() && disrupted_.contains({pod.namespace_name, pod.name});
@@ -65,6 +68,7 @@ class Objects {
   std::unordered_map<std::string, ServicesByLabel> services_;  // by namespace
   std::map<ControllerKey, std::optional<LabelSelector>> controllers_;
   std::vector<BudgetState> budgets_;
+  std::unordered_map<std::string, std::vector<std::uint32_t>> budget_places_;  // by namespace
   std::set<std::pair<std::string, std::string>> disrupted_;  // pods by namespace and name
 };
 

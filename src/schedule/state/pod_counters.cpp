@@ -40,13 +40,25 @@ PodCounters::Kind& PodCounters::Kinds::add(std::uint32_t id, std::vector<Mark> o
   return kind;
 }
 
-std::vector<PodCounters::Mark> PodCounters::marks_of(const PodLabels& labels) {
+const PodsOfKind& PodCounters::Kinds::pods(std::uint32_t id) const {
+  static const PodsOfKind kNone;
+  return id < kinds.size() ? kinds[id].pods : kNone;
+}
+
+const std::vector<std::uint32_t>& PodCounters::labels_that_may_match(
+    const AffinityTerm& term) const {
+  static const std::vector<std::uint32_t> kNone;
+  const std::uint32_t mark = by_labels_.marks.find(mark_of(term));
+  return mark != by_labels_.marks.kNone ? by_labels_.with_marks[mark] : kNone;
+}
+
+std::vector<Mark> PodCounters::marks_of(const PodLabels& labels) {
   std::vector<Mark> marks;
   for (const LabelIds& label : labels.labels) marks.push_back({labels.namespace_name, label});
   return marks;
 }
 
-std::vector<PodCounters::Mark> PodCounters::marks_of(const PodTerms& terms) {
+std::vector<Mark> PodCounters::marks_of(const PodTerms& terms) {
   std::vector<Mark> marks;
   for (const TermId term : terms.required_affinity) marks.push_back({0, {term, 0}});
   for (const TermId term : terms.required_anti_affinity) marks.push_back({0, {term, 0}});
@@ -54,15 +66,17 @@ std::vector<PodCounters::Mark> PodCounters::marks_of(const PodTerms& terms) {
   return marks;
 }
 
-PodCounters::Mark PodCounters::mark_of(const CountedPods& counted) {
+Mark PodCounters::mark_of_counter(const CountedPods& counted) {
   if (counted.place != TermPlace::kNone) return {0, {counted.term, 0}};
   for (const AffinityTerm& term : counted.terms) {
-    const auto label = term.selector.wanted_label();
-    if (label && term.namespaces.size() == 1 && term.namespace_selector.selects_nothing()) {
-      return {term.namespaces.front(), *label};
-    }
+    if (const Mark mark = mark_of(term); mark != Mark()) return mark;
   }
   return {};
+}
+
+bool PodCounters::matches(CounterId counter, const PodState& pod, const PodFacts& facts) const {
+  const CountedPods& counted = counted_[counter];
+  return times(counted, counted.place == TermPlace::kNone ? pod.labels : pod.terms, facts) != 0;
 }
 
 // How often a pod of the kind counts: by its labels, or by its terms.
@@ -112,8 +126,11 @@ void PodCounters::Sum::add(std::uint32_t domain, std::int32_t amount) {
 
 void PodCounters::add(CounterId counter, NodeId node, std::int32_t amount) {
   pods_[counter].add(node, amount);
-  changes_[counter].add(node);
-  for (const SumId id : sums_of_[counter]) {
+  if (watched_places_[counter] == kNotWatched) return;
+  Watched& watched = watched_[watched_places_[counter]];
+  watched.pods.add(node, amount);
+  watched.changes.add(node);
+  for (const SumId id : watched.sums) {
     Sum& sum = sums_[id];
     if (sum.takes_part[node]) sum.add(topologies_[sum.topology].domains[node], amount);
   }
@@ -136,7 +153,7 @@ void PodCounters::count(const PodState& pod, const PodFacts& facts, int sign) {
 
 void PodCounters::count(Kinds& kinds, Kind& kind, std::uint32_t id, const PodState& pod,
                         const PodFacts& facts, int sign) {
-  kind.pods += sign;
+  (pod.terminating ? kind.pods.terminating : kind.pods.running).add(pod.node, sign);
   if (kind.asked < counted_.size()) {
     for (const std::uint32_t mark : kind.marks) {
       const std::vector<CounterId>& counters = kinds.counters[mark];
@@ -154,37 +171,39 @@ void PodCounters::count(Kinds& kinds, Kind& kind, std::uint32_t id, const PodSta
   }
 }
 
-PodCounters::CounterId PodCounters::counter(const CountedPods& counted, const PodFacts& facts,
-                                            const std::vector<PodState>& existing,
-                                            std::size_t node_count) {
+PodCounters::CounterId PodCounters::counter(const CountedPods& counted, const PodFacts& facts) {
   const CounterId id = counted_.insert(counted);
   if (id < pods_.size()) return id;
-  pods_.emplace_back(node_count);
-  changes_.emplace_back(kKeptChanges);
-  sums_of_.emplace_back();
+  PodsByNode& pods = pods_.emplace_back();
+  watched_places_.push_back(kNotWatched);
   Kinds& kinds = kinds_of(counted);
-  const std::uint32_t mark = kinds.mark(mark_of(counted));
+  const std::uint32_t mark = kinds.mark(mark_of_counter(counted));
   kinds.counters[mark].push_back(id);
-  // Pods are many, and kinds of pods are few.
-  std::vector<std::int32_t> times_by_kind(kinds.kinds.size(), 0);
-  bool has_pods = false;
   for (const std::uint32_t kind : kinds.with_marks[mark]) {
-    if (kinds.kinds[kind].pods == 0) continue;
-    times_by_kind[kind] = times(counted, kind, facts);
-    has_pods = has_pods || times_by_kind[kind] != 0;
-  }
-  if (!has_pods) return id;
-  for (const PodState& pod : existing) {
-    const std::uint32_t kind = counted.place == TermPlace::kNone ? pod.labels : pod.terms;
-    if (pod.node == kNoNode || kind >= times_by_kind.size()) continue;
-    if (counted.terminating || !pod.terminating) pods_[id].add(pod.node, times_by_kind[kind]);
+    const PodsOfKind& of_kind = kinds.kinds[kind].pods;
+    const std::int32_t number = of_kind.empty() ? 0 : times(counted, kind, facts);
+    if (number == 0) continue;
+    of_kind.each(counted.terminating,
+                 [&](NodeId node, std::int32_t count) { pods.add(node, count * number); });
   }
   return id;
 }
 
+PodCounters::Watched& PodCounters::watched(CounterId counter) {
+  std::uint32_t& place = watched_places_[counter];
+  if (place != kNotWatched) return watched_[place];
+  place = static_cast<std::uint32_t>(watched_.size());
+  watched_.push_back({PodNumbers(node_count_), NodeChanges(kKeptChanges), {}});
+  for (const auto& [node, pods] : pods_[counter].entries()) watched_.back().pods.add(node, pods);
+  return watched_.back();
+}
+
 void PodCounters::change_nodes(std::size_t node_count) {
-  for (PodNumbers& pods : pods_) pods.resize(node_count);
-  for (auto& sums : sums_of_) sums.clear();
+  node_count_ = node_count;
+  for (Watched& watched : watched_) {
+    watched.pods.resize(node_count);
+    watched.sums.clear();
+  }
   topologies_.clear();
   sums_.clear();
   free_sums_.clear();
@@ -224,7 +243,7 @@ PodCounters::SumId PodCounters::add_sum(CounterId counter, TopologyId topology,
     id = free_sums_.back();
     free_sums_.pop_back();
   }
-  sums_of_[counter].push_back(id);
+  watched(counter).sums.push_back(id);
   Sum& sum = sums_[id];
   sum.counter = counter;
   sum.topology = topology;
@@ -237,14 +256,14 @@ PodCounters::SumId PodCounters::add_sum(CounterId counter, TopologyId topology,
   }
   sum.domain_count = std::count(exists.begin(), exists.end(), 1);
   sum.domains_by_pods = {static_cast<std::int32_t>(sum.domain_count)};
-  for (NodeId node = 0; node < takes_part.size(); ++node) {
-    if (takes_part[node] != 0) sum.add(domains[node], pods_[counter][node]);
+  for (const auto& [node, pods] : pods_[counter].entries()) {
+    if (takes_part[node] != 0) sum.add(domains[node], pods);
   }
   return id;
 }
 
 void PodCounters::remove_sum(SumId sum) {
-  std::erase(sums_of_[sums_[sum].counter], sum);
+  std::erase(watched(sums_[sum].counter).sums, sum);
   sums_[sum] = Sum{};
   free_sums_.push_back(sum);
 }

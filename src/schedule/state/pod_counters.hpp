@@ -11,6 +11,7 @@
 
 #include "schedule/state/node_state.hpp"
 #include "schedule/state/pod_facts.hpp"
+#include "schedule/state/pods_by_node.hpp"
 
 namespace tightfit::schedule {
 
@@ -72,13 +73,28 @@ class PodCounters {
   void count(const PodState& pod, const PodFacts& facts, int sign);
 
   // Returns the counter for these pods. A new one counts those that exist.
-  CounterId counter(const CountedPods& counted, const PodFacts& facts,
-                    const std::vector<PodState>& existing, std::size_t node_count);
+  CounterId counter(const CountedPods& counted, const PodFacts& facts);
   std::size_t counter_count() const { return pods_.size(); }
-  // By NodeId. The reference stays valid.
-  const PodNumbers& pods(CounterId counter) const { return pods_[counter]; }
-  // The nodes on which such pods were added or removed.
-  const NodeChanges& changes(CounterId counter) const { return changes_[counter]; }
+  // The reference is valid until the next new counter.
+  const PodsByNode& pods(CounterId counter) const { return pods_[counter]; }
+  // Whether the counter is for pods with the labels and terms of this one.
+  bool matches(CounterId counter, const PodState& pod, const PodFacts& facts) const;
+
+  // What is kept of a counter for code that remembers something about every node.
+  struct Watched {
+    PodNumbers pods;          // by NodeId
+    NodeChanges changes;      // the nodes on which such pods were added or removed
+    std::vector<SumId> sums;  // of this counter
+  };
+  // Takes memory for each node from the first call on. The reference stays valid.
+  const Watched& watch(CounterId counter) { return watched(counter); }
+  std::size_t watched_count() const { return watched_.size(); }
+
+  // The numbers of all PodLabels of pods on nodes that match the term, and of some others.
+  const std::vector<std::uint32_t>& labels_that_may_match(const AffinityTerm& term) const;
+  // The pods on nodes by their number of PodLabels, or of PodTerms other than kNoTerms.
+  const PodsOfKind& with_labels(std::uint32_t id) const { return by_labels_.pods(id); }
+  const PodsOfKind& with_terms(std::uint32_t id) const { return by_terms_.pods(id); }
 
   // Call it when a node is added, changed or removed. It drops all topologies and sums.
   void change_nodes(std::size_t node_count);
@@ -115,24 +131,12 @@ class PodCounters {
     CounterId counter = 0;
     std::int32_t times = 0;
   };
-  // What a pod must have to be counted by a counter: a label in its namespace, or a term. Clusters
-  // have thousands of workloads with their own labels and counters. Marks find the few that match.
-  struct Mark {
-    std::uint32_t owner = Texts::kNone;  // the namespace; kNone: any pod may match
-    LabelIds label;
-    bool operator==(const Mark&) const = default;
-  };
-  struct MarkHash {
-    std::uint64_t operator()(const Mark& mark) const noexcept {
-      return mix(mix(mark.owner, mark.label.key), mark.label.value);
-    }
-  };
   // Pods with the same labels, or the same terms.
   struct Kind {
     std::vector<std::uint32_t> marks;  // empty: not seen yet
     std::size_t asked = 0;             // how many counters were checked
     std::vector<Times> counters;       // that count such pods
-    std::int64_t pods = 0;             // on nodes
+    PodsOfKind pods;
   };
   struct Kinds {
     std::vector<Kind> kinds;  // by PodState::labels, or PodState::terms
@@ -142,11 +146,13 @@ class PodCounters {
 
     std::uint32_t mark(const Mark& mark);
     Kind& add(std::uint32_t id, std::vector<Mark> marks);
+    const PodsOfKind& pods(std::uint32_t id) const;
   };
 
   static std::vector<Mark> marks_of(const PodLabels& labels);
-  static std::vector<Mark> marks_of(const PodTerms& terms);
-  static Mark mark_of(const CountedPods& counted);
+  static std::vector<Mark> marks_of(const PodTerms& terms);  // a term's number is their label
+  static Mark mark_of_counter(const CountedPods& counted);
+  Watched& watched(CounterId counter);
   Kinds& kinds_of(const CountedPods& counted) {
     return counted.place == TermPlace::kNone ? by_labels_ : by_terms_;
   }
@@ -156,9 +162,11 @@ class PodCounters {
   void add(CounterId counter, NodeId node, std::int32_t amount);
 
   Distinct<CountedPods, CountedPodsHash> counted_;
-  std::deque<PodNumbers> pods_;              // by counter and node
-  std::vector<NodeChanges> changes_;         // by counter
-  std::vector<std::vector<SumId>> sums_of_;  // by counter
+  static constexpr std::uint32_t kNotWatched = ~std::uint32_t{0};
+  std::vector<PodsByNode> pods_;               // by counter
+  std::vector<std::uint32_t> watched_places_;  // likewise: in watched_
+  std::deque<Watched> watched_;
+  std::size_t node_count_ = 0;
   Kinds by_labels_;
   Kinds by_terms_;
 

@@ -13,6 +13,13 @@ bool AffinityTerm::matches(const PodLabels& pod, const LabelSet& namespace_label
   return in_namespace && selector.matches(pod.labels, texts);
 }
 
+Mark mark_of(const AffinityTerm& term) {
+  const auto label = term.selector.wanted_label();
+  if (!label || term.namespaces.size() != 1 || !term.namespace_selector.selects_nothing())
+    return {};
+  return {term.namespaces.front(), *label};
+}
+
 std::uint64_t PodLoadHash::operator()(const PodLoad& load) const noexcept {
   std::uint64_t hash = mix(static_cast<std::uint64_t>(load.non_zero_milli_cpu),
                            static_cast<std::uint64_t>(load.non_zero_memory));
@@ -142,7 +149,35 @@ std::uint32_t PodFacts::terms_of(const Pod& pod) {
   add_required(pod.pod_anti_affinity.required, all.required_anti_affinity);
   add_preferred(pod.pod_affinity.preferred, 1);
   add_preferred(pod.pod_anti_affinity.preferred, -1);
-  return pod_terms_.insert(std::move(all));
+  const std::size_t known = pod_terms_.size();
+  const std::uint32_t id = pod_terms_.insert(std::move(all));
+  if (id < known) return id;
+  const auto index = [&](TermId term) {
+    const std::uint32_t mark = marks_.insert(mark_of(terms_[term]));
+    terms_by_mark_.resize(marks_.size());
+    std::vector<std::uint32_t>& ids = terms_by_mark_[mark];
+    if (ids.empty() || ids.back() != id) ids.push_back(id);
+  };
+  for (const TermId term : pod_terms_[id].required_affinity) index(term);
+  for (const TermId term : pod_terms_[id].required_anti_affinity) index(term);
+  for (const WeightedTerm& weighted : pod_terms_[id].preferred) index(weighted.term);
+  return id;
+}
+
+std::vector<std::uint32_t> PodFacts::terms_that_may_match(const PodLabels& pod,
+                                                          std::size_t first) const {
+  std::vector<std::uint32_t> found;
+  const auto add = [&](const Mark& mark) {
+    const std::uint32_t id = marks_.find(mark);
+    if (id == marks_.kNone) return;
+    const std::vector<std::uint32_t>& ids = terms_by_mark_[id];
+    found.insert(found.end(), std::lower_bound(ids.begin(), ids.end(), first), ids.end());
+  };
+  add({});
+  for (const LabelIds& label : pod.labels) add({pod.namespace_name, label});
+  std::sort(found.begin(), found.end());
+  found.erase(std::unique(found.begin(), found.end()), found.end());
+  return found;
 }
 
 }  // namespace tightfit::schedule

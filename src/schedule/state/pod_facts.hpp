@@ -63,6 +63,20 @@ struct AffinityTerm {
 };
 using TermId = std::uint32_t;
 
+// What a pod must have to be selected: a label in its namespace. Clusters have thousands of
+// workloads with their own labels and selectors. Marks find the few that may match.
+struct Mark {
+  std::uint32_t owner = Texts::kNone;  // the namespace; kNone: any pod may match
+  LabelIds label;
+  bool operator==(const Mark&) const = default;
+};
+struct MarkHash {
+  std::uint64_t operator()(const Mark& mark) const noexcept {
+    return mix(mix(mark.owner, mark.label.key), mark.label.value);
+  }
+};
+Mark mark_of(const AffinityTerm& term);
+
 struct WeightedTerm {
   std::int64_t weight = 0;  // negative for anti-affinity
   TermId term = 0;
@@ -117,6 +131,10 @@ class PodFacts {
   const PodTerms& terms(std::uint32_t id) const { return pod_terms_[id]; }
   std::size_t terms_count() const { return pod_terms_.size(); }
   static constexpr std::uint32_t kNoTerms = 0;  // a pod without affinity terms
+  // The numbers of all PodTerms from `first` on with a term that matches the pod, and of few
+  // others.
+  std::vector<std::uint32_t> terms_that_may_match(const PodLabels& pod,
+                                                  std::size_t first = 0) const;
   const PodClaims& claims(std::uint32_t id) const { return claims_[id]; }
   static constexpr std::uint32_t kNoClaims = 0;
 
@@ -144,6 +162,8 @@ class PodFacts {
   Distinct<PodTerms, PodTermsHash> pod_terms_;
   Distinct<PodClaims, PodClaimsHash> claims_;
   Distinct<AffinityTerm, AffinityTermHash> terms_;
+  Distinct<Mark, MarkHash> marks_;                         // of the terms
+  std::vector<std::vector<std::uint32_t>> terms_by_mark_;  // numbers of PodTerms, sorted
 };
 
 }  // namespace tightfit::schedule

@@ -119,7 +119,7 @@ TEST(Cycle, LeavesRoomForNominatedPods) {
   ASSERT_TRUE(answer.account.nominated);
   EXPECT_TRUE(answer.account.nominated->refusal);
   cluster.end_nomination(waiting);
-  EXPECT_TRUE(cluster.nominated_pods(0).empty());
+  EXPECT_TRUE(cluster.nominations(0).empty());
 }
 
 // Source: PriorityQueue.Add and moveToActiveQ of pkg/scheduler/backend/queue.

@@ -77,7 +77,44 @@ class RandomObjects {
     return made;
   }
 
+  // Claims "c0" and up in both namespaces, with volumes in a zone or waiting for a node, and
+  // budgets. Nodes "n0" and up can attach few volumes.
+  void add_storage_and_budgets(Surroundings& made) {
+    Storage& storage = made.storage;
+    storage.classes = {{"disk", "csi.example.com", true, {}}};
+    for (const std::string name_space : {"default", "dev"}) {
+      for (int i = 0; i < kClaims; ++i) {
+        PersistentVolumeClaim& claim = storage.claims.emplace_back();
+        claim.namespace_name = name_space;
+        claim.name = "c" + std::to_string(i);
+        claim.storage_class = "disk";
+        claim.access_modes = {chance(10) ? "ReadWriteOncePod" : "ReadWriteOnce"};
+        if (chance(20)) continue;
+        PersistentVolume& volume = storage.volumes.emplace_back();
+        claim.bound = true;
+        claim.volume_name = volume.name = volume.csi_handle = name_space + claim.name;
+        volume.csi_driver = "csi.example.com";
+        const std::string zone = "z" + std::to_string(below(3));
+        if (chance(50)) volume.node_affinity = {{{{{kZone, SelectorOperator::kIn, {zone}}}, {}}}};
+        if (chance(20)) volume.labels = {{kZone, zone}};
+      }
+    }
+    for (int i = 0; i < 300; ++i) {
+      storage.csi_nodes.push_back({"n" + std::to_string(i), {{"csi.example.com", below(4)}}});
+    }
+    for (int i = 0; i < 4; ++i) {
+      made.disruption_budgets.push_back({space(), "b", selector(), below(3), {}});
+    }
+  }
+
+  void add_claim_and_priority(Pod& pod) {
+    if (chance(20)) pod.claims = {{"c" + std::to_string(below(kClaims))}};
+    pod.priority = below(4);
+    pod.start_time = below(5);
+  }
+
  private:
+  static constexpr int kClaims = 30;
   std::string app() { return "a" + std::to_string(below(6)); }
   std::string space() { return chance(70) ? "default" : "dev"; }
   std::string image() { return "image:" + std::to_string(below(5)); }
@@ -120,9 +157,11 @@ class RandomObjects {
 // All plugins that check nodes, with kube-scheduler's weights.
 inline Profile whole_profile() {
   const std::vector<Plugin> filters = {
-      Plugin::kNodeName,          Plugin::kNodeUnschedulable, Plugin::kTaintToleration,
-      Plugin::kNodeAffinity,      Plugin::kNodePorts,         Plugin::kNodeResourcesFit,
-      Plugin::kPodTopologySpread, Plugin::kInterPodAffinity,  Plugin::kNodeDeclaredFeatures};
+      Plugin::kNodeName,           Plugin::kNodeUnschedulable, Plugin::kTaintToleration,
+      Plugin::kNodeAffinity,       Plugin::kNodePorts,         Plugin::kNodeResourcesFit,
+      Plugin::kPodTopologySpread,  Plugin::kInterPodAffinity,  Plugin::kNodeDeclaredFeatures,
+      Plugin::kVolumeRestrictions, Plugin::kNodeVolumeLimits,  Plugin::kVolumeBinding,
+      Plugin::kVolumeZone};
   Profile profile = profile_of(filters, {});
   profile.score = {{Plugin::kTaintToleration, 3},  {Plugin::kNodeAffinity, 2},
                    {Plugin::kNodeResourcesFit, 1}, {Plugin::kPodTopologySpread, 2},

@@ -65,7 +65,7 @@ void describe_node(const Cluster& cluster, NodeId id, std::ostream& out) {
   const NodeResources& sums = cluster.resources(id);
   out << '\n'
       << id << cluster.node_name(id) << ' ' << state.unschedulable << state.taints.size()
-      << cluster.nominated_pods(id).size() << ' ' << sums.pod_count << ' ' << cluster.room(id).pods
+      << cluster.nominations(id).size() << ' ' << sums.pod_count << ' ' << cluster.room(id).pods
       << ' ' << saturated(sums.non_zero_milli_cpu) << ' ' << saturated(sums.non_zero_memory);
   for (const std::int64_t room : cluster.room(id).free) out << ' ' << room;
   for (ResourceId resource = 0; resource <= kCommonResources; ++resource) {

@@ -18,9 +18,12 @@ struct Shape {
 };
 
 // Pods and nodes are added and removed while both decide.
-void compare(const Shape& shape, Profile profile) {
+void compare(const Shape& shape, const Profile& profile, Views views) {
   RandomObjects random(shape.seed);
-  Cluster cluster(random.surroundings());
+  Surroundings surroundings = random.surroundings();
+  random.add_storage_and_budgets(surroundings);
+  Cluster cluster(surroundings);
+  std::vector<Pod> nominated;
   int node_names = 0;
   const auto next_node = [&] { return random.random_node("n" + std::to_string(node_names++)); };
   std::map<std::string, Node> nodes;
@@ -31,14 +34,28 @@ void compare(const Shape& shape, Profile profile) {
   for (int i = 0; i < shape.nodes; ++i) set_node(next_node());
   std::vector<Pod> templates;
   for (int i = 0; i < 30; ++i) templates.push_back(random.random_pod("t" + std::to_string(i)));
-  Scheduler scheduler(cluster, std::move(profile));
+  Scheduler scheduler(cluster, profile, {}, views);
   std::vector<PodId> placed;
   int scheduled = 0;
   for (int i = 0; i < shape.pods; ++i) {
     const std::string name = "p" + std::to_string(i);
-    Pod pod = templates[static_cast<std::size_t>(random.below(30))];
+    // A few kinds come so often that views pay.
+    Pod pod = templates[static_cast<std::size_t>(random.below(random.chance(50) ? 2 : 30))];
     if (random.chance(10)) pod = random.random_pod(name);
     pod.name = name;
+    random.add_claim_and_priority(pod);
+    // In the last third room is kept for some pods, which get their turn later.
+    if (i * 3 > shape.pods * 2 && random.chance(50)) {
+      Pod& waiting = nominated.emplace_back(templates[static_cast<std::size_t>(random.below(30))]);
+      waiting.name = name + "-nominated";
+      waiting.nominated_node_name = "n" + std::to_string(random.below(shape.nodes));
+      random.add_claim_and_priority(waiting);
+      cluster.nominate(waiting);
+    } else if (!nominated.empty() && random.chance(40)) {
+      pod = nominated.back();
+      nominated.pop_back();
+      if (random.chance(70)) cluster.end_nomination(pod);
+    }
     if (random.chance(3)) {
       const NodeId node = cluster.order()[static_cast<std::size_t>(random.below(shape.nodes / 2))];
       pod.node_affinity.required = {
@@ -91,6 +108,13 @@ void compare(const Shape& shape, Profile profile) {
     }
   }
   EXPECT_GT(scheduled, shape.pods / 4);
+}
+
+void compare(const Shape& shape, const Profile& profile) {
+  for (const Views views : {Views::kWhereFaster, Views::kAlways, Views::kNever}) {
+    SCOPED_TRACE(static_cast<int>(views));
+    compare(shape, profile, views);
+  }
 }
 
 TEST(Scheduler, DecidesAsTheWholeCycleDoes) {

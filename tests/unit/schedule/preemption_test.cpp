@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: Apache-2.0
+// The search for victims only imagines most pods to leave. It must find what moving them all finds.
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <string>
+#include <vector>
+
+#include "schedule/cycle/decide.hpp"
+#include "unit/schedule/random_objects.hpp"
+
+namespace tightfit::schedule {
+namespace {
+
+// For a cluster without budgets.
+std::vector<PodId> victims_by_moving(const Cycle& cycle, NodeId node) {
+  Cluster& cluster = cycle.cluster;
+  NodeFilters filters(cycle);
+  std::vector<PodId> lower = cluster.node(node).pods;
+  std::erase_if(lower, [&](PodId id) { return cluster.pods()[id].priority >= cycle.pod.priority; });
+  std::sort(lower.begin(), lower.end(), [&](PodId a, PodId b) {
+    const auto key = [&](PodId id) {
+      const PodState& pod = cluster.pods()[id];
+      return std::tuple(-pod.priority, pod.start_time == 0, pod.start_time, id);
+    };
+    return key(a) < key(b);
+  });
+  const Trial trial(cluster);
+  const auto leave = [&](PodId id) {
+    filters.count_pod(id, -1);
+    cluster.set_aside(id);
+  };
+  std::for_each(lower.begin(), lower.end(), leave);
+  std::vector<PodId> victims;
+  if (filters.refuse(node)) {
+    return victims;
+  }
+  for (const PodId id : lower) {
+    cluster.put_back(id, node);
+    filters.count_pod(id, 1);
+    if (filters.refuse(node)) {
+      leave(id);
+      victims.push_back(id);
+    }
+  }
+  return victims;
+}
+
+Cluster crowded_cluster(RandomObjects& random, int nodes, bool with_budgets) {
+  Surroundings surroundings = random.surroundings();
+  random.add_storage_and_budgets(surroundings);
+  if (!with_budgets) {
+    surroundings.disruption_budgets.clear();
+  }
+  Cluster cluster(surroundings);
+  for (int i = 0; i < nodes; ++i) {
+    cluster.set_node(random.random_node("n" + std::to_string(i)));
+  }
+  for (int i = 0; i < nodes * 11; ++i) {
+    Pod other = random.random_pod("p" + std::to_string(i));
+    random.add_claim_and_priority(other);
+    other.nominated_node_name = "n" + std::to_string(random.below(nodes));
+    if (random.chance(6)) {
+      cluster.nominate(other);
+    } else {
+      cluster.add_pod(other, other.nominated_node_name);
+    }
+  }
+  return cluster;
+}
+
+TEST(VictimSearch, FindsWhatMovingEveryPodFinds) {
+  const Profile profile = whole_profile();
+  std::size_t found = 0;
+  for (unsigned seed = 0; seed < 40; ++seed) {
+    SCOPED_TRACE(seed);
+    RandomObjects random(seed);
+    const bool with_budgets = seed % 4 == 0;
+    Cluster cluster = crowded_cluster(random, 6, with_budgets);
+    for (int i = 0; i < 40; ++i) {
+      Pod asking = random.random_pod("asking");
+      random.add_claim_and_priority(asking);
+      asking.filter_request.milli_cpu *= 1 + random.below(8);
+      Account account;
+      Memory memory{static_cast<std::size_t>(i), seed};
+      if (decide(cluster, profile, asking, memory, &account).outcome != Outcome::kUnschedulable) {
+        continue;
+      }
+      const auto candidates = find_victims(cluster, profile, asking, account, memory);
+      ASSERT_EQ(find_victims(cluster, profile, asking, memory), candidates);
+      if (with_budgets) {
+        continue;
+      }
+      PodFacts& facts = cluster.facts();
+      const Cycle cycle{cluster, profile, asking, facts.labels(facts.labels_of(asking))};
+      std::vector<Victims> expected;
+      for (const auto& [node, refusal] : account.refused) {
+        const std::vector<PodId> victims = victims_by_moving(cycle, node);
+        if (account.refusals[refusal].verdict.code == Code::kUnschedulable && !victims.empty()) {
+          expected.push_back({node, victims, 0});
+        }
+      }
+      ASSERT_EQ(candidates, expected);
+      found += expected.size();
+    }
+  }
+  EXPECT_GT(found, 200U);
+}
+
+}  // namespace
+}  // namespace tightfit::schedule
