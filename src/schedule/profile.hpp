@@ -109,6 +109,7 @@ struct Profile {
   Policy fit;                                       // NodeResourcesFitArgs, or TightFitArgs
   std::vector<FitRule> fit_rules;                   // of TightFitArgs
   std::vector<DeviceClassResource> device_classes;  // likewise
+  std::vector<std::string> scarce_node_labels;      // likewise: keys, see NodePressure
   std::vector<std::string> balanced_resources;      // of NodeResourcesBalancedAllocationArgs
   NodeAffinity added_affinity;                      // of NodeAffinityArgs
   SpreadDefaults spread;

@@ -2,6 +2,7 @@
 #include "schedule/plugins/image_locality.cpp"
 #include "schedule/plugins/inter_pod_affinity.cpp"
 #include "schedule/plugins/node_affinity.cpp"
+#include "schedule/plugins/node_pressure.cpp"
 #include "schedule/plugins/node_resources.cpp"
 #include "schedule/plugins/pod_topology_spread.cpp"
 #include "schedule/plugins/resource_columns.cpp"

@@ -23,6 +23,7 @@ void NodeView::start_anew() {
   node_version_ = cycle_.cluster.node_version();
   image_version_ = cycle_.cluster.image_version();
   image_state_ = image_state(cycle_.cluster, cycle_.pod);
+  fit_version_ = amounts_.fit_version();
   worth_ = std::make_unique<NodeWorth>(cycle_, amounts_, scale_);
   related_ = std::make_unique<RelatedPods>(cycle_, relations_, /*scores=*/true);
   place_nodes();
@@ -57,7 +58,9 @@ void NodeView::catch_up() {
   if (!regrouped || groups_.size() + keys_.size() > NodeKey::kMostGroups) return start_anew();
   regroup(*regrouped);
   const auto changed = cluster.changes().since(seen_);
-  if (changed && changed->size() < keys_.size()) {
+  const bool others_stay =
+      std::exchange(fit_version_, amounts_.fit_version()) == amounts_.fit_version();
+  if (others_stay && changed && changed->size() < keys_.size()) {
     judge(*changed);
   } else {
     judge(cycle_.cluster.order());

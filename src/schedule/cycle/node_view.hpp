@@ -134,6 +134,7 @@ class NodeView {
 
   std::uint64_t node_version_ = 0;
   std::uint64_t image_version_ = 0;
+  std::uint64_t fit_version_ = 0;
   std::uint64_t image_state_ = 0;  // of the pod's images, see image_state()
   std::uint64_t seen_ = 0;         // changes of nodes' pods
   std::unique_ptr<NodeWorth> worth_;

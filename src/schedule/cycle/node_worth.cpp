@@ -226,7 +226,7 @@ void NodeGroups::remove_node(GroupId id, std::uint32_t worth) {
 }
 
 NodeAmounts::NodeAmounts(Cluster& cluster, const Profile& profile)
-    : cluster_(cluster), profile_(profile) {
+    : cluster_(cluster), profile_(profile), pressure_(cluster, profile) {
   fits_.emplace_back(profile.fit);
   for (const FitRule& rule : profile.fit_rules) fits_.emplace_back(rule.policy);
   has_patterns_ = std::any_of(fits_.begin(), fits_.end(), [](const Fit& fit) {
@@ -240,6 +240,7 @@ NodeAmounts::NodeAmounts(Cluster& cluster, const Profile& profile)
 }
 
 void NodeAmounts::catch_up() {
+  pressure_.catch_up();
   const auto changed = cluster_.changes().since(seen_);
   // A new resource may belong to a pattern.
   const std::size_t resources = has_patterns_ ? cluster_.facts().resource_count() : 0;
@@ -284,6 +285,10 @@ void NodeAmounts::score_fit(const Policy& policy, const std::vector<std::int64_t
   const auto fit = std::find_if(fits_.begin(), fits_.end(),
                                 [&](const Fit& each) { return &each.policy == &policy; });
   active_kernel().score({&policy, &fit->table, request.data(), nodes.data(), nodes.size(), scores});
+  if (!pressure_.is_used()) return;
+  for (std::size_t i = 0; i < nodes.size(); ++i) {
+    scores[i] = static_cast<std::uint8_t>(under_pressure(scores[i], pressure_.of(nodes[i])));
+  }
 }
 
 void NodeAmounts::score_balanced(const std::vector<std::int64_t>& request,

@@ -10,6 +10,7 @@
 #include <span>
 #include <vector>
 
+#include "schedule/plugins/node_pressure.hpp"
 #include "schedule/plugins/plugin.hpp"
 #include "schedule/plugins/plugins.hpp"
 #include "schedule/plugins/resource_columns.hpp"
@@ -107,6 +108,9 @@ class NodeAmounts {
   void score_fit(const Policy& policy, const std::vector<std::int64_t>& request,
                  std::span<const NodeId> nodes, std::uint8_t* scores) const;
 
+  // Increases when these scores change on nodes whose own amounts have not.
+  std::uint64_t fit_version() const { return pressure_.version(); }
+
   // The same for NodeResourcesBalancedAllocation, if it scores only common resources.
   bool balances_common() const { return balances_common_; }
   void score_balanced(const std::vector<std::int64_t>& request, std::span<const NodeId> nodes,
@@ -132,6 +136,7 @@ class NodeAmounts {
 
   Cluster& cluster_;
   const Profile& profile_;
+  NodePressure pressure_;
   std::uint64_t node_version_ = 0;
   std::uint64_t seen_ = 0;  // changes of nodes' pods
   bool has_patterns_ = false;

@@ -9,6 +9,7 @@
 #include "core/arithmetic.hpp"
 #include "core/balanced_allocation.hpp"
 #include "core/node_score.hpp"
+#include "schedule/plugins/node_pressure.hpp"
 #include "schedule/plugins/plugins.hpp"
 #include "schedule/plugins/resource_columns.hpp"
 
@@ -44,15 +45,18 @@ class FitScorer : public NodeScorer {
  public:
   explicit FitScorer(const Cycle& cycle)
       : cluster_(cycle.cluster),
+        pressure_(cycle.cluster, cycle.profile),
         policy_(fit_policy(cycle.profile, cycle.pod)),
         columns_(policy_, cycle.pod.score_request, cycle.cluster.facts()) {}
   std::int64_t score(NodeId node) const override {
     const ResourceColumns::Row row = columns_.row(cluster_, node);
-    return score_node(policy_, row.allocatable, row.allocated, row.pod_request);
+    return under_pressure(score_node(policy_, row.allocatable, row.allocated, row.pod_request),
+                          pressure_.of(node));
   }
 
  private:
   const Cluster& cluster_;
+  NodePressure pressure_;
   const Policy& policy_;
   ResourceColumns columns_;
 };

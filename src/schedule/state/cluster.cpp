@@ -278,6 +278,7 @@ PodState Cluster::state_of(const Pod& pod, TextId node_name) {
   state.load = facts_.load_of(pod);
   state.terms = facts_.terms_of(pod);
   state.claims = facts_.claims_of(pod);
+  state.required_keys = facts_.required_keys_of(pod);
   state.node_name = node_name;
   state.priority = pod.priority;
   state.start_time = pod.start_time;

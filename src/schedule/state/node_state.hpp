@@ -133,10 +133,11 @@ struct ScalarResource {
 
 struct PodState {
   NodeId node = kNoNode;
-  std::uint32_t labels = 0;  // these four by their numbers in PodFacts
+  std::uint32_t labels = 0;  // these five by their numbers in PodFacts
   std::uint32_t load = 0;
   std::uint32_t terms = PodFacts::kNoTerms;
   std::uint32_t claims = PodFacts::kNoClaims;
+  std::uint32_t required_keys = PodFacts::kNoKeys;
   TextId node_name = 0;
   std::int32_t priority = 0;
   std::int64_t start_time = 0;

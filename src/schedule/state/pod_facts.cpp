@@ -63,6 +63,12 @@ std::uint64_t PodClaimsHash::operator()(const PodClaims& claims) const noexcept 
   return hash;
 }
 
+std::uint64_t LabelKeysHash::operator()(const std::vector<TextId>& keys) const noexcept {
+  std::uint64_t hash = 0;
+  for (const TextId key : keys) hash = mix(hash, key);
+  return hash;
+}
+
 PodFacts::PodFacts() {
   texts_.insert("");
   for (const std::string_view name : {"cpu", "memory", "ephemeral-storage"}) {
@@ -70,6 +76,7 @@ PodFacts::PodFacts() {
   }
   pod_terms_.insert(PodTerms{});
   claims_.insert(PodClaims{});
+  required_keys_.insert(std::vector<TextId>());
 }
 
 std::uint32_t PodFacts::labels_of(const Pod& pod) {
@@ -109,6 +116,27 @@ std::uint32_t PodFacts::load_of(const Pod& pod) {
 
 std::uint32_t PodFacts::claims_of(const Pod& pod) {
   return pod.claims.empty() ? kNoClaims : claims_.insert(PodClaims{pod.namespace_name, pod.claims});
+}
+
+std::uint32_t PodFacts::required_keys_of(const Pod& pod) {
+  std::vector<TextId> keys;
+  if (const auto& terms = pod.node_affinity.required; terms && !terms->empty()) {
+    const auto has_fields = [](const NodeSelectorTerm& term) { return !term.match_fields.empty(); };
+    if (std::any_of(terms->begin(), terms->end(), has_fields)) return kNoKeys;
+    for (const SelectorRequirement& first : terms->front().match_expressions) {
+      const auto names_key = [&](const NodeSelectorTerm& term) {
+        return std::any_of(term.match_expressions.begin(), term.match_expressions.end(),
+                           [&](const SelectorRequirement& each) { return each.key == first.key; });
+      };
+      if (std::all_of(terms->begin(), terms->end(), names_key)) {
+        keys.push_back(texts_.insert(first.key));
+      }
+    }
+  }
+  for (const Label& label : pod.node_selector) keys.push_back(texts_.insert(label.key));
+  if (keys.empty()) return kNoKeys;
+  std::sort(keys.begin(), keys.end());
+  return required_keys_.insert(std::move(keys));
 }
 
 // Source: newAffinityTerm of pkg/scheduler/framework.

@@ -113,6 +113,9 @@ struct PodTermsHash {
 struct PodClaimsHash {
   std::uint64_t operator()(const PodClaims& claims) const noexcept;
 };
+struct LabelKeysHash {
+  std::uint64_t operator()(const std::vector<TextId>& keys) const noexcept;
+};
 
 class PodFacts {
  public:
@@ -123,6 +126,7 @@ class PodFacts {
   std::uint32_t load_of(const Pod& pod);
   std::uint32_t terms_of(const Pod& pod);
   std::uint32_t claims_of(const Pod& pod);
+  std::uint32_t required_keys_of(const Pod& pod);
 
   const PodLabels& labels(std::uint32_t id) const { return labels_[id]; }
   std::size_t labels_count() const { return labels_.size(); }
@@ -137,6 +141,10 @@ class PodFacts {
                                                   std::size_t first = 0) const;
   const PodClaims& claims(std::uint32_t id) const { return claims_[id]; }
   static constexpr std::uint32_t kNoClaims = 0;
+  // The keys of node labels that the pod's nodeSelector names, or every term of its required node
+  // affinity; sorted. None for a pod that selects nodes by name, as those of a DaemonSet do.
+  const std::vector<TextId>& required_keys(std::uint32_t id) const { return required_keys_[id]; }
+  static constexpr std::uint32_t kNoKeys = 0;
 
   // Makes a term as the pod itself has it. Returns nothing if it is invalid.
   std::optional<AffinityTerm> make_term(const PodAffinityTerm& term, TextId own_namespace);
@@ -161,6 +169,7 @@ class PodFacts {
   Distinct<PodLoad, PodLoadHash> loads_;
   Distinct<PodTerms, PodTermsHash> pod_terms_;
   Distinct<PodClaims, PodClaimsHash> claims_;
+  Distinct<std::vector<TextId>, LabelKeysHash> required_keys_;
   Distinct<AffinityTerm, AffinityTermHash> terms_;
   Distinct<Mark, MarkHash> marks_;                         // of the terms
   std::vector<std::vector<std::uint32_t>> terms_by_mark_;  // numbers of PodTerms, sorted

@@ -152,6 +152,15 @@ TEST(Scheduler, DecidesAsTheWholeCycleDoesByOtherProfiles) {
   }
 }
 
+TEST(Scheduler, DecidesAsTheWholeCycleDoesWithScarceNodeLabels) {
+  Profile profile = whole_profile();
+  profile.scarce_node_labels = {kZone, "disk", kHostname};
+  for (unsigned seed = 300; seed < 306; ++seed) {
+    compare({seed, seed == 300 ? 130 : 20, 150}, profile);
+    if (HasFatalFailure()) return;
+  }
+}
+
 TEST(Scheduler, LeavesRoomForNominatedPods) {
   Cluster cluster;
   cluster.set_node(node("a"));
