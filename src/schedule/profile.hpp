@@ -23,8 +23,8 @@ enum class Plugin : std::uint8_t {
   kNodeAffinity,
   kNodePorts,
   kNodeResourcesFit,
-  // These five skip a pod without claims and certain volumes. DynamicResources is not implemented,
-  // and neither are certain volumes without a claim: see Pod::unmodelled.
+  // These five skip a pod without claims, devices and certain volumes. Certain volumes without a
+  // claim are not implemented: see Pod::unmodelled.
   kVolumeRestrictions,
   kNodeVolumeLimits,
   kVolumeBinding,

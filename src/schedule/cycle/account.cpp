@@ -16,6 +16,7 @@ std::string_view reason_text(Reason reason) {
     case Reason::kResources:
     case Reason::kNoCommonNode:
     case Reason::kVolumes:
+    case Reason::kDevices:
       break;
     case Reason::kNodeName:
       return "node(s) didn't match the requested node name";
@@ -94,7 +95,7 @@ bool tried_nominated_alone(const Account& account) {
 }
 
 std::vector<std::string> reason_texts(const Refusal& refusal) {
-  if (refusal.verdict.reason == Reason::kVolumes) return refusal.messages;
+  if (has_own_message(refusal.verdict.reason)) return refusal.messages;
   if (refusal.verdict.reason != Reason::kResources) {
     return {std::string(reason_text(refusal.verdict.reason))};
   }

@@ -155,13 +155,14 @@ ScorePlan prepare_score(Plugin plugin, const Cycle& cycle, const std::vector<Nod
       return score_image_locality(cycle);
     case Plugin::kVolumeBinding:
       return score_volume_binding(cycle, feasible);
+    case Plugin::kDynamicResources:
+      return score_dynamic_resources(cycle);
     case Plugin::kNodeName:
     case Plugin::kNodeUnschedulable:
     case Plugin::kNodePorts:
     case Plugin::kVolumeRestrictions:
     case Plugin::kNodeVolumeLimits:
     case Plugin::kVolumeZone:
-    case Plugin::kDynamicResources:
     case Plugin::kNodeDeclaredFeatures:
       break;
   }

@@ -25,7 +25,7 @@ struct Refusal {
   // The resources that NodeResourcesFit reports as insufficient: pods, cpu, memory,
   // ephemeral-storage, then others by name.
   std::vector<std::string> resources;
-  std::vector<std::string> messages{};  // of Reason::kVolumes, in kube-scheduler's words
+  std::vector<std::string> messages{};  // if has_own_message(), in kube-scheduler's words
   bool operator==(const Refusal&) const = default;
 };
 

@@ -36,6 +36,7 @@ FilterPlan prepare_filter(Plugin plugin, const Cycle& cycle) {
     case Plugin::kVolumeZone:
       return filter_volume_zone(cycle);
     case Plugin::kDynamicResources:
+      return filter_dynamic_resources(cycle);
     case Plugin::kNodeResourcesBalancedAllocation:
     case Plugin::kImageLocality:
       break;
@@ -116,7 +117,7 @@ std::optional<Refusal> NodeFilters::run(NodeId node, bool with_room) {
         refusal.resources.push_back(std::move(shortage.name));
       }
     }
-    if (verdict.reason == Reason::kVolumes) refusal.messages = prepared.filter->messages(node);
+    if (has_own_message(verdict.reason)) refusal.messages = prepared.filter->messages(node);
     return refusal;
   }
   return std::nullopt;

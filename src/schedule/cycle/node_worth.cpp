@@ -226,7 +226,10 @@ void NodeGroups::remove_node(GroupId id, std::uint32_t worth) {
 }
 
 NodeAmounts::NodeAmounts(Cluster& cluster, const Profile& profile)
-    : cluster_(cluster), profile_(profile), pressure_(cluster, profile) {
+    : cluster_(cluster),
+      profile_(profile),
+      pressure_(cluster, profile),
+      devices_(cluster, profile) {
   fits_.emplace_back(profile.fit);
   for (const FitRule& rule : profile.fit_rules) fits_.emplace_back(rule.policy);
   has_patterns_ = std::any_of(fits_.begin(), fits_.end(), [](const Fit& fit) {
@@ -264,8 +267,8 @@ void NodeAmounts::update(NodeId node) {
     allocatable_.clear();
     allocated_.clear();
     for (const auto& column : fit.columns) {
-      allocatable_.push_back(allocatable_amount(cluster_, node, column));
-      allocated_.push_back(allocated_amount(cluster_, node, column, /*non_zero=*/true));
+      allocatable_.push_back(allocatable_amount(cluster_, node, column, devices_));
+      allocated_.push_back(allocated_amount(cluster_, node, column, /*non_zero=*/true, devices_));
     }
     fit.table.set(&node, 1, allocatable_.data(), allocated_.data());
   }

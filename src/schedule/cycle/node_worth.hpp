@@ -137,6 +137,7 @@ class NodeAmounts {
   Cluster& cluster_;
   const Profile& profile_;
   NodePressure pressure_;
+  DeviceColumns devices_;
   std::uint64_t node_version_ = 0;
   std::uint64_t seen_ = 0;  // changes of nodes' pods
   bool has_patterns_ = false;

@@ -108,7 +108,7 @@ Decision Scheduler::decide(const Pod& pod) {
 }
 
 bool Scheduler::can_remember(const Pod& pod) const {
-  return is_regular_ && pod.node_name.empty() && cluster_.node_count() > 0;
+  return is_regular_ && pod.node_name.empty() && pod.devices == 0 && cluster_.node_count() > 0;
 }
 
 bool Scheduler::can_use_view(const Pod& pod) const {

@@ -9,6 +9,7 @@
 #include "core/arithmetic.hpp"
 #include "core/balanced_allocation.hpp"
 #include "core/node_score.hpp"
+#include "schedule/device_model.hpp"
 #include "schedule/plugins/node_pressure.hpp"
 #include "schedule/plugins/plugins.hpp"
 #include "schedule/plugins/resource_columns.hpp"
@@ -47,7 +48,8 @@ class FitScorer : public NodeScorer {
       : cluster_(cycle.cluster),
         pressure_(cycle.cluster, cycle.profile),
         policy_(fit_policy(cycle.profile, cycle.pod)),
-        columns_(policy_, cycle.pod.score_request, cycle.cluster.facts()) {}
+        columns_(policy_, cycle.pod.score_request, cycle.cluster.facts(),
+                 DeviceColumns(cycle.cluster, cycle.profile, cycle.pod)) {}
   std::int64_t score(NodeId node) const override {
     const ResourceColumns::Row row = columns_.row(cluster_, node);
     return under_pressure(score_node(policy_, row.allocatable, row.allocated, row.pod_request),
@@ -83,6 +85,15 @@ FitRequest::FitRequest(const Cycle& cycle) {
       has_scalars_ = true;
     }
   }
+  if (const DeviceNeeds* const needs = device_needs(cycle.cluster, cycle.pod)) {
+    for (const ExtendedRequest& extended : needs->extended) {
+      by_devices_.push_back(facts.resource_id(extended.resource));
+    }
+  }
+}
+
+bool FitRequest::is_provided_by_devices(ResourceId resource) const {
+  return std::find(by_devices_.begin(), by_devices_.end(), resource) != by_devices_.end();
 }
 
 Code FitRequest::fit(const Cluster& cluster, NodeId node) const {
@@ -91,6 +102,7 @@ Code FitRequest::fit(const Cluster& cluster, NodeId node) const {
   for (const Amount& amount : amounts_) {
     const std::int64_t capacity = cluster.allocatable(node, amount.resource);
     if (amount.amount <= capacity - cluster.requested(node, amount.resource)) continue;
+    if (capacity == 0 && is_provided_by_devices(amount.resource)) continue;
     if (amount.amount > capacity) return Code::kUnresolvable;
     code = Code::kUnschedulable;
   }
@@ -115,6 +127,7 @@ std::vector<Shortage> FitRequest::shortages(const Cluster& cluster, NodeId node)
     const std::int64_t capacity = cluster.allocatable(node, amount.resource);
     const Int128 used = cluster.requested(node, amount.resource);
     if (amount.amount <= capacity - used) continue;
+    if (capacity == 0 && is_provided_by_devices(amount.resource)) continue;
     found.push_back({std::string(cluster.facts().resource_name(amount.resource)), amount.amount,
                      saturated(used), capacity});
   }
@@ -126,7 +139,11 @@ FilterPlan filter_node_resources_fit(const Cycle& cycle) {
 }
 
 ScorePlan score_node_resources_fit(const Cycle& cycle) {
-  return {{}, std::make_unique<FitScorer>(cycle)};
+  if (cycle.pod.devices == 0) return {{}, std::make_unique<FitScorer>(cycle)};
+  Pod counted = cycle.pod;  // the scorer does not keep it
+  count_claimed_devices(cycle.cluster, cycle.profile, counted);
+  return {{},
+          std::make_unique<FitScorer>(Cycle{cycle.cluster, cycle.profile, counted, cycle.labels})};
 }
 
 // NodeResourcesBalancedAllocation
@@ -158,8 +175,7 @@ class BalancedScorer : public NodeScorer {
 }  // namespace
 
 ScorePlan score_node_resources_balanced_allocation(const Cycle& cycle, bool prepared) {
-  ResourceColumns columns(cycle.profile.balanced_resources, cycle.pod.node_request,
-                          /*non_zero=*/false, cycle.cluster.facts());
+  ResourceColumns columns = balanced_columns(cycle.cluster, cycle.profile, cycle.pod);
   if (prepared && columns.none_requested()) return {};
   return {{}, std::make_unique<BalancedScorer>(cycle, std::move(columns))};
 }

@@ -47,8 +47,14 @@ enum class Reason : std::uint8_t {
   kInvalidSpreadConstraint,
   kInvalidPreferredNodeTerm,
   kNoPreparation,  // the profile has the plugin without its preFilter or preScore
-  kVolumes,        // the plugin has the message
+  kVolumes,
+  kDevices,
 };
+
+// Whether the plugin has the message for this reason.
+constexpr bool has_own_message(Reason reason) noexcept {
+  return reason == Reason::kVolumes || reason == Reason::kDevices;
+}
 
 struct Verdict {
   Code code = Code::kSuccess;
@@ -72,7 +78,7 @@ class NodeFilter {
  public:
   virtual ~NodeFilter() = default;
   virtual Verdict filter(NodeId node) const = 0;
-  // The reasons for a node that it refuses with kVolumes, in kube-scheduler's words.
+  // The reasons for a node that it refuses, if has_own_message(), in kube-scheduler's words.
   virtual std::vector<std::string> messages(NodeId /*node*/) const { return {}; }
   // Tells the plugin that a pod has been added to its node (`sign` 1) or is being removed (-1).
   virtual void count_pod(PodId /*pod*/, int /*sign*/) {}
@@ -85,7 +91,7 @@ struct FilterPlan {
   Verdict verdict;                                // if it is not a success, no node is tried
   std::unique_ptr<NodeFilter> filter;             // null: it skips this pod
   std::optional<std::vector<TextId>> node_names;  // if set, the only nodes to try
-  std::string message{};                          // of a verdict for kVolumes
+  std::string message{};                          // of the verdict, if has_own_message()
 };
 
 // The plan of a plugin that refuses the pod for its volumes.

@@ -104,7 +104,7 @@ class FitRequest {
   explicit FitRequest(const Cycle& cycle);
 
   Code fit(const Cluster& cluster, NodeId node) const;
-  // Both together say whether there are no shortages, and are faster than shortages().
+  // For a pod without devices, both together say faster whether there are no shortages.
   bool fits_common(const NodeRoom& room) const {
     bool fits = room.pods > 0;
     for (std::size_t i = 0; i < kCommonResources; ++i) fits &= common_[i] <= room.free[i];
@@ -115,9 +115,13 @@ class FitRequest {
   // All resources that are insufficient on the node, pods first. Empty if the pod fits.
   std::vector<Shortage> shortages(const Cluster& cluster, NodeId node) const;
   const std::vector<Amount>& amounts() const { return amounts_; }
+  // Whether a DeviceClass provides the resource. On nodes without any of it, DynamicResources
+  // decides then.
+  bool is_provided_by_devices(ResourceId resource) const;
 
  private:
   std::vector<Amount> amounts_;
+  std::vector<ResourceId> by_devices_;
   std::array<std::int64_t, kCommonResources> common_;  // the lowest number: nothing is required
   bool has_scalars_ = false;
 };
@@ -130,6 +134,17 @@ ScorePlan score_node_resources_fit(const Cycle& cycle);
 // `prepared`: the profile also has the plugin's preScore, which skips a pod without requests.
 // Otherwise all nodes score 0 for such a pod.
 ScorePlan score_node_resources_balanced_allocation(const Cycle& cycle, bool prepared);
+
+// DynamicResources
+
+struct DeviceNeeds;
+// Null if the pod needs no devices.
+const DeviceNeeds* device_needs(const Cluster& cluster, const Pod& pod);
+
+// Requires that the node can use the claims that have devices, and has devices for the others.
+FilterPlan filter_dynamic_resources(const Cycle& cycle);
+// Prefers nodes that have the earlier choices of firstAvailable.
+ScorePlan score_dynamic_resources(const Cycle& cycle);
 
 // ImageLocality
 

@@ -47,27 +47,34 @@ std::vector<std::int64_t> requested_amounts(const Columns& columns, const Resour
 }
 
 std::int64_t allocatable_amount(const Cluster& cluster, NodeId node,
-                                const std::vector<ResourceId>& column) {
+                                const std::vector<ResourceId>& column,
+                                const DeviceColumns& devices) {
   std::int64_t sum = 0;
-  for (const ResourceId id : column) sum = saturating_add(sum, cluster.allocatable(node, id));
+  for (const ResourceId id : column) {
+    const std::optional<DeviceCount> count = devices.count(cluster, node, id);
+    sum = saturating_add(sum, count ? count->total : cluster.allocatable(node, id));
+  }
   return sum;
 }
 
 std::int64_t allocated_amount(const Cluster& cluster, NodeId node,
-                              const std::vector<ResourceId>& column, bool non_zero) {
+                              const std::vector<ResourceId>& column, bool non_zero,
+                              const DeviceColumns& devices) {
   const NodeResources& resources = cluster.resources(node);
   std::int64_t sum = 0;
   for (const ResourceId id : column) {
     if (non_zero && id == kMilliCpu) return saturated(resources.non_zero_milli_cpu);
     if (non_zero && id == kMemory) return saturated(resources.non_zero_memory);
-    sum = saturating_add(sum, saturated(cluster.requested(node, id)));
+    const std::optional<DeviceCount> count = devices.count(cluster, node, id);
+    sum = saturating_add(sum, count ? count->in_use : saturated(cluster.requested(node, id)));
   }
   return sum;
 }
 
 ResourceColumns::ResourceColumns(Columns columns, const Resources& request, bool non_zero,
-                                 PodFacts& facts)
+                                 PodFacts& facts, DeviceColumns devices)
     : columns_(std::move(columns)),
+      devices_(std::move(devices)),
       non_zero_(non_zero),
       pod_request_(requested_amounts(columns_, request, facts)),
       allocatable_(columns_.size()),
@@ -79,11 +86,13 @@ ResourceColumns::ResourceColumns(Columns columns, const Resources& request, bool
 }
 
 ResourceColumns::ResourceColumns(const std::vector<std::string>& names, const Resources& request,
-                                 bool non_zero, PodFacts& facts)
-    : ResourceColumns(columns_of(names, facts), request, non_zero, facts) {}
+                                 bool non_zero, PodFacts& facts, DeviceColumns devices)
+    : ResourceColumns(columns_of(names, facts), request, non_zero, facts, std::move(devices)) {}
 
-ResourceColumns::ResourceColumns(const Policy& policy, const Resources& request, PodFacts& facts)
-    : ResourceColumns(columns_of(policy, request, facts), request, /*non_zero=*/true, facts) {
+ResourceColumns::ResourceColumns(const Policy& policy, const Resources& request, PodFacts& facts,
+                                 DeviceColumns devices)
+    : ResourceColumns(columns_of(policy, request, facts), request, /*non_zero=*/true, facts,
+                      std::move(devices)) {
   for (std::size_t i = 0; i < columns_.size(); ++i) {
     if (!is_upstreams(policy.resources[i].strategy)) skipped_[i] = false;
   }
@@ -96,11 +105,19 @@ bool ResourceColumns::none_requested() const {
 
 ResourceColumns::Row ResourceColumns::row(const Cluster& cluster, NodeId node) const {
   for (std::size_t i = 0; i < columns_.size(); ++i) {
-    allocatable_[i] = skipped_[i] ? 0 : allocatable_amount(cluster, node, columns_[i]);
-    allocated_[i] =
-        allocatable_[i] == 0 ? 0 : allocated_amount(cluster, node, columns_[i], non_zero_);
+    allocatable_[i] = skipped_[i] ? 0 : allocatable_amount(cluster, node, columns_[i], devices_);
+    allocated_[i] = allocatable_[i] == 0
+                        ? 0
+                        : allocated_amount(cluster, node, columns_[i], non_zero_, devices_);
   }
   return {allocatable_.data(), allocated_.data(), pod_request_.data()};
+}
+
+ResourceColumns balanced_columns(Cluster& cluster, const Profile& profile, const Pod& pod) {
+  DeviceColumns devices;
+  devices.add_extended(cluster, pod);
+  return {profile.balanced_resources, pod.node_request, /*non_zero=*/false, cluster.facts(),
+          std::move(devices)};
 }
 
 }  // namespace tightfit::schedule

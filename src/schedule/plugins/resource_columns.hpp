@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/policy.hpp"
+#include "schedule/plugins/device_columns.hpp"
 #include "schedule/state/cluster.hpp"
 
 namespace tightfit::schedule {
@@ -26,9 +27,11 @@ std::vector<std::int64_t> requested_amounts(const Columns& columns, const Resour
 // How much a node has of a column, and how much its pods request. `non_zero`: with defaults for
 // containers that do not request cpu or memory.
 std::int64_t allocatable_amount(const Cluster& cluster, NodeId node,
-                                const std::vector<ResourceId>& column);
+                                const std::vector<ResourceId>& column,
+                                const DeviceColumns& devices = {});
 std::int64_t allocated_amount(const Cluster& cluster, NodeId node,
-                              const std::vector<ResourceId>& column, bool non_zero);
+                              const std::vector<ResourceId>& column, bool non_zero,
+                              const DeviceColumns& devices = {});
 
 // The amounts that the two resource plugins score for one pod.
 // Source: calculateResourceAllocatableRequest of the in-tree noderesources package.
@@ -36,9 +39,10 @@ class ResourceColumns {
  public:
   // `non_zero`: as for allocated_amount().
   ResourceColumns(const std::vector<std::string>& names, const Resources& request, bool non_zero,
-                  PodFacts& facts);
+                  PodFacts& facts, DeviceColumns devices = {});
   // For NodeResourcesFit and TightFit.
-  ResourceColumns(const Policy& policy, const Resources& request, PodFacts& facts);
+  ResourceColumns(const Policy& policy, const Resources& request, PodFacts& facts,
+                  DeviceColumns devices = {});
 
   // Whether the pod requests none of them.
   bool none_requested() const;
@@ -54,16 +58,22 @@ class ResourceColumns {
   Row row(const Cluster& cluster, NodeId node) const;
   std::size_t size() const { return columns_.size(); }
   const Columns& columns() const { return columns_; }
+  const DeviceColumns& devices() const { return devices_; }
 
  private:
-  ResourceColumns(Columns columns, const Resources& request, bool non_zero, PodFacts& facts);
+  ResourceColumns(Columns columns, const Resources& request, bool non_zero, PodFacts& facts,
+                  DeviceColumns devices);
 
   Columns columns_;
+  DeviceColumns devices_;
   bool non_zero_;
   std::vector<std::int64_t> pod_request_;
   std::vector<bool> skipped_;
   mutable std::vector<std::int64_t> allocatable_;
   mutable std::vector<std::int64_t> allocated_;
 };
+
+// The amounts of NodeResourcesBalancedAllocation for the pod.
+ResourceColumns balanced_columns(Cluster& cluster, const Profile& profile, const Pod& pod);
 
 }  // namespace tightfit::schedule

@@ -81,7 +81,7 @@ std::size_t PodRun::add_waiting(const Pod& pod, std::size_t profile) {
 
 std::size_t PodRun::add_running(const Pod& pod, std::optional<std::size_t> profile, NodeId node) {
   pods_.push_back({&pod, &pod, profile.value_or(kOtherScheduler), arrivals_++});
-  put(pods_.size() - 1, node);
+  put(pods_.size() - 1, node, cluster_.add_pod(pod, node));
   return pods_.size() - 1;
 }
 
@@ -97,10 +97,10 @@ void PodRun::remove(std::size_t pod) {
   }
 }
 
-void PodRun::put(std::size_t pod, NodeId node) {
+void PodRun::put(std::size_t pod, NodeId node, PodId id) {
   PodOfRun& placed = pods_[pod];
   placed.node = node;
-  placed.id = cluster_.add_pod(*placed.pod, node);
+  placed.id = id;
   if (placed.id >= number_.size()) number_.resize(placed.id + 1, kUnknownPod);
   number_[placed.id] = pod;
   lowest_priority_ = std::min(lowest_priority_, placed.pod->priority);
@@ -150,7 +150,7 @@ PodRun::Turn PodRun::take_turn(std::size_t pod) {
   const Decision decision = schedulers_.decide(taking.profile, *taking.pod);
   if (decision.outcome == Outcome::kScheduled) {
     reserve_volumes(cluster_, schedulers_.profile(taking.profile), *taking.pod, decision.node);
-    put(pod, decision.node);
+    put(pod, decision.node, cluster_.place_pod(*taking.pod, decision.node));
     pods_[pod].ties = static_cast<std::uint32_t>(decision.tied_nodes);
     return Turn::kPlaced;
   }

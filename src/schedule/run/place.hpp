@@ -100,7 +100,7 @@ class PodRun {
   };
   enum class Turn : std::uint8_t { kPlaced, kMadeRoom, kMayBeHelped, kHopeless };
 
-  void put(std::size_t pod, NodeId node);
+  void put(std::size_t pod, NodeId node, PodId id);
   Turn take_turn(std::size_t pod);
   bool preempt(std::size_t pod);
   // Removes the victims from their nodes, and adds those that are created again to `waiting`.

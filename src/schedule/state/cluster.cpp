@@ -14,7 +14,9 @@ bool is_same_pod(const Pod& a, const Pod& b) {
 }
 
 Cluster::Cluster(const Surroundings& surroundings)
-    : objects_(surroundings, facts_.texts()), volumes_(surroundings.storage) {}
+    : objects_(surroundings, facts_.texts()),
+      volumes_(surroundings.storage),
+      devices_(surroundings.devices) {}
 
 void Cluster::checkpoint() { checkpoints_.push_back({undo_.size(), volumes_.reservation_count()}); }
 
@@ -124,6 +126,7 @@ NodeId Cluster::set_node(const Node& node) {
   measure_room(id);
   state.declared_features = node.declared_features;
   set_images(state, node.images);
+  set_devices(state, node);
   if (looks_same) {
     changes_.add(id);
     return id;
@@ -243,12 +246,14 @@ PodId Cluster::add_pod(const Pod& pod, std::string_view node_name) {
     record_entry(&Cluster::waiting_, name);
     waiting_[name].push_back(id);
   }
+  if (pod.devices != 0 || pod.allocation != 0) take_devices(id, pod, /*returns=*/true);
   return id;
 }
 
 PodId Cluster::add_pod(const Pod& pod, NodeId node) {
   const PodId id = make_pod(pod, nodes_[node].name);
   put_on_node(id, node);
+  if (pod.devices != 0 || pod.allocation != 0) take_devices(id, pod, /*returns=*/true);
   return id;
 }
 
@@ -289,6 +294,7 @@ PodState Cluster::state_of(const Pod& pod, TextId node_name) {
 }
 
 void Cluster::remove_pod(PodId pod) {
+  if (devices_.has_pod(pod)) free_devices(pod);
   if (pods_[pod].node != kNoNode) {
     take_off_node(pod);
   } else {
@@ -350,7 +356,8 @@ void Cluster::nominate(const Pod& pod) {
   if (pod.nominated_node_name.empty()) return;
   const TextId name = facts_.texts().insert(pod.nominated_node_name);
   record_entry(&Cluster::nominated_, name);
-  nominated_[name].push_back({state_of(pod, name), pod});
+  Pod& kept = nominated_[name].emplace_back(Nomination{state_of(pod, name), pod}).pod;
+  kept.devices = kept.allocation = 0;  // a nomination keeps no devices
 }
 
 void Cluster::end_nomination(const Pod& pod) {

@@ -14,6 +14,7 @@
 #include <utility>
 #include <vector>
 
+#include "schedule/devices/device_use.hpp"
 #include "schedule/model.hpp"
 #include "schedule/state/node_state.hpp"
 #include "schedule/state/objects.hpp"
@@ -64,9 +65,14 @@ class Cluster {
   void set_namespace(const Namespace& object) { objects_.set_namespace(object, facts_.texts()); }
 
   // The pod counts on the node with the name `node_name`. As long as there is no such node, it does
-  // not count.
+  // not count. On the node where it has been running it gets its devices back, if they are free;
+  // otherwise as by place_pod().
   PodId add_pod(const Pod& pod, std::string_view node_name);
   PodId add_pod(const Pod& pod, NodeId node);
+  // As add_pod(), for a pod that a scheduler has just placed: it gets the first devices that fit,
+  // and new claims from its templates.
+  PodId place_pod(const Pod& pod, NodeId node);
+  // Frees the devices of each claim that no other pod uses.
   void remove_pod(PodId pod);
   // Gives a pod on a node a deletionTimestamp. It keeps its room until it is removed.
   void set_terminating(PodId pod);
@@ -74,14 +80,15 @@ class Cluster {
   // Checkpoints nest, and each ends with one call of rollback() or commit(); see Trial. While one
   // is open, memory grows with the number of changes.
   void checkpoint();
-  // Restores pods, nodes, cordons, nominations and reserved volumes, with their ids and their
-  // order. Namespaces are not restored. Schedulers stay valid; a PodRun that has changed the
+  // Restores pods, nodes, cordons, nominations, reserved volumes and devices, with their ids and
+  // their order. Namespaces are not restored. Schedulers stay valid; a PodRun that has changed the
   // cluster since the checkpoint does not.
   void rollback();
   // Keeps the changes. An outer checkpoint can still roll them back.
   void commit();
 
-  // Takes a pod off its node for a while. It does not count until it is put back.
+  // Takes a pod off its node for a while. It does not count until it is put back, but keeps its
+  // devices, as in preemption.
   void set_aside(PodId pod) { take_off_node(pod); }
   void put_back(PodId pod, NodeId node) { put_on_node(pod, node); }
 
@@ -138,6 +145,7 @@ class Cluster {
   const Objects& objects() const { return objects_; }
   Volumes& volumes() { return volumes_; }
   const Volumes& volumes() const { return volumes_; }
+  const DeviceUse& devices() const { return devices_; }
 
  private:
   struct Checkpoint {
@@ -151,6 +159,12 @@ class Cluster {
   template <typename Map>
   void record_entry(Map Cluster::*map, TextId key);
   void record_pod(PodId pod);
+
+  // These are in cluster_devices.cpp.
+  void set_devices(NodeState& state, const Node& node);
+  void take_devices(PodId id, const Pod& pod, bool returns);
+  void free_devices(PodId id);
+  void record_devices(PodId id, std::uint32_t needs);
 
   void resize_nodes(std::size_t count);
   PodState state_of(const Pod& pod, TextId node_name);
@@ -169,6 +183,7 @@ class Cluster {
   PodFacts facts_;
   Objects objects_;
   Volumes volumes_;
+  DeviceUse devices_;
 
   std::vector<NodeState> nodes_;
   AlignedColumn<NodeResources> resources_;            // by NodeId

@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <span>
 #include <string>
@@ -93,6 +94,8 @@ class NodeChanges {
 // The number of a pod on a node. It does not change until the pod is removed.
 using PodId = std::uint32_t;
 
+struct NodeDevices;
+
 struct NodeState {
   bool exists = false;
   TextId name = 0;
@@ -103,6 +106,8 @@ struct NodeState {
   std::vector<std::string> declared_features;
   std::vector<PodId> pods;
   std::size_t claims = 0;  // of these pods; one that several of them use counts for each
+  std::shared_ptr<const NodeDevices> devices;  // null if the cluster has no Devices
+  std::vector<DeviceAmount> device_amounts;
 };
 
 // What a node has and what its pods request. The sums are exact, so that pods can be subtracted
