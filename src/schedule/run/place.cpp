@@ -61,6 +61,18 @@ Decision Schedulers::decide(std::size_t profile, const Pod& pod) {
   return decision;
 }
 
+std::optional<Victims> Schedulers::preempt(std::size_t place, const Pod& pod) {
+  if (!profile(place).preemption.enabled) return std::nullopt;
+  std::vector<Victims> candidates = find_victims(cluster_, profile(place), pod, memory_);
+  if (candidates.empty()) return std::nullopt;
+  return std::move(candidates[choose_victims(cluster_, candidates)]);
+}
+
+PodId Schedulers::bind(std::size_t place, const Pod& pod, NodeId node) {
+  reserve_volumes(cluster_, profile(place), pod, node);
+  return cluster_.place_pod(pod, node);
+}
+
 PodRun::PodRun(Schedulers& schedulers, std::size_t pods)
     : schedulers_(schedulers),
       cluster_(schedulers.cluster()),
@@ -149,8 +161,7 @@ PodRun::Turn PodRun::take_turn(std::size_t pod) {
   cluster_.end_nomination(*taking.pod);
   const Decision decision = schedulers_.decide(taking.profile, *taking.pod);
   if (decision.outcome == Outcome::kScheduled) {
-    reserve_volumes(cluster_, schedulers_.profile(taking.profile), *taking.pod, decision.node);
-    put(pod, decision.node, cluster_.place_pod(*taking.pod, decision.node));
+    put(pod, decision.node, schedulers_.bind(taking.profile, *taking.pod, decision.node));
     pods_[pod].ties = static_cast<std::uint32_t>(decision.tied_nodes);
     return Turn::kPlaced;
   }
@@ -173,15 +184,14 @@ bool PodRun::preempt(std::size_t number) {
       preempting.preemptions == kMostPreemptions || is_like_hopeless(pod)) {
     return false;
   }
-  const std::vector<Victims> candidates =
-      find_victims(cluster_, profile, pod, schedulers_.memory());
-  if (candidates.empty()) {
+  const std::optional<Victims> found = schedulers_.preempt(preempting.profile, pod);
+  if (!found) {
     // Nominations come and go without a change of the cluster.
     hopeless_ = cluster_.has_nominated_pods(pod.priority) ? nullptr : &pod;
     hopeless_since_ = cluster_.changes().count();
     return false;
   }
-  const Victims& chosen = candidates[choose_victims(cluster_, candidates)];
+  const Victims& chosen = *found;
   for (const PodId victim : chosen.pods) {
     const std::size_t leaving = victim < number_.size() ? number_[victim] : kUnknownPod;
     const auto known =

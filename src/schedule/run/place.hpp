@@ -31,6 +31,11 @@ class Schedulers {
   Schedulers(Cluster& cluster, const std::vector<Profile>& profiles, Memory memory = {});
 
   Decision decide(std::size_t profile, const Pod& pod);
+  // For a pod that decide() has just found unschedulable: the pods that would have to leave for it,
+  // if that helps. The cluster does not change.
+  std::optional<Victims> preempt(std::size_t profile, const Pod& pod);
+  // Puts the pod on the node that decide() has chosen, with its volumes and devices.
+  PodId bind(std::size_t profile, const Pod& pod, NodeId node);
 
   Cluster& cluster() { return cluster_; }
   const Profile& profile(std::size_t place) const { return schedulers_[place].profile(); }

@@ -142,7 +142,13 @@ const StorageClass* Volumes::storage_class(std::string_view name) const {
 }
 
 const CsiNode* Volumes::csi_node(std::string_view node_name) const {
-  return found(index_->csi_nodes, node_name);
+  if (const CsiNode* const own = found(index_->csi_nodes, node_name)) return own;
+  const auto copied = copied_csi_nodes_.find(node_name);
+  return copied != copied_csi_nodes_.end() ? copied->second : nullptr;
+}
+
+void Volumes::copy_csi_node(std::string_view from, std::string_view to) {
+  copied_csi_nodes_[std::string(to)] = csi_node(from);
 }
 
 const CsiDriver* Volumes::csi_driver(std::string_view name) const {

@@ -91,6 +91,10 @@ class Volumes {
   const std::vector<const PersistentVolume*>& volumes_of_class(std::string_view name) const;
   const std::vector<const VolumeAttachment*>& attachments(std::string_view node_name) const;
 
+  // Gives a new node the CSINode of the node that it is modelled on, if that has one. A rollback
+  // does not undo it.
+  void copy_csi_node(std::string_view from, std::string_view to);
+
   // Whether the volume is not reserved for any claim, and whether it is reserved for this one.
   bool is_free(const PersistentVolume& volume) const;
   bool is_for(const PersistentVolume& volume, const PersistentVolumeClaim& claim) const;
@@ -128,6 +132,7 @@ class Volumes {
   std::unordered_map<const PersistentVolume*, const PersistentVolumeClaim*> bound_;
   std::unordered_map<const PersistentVolumeClaim*, std::string> selected_;
   std::vector<Reservation> reservations_;
+  std::map<std::string, const CsiNode*, std::less<>> copied_csi_nodes_;
 };
 
 }  // namespace tightfit::schedule
