@@ -130,6 +130,7 @@ class NodeFilters {
   // For trying many sets of pods on a node. A pod that the filters do not heed only takes room, so
   // it need not move in the cluster: it is enough to count it in the room.
   bool heeds(const PodState& other) const;
+  bool may_heed() const { return !heeding_.empty(); }
   // Beside the node's pods and nominated pods; null if NodeResourcesFit does not filter. Valid
   // until the next call of this or code().
   SpareRoom* room(NodeId node);
@@ -149,6 +150,7 @@ class NodeFilters {
 
   const Cycle& cycle_;
   std::vector<Prepared> filters_;          // in the order of the profile
+  std::vector<std::size_t> heeding_;       // those of them that may look at other pods
   std::optional<FitRequest> fit_request_;  // set if NodeResourcesFit filters
   SpareRoom room_;
   std::optional<Refusal> refused_pod_;

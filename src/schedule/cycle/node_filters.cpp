@@ -7,6 +7,17 @@
 #include "schedule/plugins/plugins.hpp"
 
 namespace tightfit::schedule {
+namespace {
+
+// Apart from the room that they take.
+bool looks_at_other_pods(Plugin plugin) {
+  return plugin != Plugin::kNodeName && plugin != Plugin::kNodeUnschedulable &&
+         plugin != Plugin::kTaintToleration && plugin != Plugin::kNodeAffinity &&
+         plugin != Plugin::kNodeDeclaredFeatures && plugin != Plugin::kNodeResourcesFit;
+}
+
+}  // namespace
+
 FilterPlan prepare_filter(Plugin plugin, const Cycle& cycle) {
   switch (plugin) {
     case Plugin::kNodeName:
@@ -98,7 +109,9 @@ void NodeFilters::prepare() {
       }
       plan = prepare_filter(plugin, cycle_);
     }
-    if (plan.filter != nullptr) filters_.push_back({plugin, std::move(plan.filter)});
+    if (plan.filter == nullptr) continue;
+    if (looks_at_other_pods(plugin)) heeding_.push_back(filters_.size());
+    filters_.push_back({plugin, std::move(plan.filter)});
     if (plugin == Plugin::kNodeResourcesFit) fit_request_.emplace(cycle_);
   }
 }
@@ -165,24 +178,16 @@ std::optional<Refusal> NodeFilters::run_with_nominated(NodeId node, bool with_ro
 }
 
 bool NodeFilters::heeds(const PodState& other) const {
-  return std::any_of(filters_.begin(), filters_.end(), [&](const Prepared& prepared) {
-    switch (prepared.plugin) {
-      case Plugin::kNodeName:
-      case Plugin::kNodeUnschedulable:
-      case Plugin::kTaintToleration:
-      case Plugin::kNodeAffinity:
-      case Plugin::kNodeDeclaredFeatures:
-      case Plugin::kNodeResourcesFit:
-        return false;
-      case Plugin::kNodePorts:
-        return !cycle_.cluster.facts().load(other.load).ports.empty();
-      default:
-        return prepared.filter != nullptr && prepared.filter->heeds(other);
-    }
+  return std::any_of(heeding_.begin(), heeding_.end(), [&](std::size_t place) {
+    const Prepared& prepared = filters_[place];
+    return prepared.plugin == Plugin::kNodePorts
+               ? !cycle_.cluster.facts().load(other.load).ports.empty()
+               : prepared.filter->heeds(other);
   });
 }
 
 bool NodeFilters::heeds_nominated(NodeId node) const {
+  if (heeding_.empty()) return false;
   const std::vector<Nomination>& nominations = cycle_.cluster.nominations(node);
   return std::any_of(nominations.begin(), nominations.end(), [&](const Nomination& nomination) {
     return heeds(nomination.state) && counts_as_nominated(cycle_, nomination);

@@ -15,6 +15,9 @@ namespace tightfit::schedule {
 
 namespace {
 
+// Whether a double holds the amount, and its sum with another such amount.
+bool is_exact_summand(std::int64_t amount) { return amount >= 0 && amount <= kMaxFastAmount; }
+
 // Whether the plugin looks at pods on other nodes.
 bool relates_pods(Plugin plugin) {
   return plugin == Plugin::kPodTopologySpread || plugin == Plugin::kInterPodAffinity;
@@ -255,6 +258,8 @@ void NodeAmounts::catch_up() {
       fit.table.resize(cluster_.nodes().size());
     }
     balances_.resize(cluster_.nodes().size());
+    two_amounts_.resize(balances_.size());
+    uses_.resize(balances_.size());
     for (NodeId node = 0; node < balances_.size(); ++node) update(node);
   }
   node_version_ = cluster_.node_version();
@@ -279,8 +284,16 @@ void NodeAmounts::update(NodeId node) {
     balance.allocated[i] =
         allocated_amount(cluster_, node, balanced_columns_[i], /*non_zero=*/false);
   }
-  balance.use =
-      balanced_use(balance.allocated.data(), balance.allocatable.data(), balanced_columns_.size());
+  uses_[node] = static_cast<std::uint8_t>(
+      balanced_use(balance.allocated.data(), balance.allocatable.data(), balanced_columns_.size()));
+  TwoAmounts& two = two_amounts_[node];
+  bool has_two = balanced_columns_.size() == 2;
+  for (std::size_t i = 0; i < 2; ++i) {
+    has_two = has_two && balance.allocatable[i] > 0 && is_exact_summand(balance.allocated[i]);
+    two.allocated[i] = static_cast<double>(balance.allocated[i]);
+    two.allocatable[i] = static_cast<double>(balance.allocatable[i]);
+  }
+  if (!has_two) two = {};
 }
 
 void NodeAmounts::score_fit(const Policy& policy, const std::vector<std::int64_t>& request,
@@ -300,21 +313,33 @@ void NodeAmounts::score_balanced(const std::vector<std::int64_t>& request,
   const std::size_t count = request.size();
   std::array<std::int64_t, kCommonResources> wanted = {};
   std::copy(request.begin(), request.end(), wanted.begin());
-  for (const NodeId node : nodes) {
+  const auto use_of_any = [&](NodeId node) {
     const Balance& balance = balances_[node];
     std::array<std::int64_t, kCommonResources> requested;
     for (std::size_t i = 0; i < kCommonResources; ++i) {
       requested[i] = saturating_add(balance.allocated[i], wanted[i]);
     }
-    const auto fraction = [&](std::size_t i) {
-      return used_fraction(static_cast<double>(requested[i]),
-                           static_cast<double>(balance.allocatable[i]));
-    };
-    const bool has_two = count == 2 && balance.allocatable[0] != 0 && balance.allocatable[1] != 0;
-    const std::int64_t use =
-        has_two ? balanced_use_of_two(fraction(0), fraction(1))
-                : balanced_use(requested.data(), balance.allocatable.data(), count);
-    *scores++ = static_cast<std::uint8_t>(balanced_score(use, balance.use, semantics));
+    return balanced_use(requested.data(), balance.allocatable.data(), count);
+  };
+  using Pair [[gnu::vector_size(2 * sizeof(double))]] = double;
+  const bool is_exact = is_exact_summand(wanted[0]) && is_exact_summand(wanted[1]);
+  const Pair added = {static_cast<double>(wanted[0]), static_cast<double>(wanted[1])};
+  const Pair whole = {1, 1};
+  // Stores of bytes may alias anything, so the members would be read again for each node.
+  const TwoAmounts* const two_amounts = two_amounts_.data();
+  const std::uint8_t* const uses = uses_.data();
+  for (const NodeId node : nodes) {
+    const auto& [allocated, allocatable] = two_amounts[node];
+    std::int64_t use = 0;
+    if (is_exact && allocatable[0] > 0) {
+      Pair fractions =
+          (Pair{allocated[0], allocated[1]} + added) / Pair{allocatable[0], allocatable[1]};
+      fractions = fractions < whole ? fractions : whole;
+      use = balanced_use_of_two(fractions[0], fractions[1]);
+    } else {
+      use = use_of_any(node);
+    }
+    *scores++ = static_cast<std::uint8_t>(balanced_score(use, uses[node], semantics));
   }
 }
 

@@ -121,7 +121,13 @@ class NodeAmounts {
   struct Balance {
     std::array<std::int64_t, kCommonResources> allocatable = {};
     std::array<std::int64_t, kCommonResources> allocated = {};
-    std::int64_t use = 0;  // balanced_use() of them
+  };
+
+  // The same as doubles, for a node that has exactly two of the resources, if their sums with a
+  // request are exact. Both fractions then take one vector division.
+  struct TwoAmounts {
+    std::array<double, 2> allocated = {};
+    std::array<double, 2> allocatable = {};  // the first is 0 for any other node
   };
 
   // The amounts of the resources that a policy scores.
@@ -145,7 +151,9 @@ class NodeAmounts {
 
   std::vector<Fit> fits_;  // for the profile's own policy, then for its rules
   Columns balanced_columns_;
-  std::vector<Balance> balances_;  // by NodeId
+  std::vector<Balance> balances_;          // by NodeId
+  AlignedColumn<TwoAmounts> two_amounts_;  // likewise
+  std::vector<std::uint8_t> uses_;         // likewise: balanced_use() without the pod
   bool balances_common_ = false;
 
   std::vector<std::int64_t> allocatable_;  // of one node; members only to reuse their memory

@@ -9,11 +9,6 @@
 namespace tightfit::schedule {
 namespace {
 
-// A pod that has not started counts as if it started now.
-std::int64_t started(const PodState& pod) {
-  return pod.start_time == 0 ? std::numeric_limits<std::int64_t>::max() : pod.start_time;
-}
-
 class VictimSearch {
  public:
   VictimSearch(const Cycle& cycle, NodeFilters& filters)
@@ -23,16 +18,14 @@ class VictimSearch {
   Victims look(NodeId node) {
     Victims victims{node, {}, 0};
     if (!find_lower(node)) return victims;
+    const bool may_heed = filters_.may_heed();
     for (Lower& pod : lower_) {
-      pod.is_heeded = filters_.heeds(cluster_.pods()[pod.id]);
+      pod.is_heeded = may_heed && filters_.heeds(pod.state);
       if (pod.is_heeded) leave(pod.id);
     }
     if (filters_.accepts_but_for_room(node)) {
-      std::sort(lower_.begin(), lower_.end(), [](const Lower& a, const Lower& b) {
-        // Ids are in the order in which the pods came.
-        return std::tie(b.priority, a.started, a.id) < std::tie(a.priority, b.started, b.id);
-      });
       find_violating();
+      victims.pods.reserve(lower_.size());
       keep_what_fits(/*violating=*/true, victims);
       victims.violations = static_cast<std::int64_t>(victims.pods.size());
       keep_what_fits(/*violating=*/false, victims);
@@ -46,28 +39,25 @@ class VictimSearch {
 
  private:
   // A pod with a lower priority.
-  struct Lower {
-    std::int64_t started = 0;
-    std::int32_t priority = 0;
-    PodId id = 0;
-    const PodLoad* load = nullptr;
+  struct Lower : RankedPod {
     bool is_heeded = false;  // by a filter other than NodeResourcesFit
     bool violates = false;   // its removal would violate a PodDisruptionBudget
   };
 
   // Whether the node has such pods, and room without them.
   bool find_lower(NodeId node) {
-    lower_.clear();
-    for (const PodId id : cluster_.node(node).pods) {
-      const PodState& pod = cluster_.pods()[id];
-      if (pod.priority >= priority_) continue;
-      lower_.push_back({started(pod), pod.priority, id, &cluster_.facts().load(pod.load)});
-    }
-    if (lower_.empty()) return false;
+    const std::vector<RankedPod>& pods = cluster_.ranked_pods(node);
+    if (pods.empty() || pods.back().state.priority >= priority_) return false;
     room_ = filters_.room(node);
-    if (room_ == nullptr) return true;
-    for (const Lower& pod : lower_) room_->count(*pod.load, -1);
-    return room_->fits();
+    auto first = pods.end();
+    while (first != pods.begin() && (first - 1)->state.priority < priority_) {
+      --first;
+      if (room_ != nullptr) room_->count(*first, cluster_.facts(), -1);
+    }
+    if (room_ != nullptr && !room_->fits()) return false;
+    lower_.clear();
+    for (; first != pods.end(); ++first) lower_.push_back({*first});
+    return true;
   }
 
   void leave(PodId pod) {
@@ -93,7 +83,7 @@ class VictimSearch {
     if (budgets.empty()) return;
     disruptions_.clear();
     for (Lower& lower : lower_) {
-      const PodState& pod = cluster_.pods()[lower.id];
+      const PodState& pod = lower.state;
       if (pod.disrupted) continue;
       for (const std::uint32_t budget : cluster_.budgets_of(pod.labels)) {
         disruptions_.push_back(budget);
@@ -108,7 +98,7 @@ class VictimSearch {
   void keep_what_fits(bool violating, Victims& victims) {
     for (const Lower& pod : lower_) {
       if (pod.violates != violating) continue;
-      if (room_ != nullptr) room_->count(*pod.load, 1);
+      if (room_ != nullptr) room_->count(pod, cluster_.facts(), 1);
       bool stays = room_ == nullptr || room_->fits();
       if (stays && pod.is_heeded) {
         come_back(pod.id, victims.node);
@@ -116,7 +106,7 @@ class VictimSearch {
         if (!stays) leave(pod.id);
       }
       if (stays) continue;
-      if (room_ != nullptr) room_->count(*pod.load, -1);
+      if (room_ != nullptr) room_->count(pod, cluster_.facts(), -1);
       victims.pods.push_back(pod.id);
     }
   }
@@ -231,8 +221,13 @@ std::size_t choose_victims(const Cluster& cluster, const std::vector<Victims>& c
     return std::tuple(victims.violations, highest, sum, victims.pods.size(), -earliest);
   };
   std::size_t best = 0;
+  auto least = loss(candidates.front());
   for (std::size_t i = 1; i < candidates.size(); ++i) {
-    if (loss(candidates[i]) < loss(candidates[best])) best = i;
+    if (candidates[i].violations > std::get<0>(least)) continue;
+    if (const auto own = loss(candidates[i]); own < least) {
+      best = i;
+      least = own;
+    }
   }
   return best;
 }

@@ -2,6 +2,8 @@
 #pragma once
 
 #include <algorithm>
+#include <array>
+#include <cstddef>
 #include <cstdint>
 #include <vector>
 
@@ -16,39 +18,60 @@ class SpareRoom {
   // Begins with what is on the node now.
   void measure(const FitRequest& request, const Cluster& cluster, NodeId node) {
     pods_ = cluster.room(node).pods;
-    spare_.clear();
-    for (const Amount& amount : request.amounts()) {
-      spare_.push_back({cluster.allocatable(node, amount.resource) -
-                            cluster.requested(node, amount.resource) - amount.amount,
-                        amount.resource});
+    common_.fill(kPlenty);
+    scalars_.clear();
+    for (const auto& [resource, amount] : request.amounts()) {
+      const Int128 spare =
+          cluster.allocatable(node, resource) - cluster.requested(node, resource) - amount;
+      if (resource < kCommonResources) {
+        common_[resource] = spare;
+      } else {
+        scalars_.push_back({spare, resource});
+      }
     }
   }
 
   // Another pod comes (`sign` 1) or goes (-1).
   void count(const PodLoad& load, int sign) {
     pods_ -= sign;
-    for (const Amount& amount : load.requested) {
-      for (Spare& spare : spare_) {
-        if (spare.resource == amount.resource) {
-          spare.amount -= Int128{amount.amount} * sign;
-        }
+    for (const auto& [resource, amount] : load.requested) {
+      if (resource < kCommonResources) {
+        common_[resource] -= Int128{amount} * sign;
       }
+      for (Spare& spare : scalars_) {
+        spare.amount -= spare.resource == resource ? Int128{amount} * sign : 0;
+      }
+    }
+  }
+  void count(const RankedPod& pod, const PodFacts& facts, int sign) {
+    if (pod.has_scalars) {
+      count(facts.load(pod.state.load), sign);
+      return;
+    }
+    pods_ -= sign;
+    for (std::size_t i = 0; i < kCommonResources; ++i) {
+      common_[i] -= Int128{pod.requested[i]} * sign;
     }
   }
 
   bool fits() const {
-    return pods_ > 0 && std::all_of(spare_.begin(), spare_.end(),
-                                    [](const Spare& spare) { return spare.amount >= 0; });
+    return pods_ > 0 && (common_[kMilliCpu] | common_[kMemory] | common_[kEphemeralStorage]) >= 0 &&
+           std::all_of(scalars_.begin(), scalars_.end(),
+                       [](const Spare& spare) { return spare.amount >= 0; });
   }
 
  private:
+  // For a resource that the pod does not request: more than all pods of a node can use.
+  static constexpr Int128 kPlenty = Int128{1} << 120;
   struct Spare {
-    Int128 amount = 0;  // what would be left beside the pod
+    Int128 amount = 0;
     ResourceId resource = 0;
   };
 
+  // What would be left beside the pod.
   Int128 pods_ = 0;
-  std::vector<Spare> spare_;
+  std::array<Int128, kCommonResources> common_ = {};
+  std::vector<Spare> scalars_;
 };
 
 }  // namespace tightfit::schedule

@@ -18,6 +18,7 @@ constexpr std::string_view kNoProvisioner = "kubernetes.io/no-provisioner";
 struct Candidate {
   const PersistentVolume* volume = nullptr;
   RequiredNodeAffinity affinity;
+  std::shared_ptr<std::vector<NodeMatch>> matches{};  // of a bound volume: Cluster::node_matches()
 };
 
 // Claims that can be bound to the same volumes, as far as these are large enough. A pod may have
@@ -142,6 +143,7 @@ class ClaimedVolumes {
   }
 
  private:
+  static constexpr std::size_t kMostRemembered = 4;  // a pod may have thousands of volumes
   static constexpr std::string_view kNoVolume =
       "node(s) didn't find available persistent volumes to bind";
 
@@ -183,6 +185,9 @@ class ClaimedVolumes {
       std::optional<Candidate>& bound = bound_.emplace_back();
       if (const auto* volume = volumes_.volume(claim.volume_name)) {
         bound = candidate(*volume, texts);
+        if (volume->node_affinity && bound_.size() <= kMostRemembered) {
+          bound->matches = cycle_.cluster.node_matches(*volume->node_affinity);
+        }
       }
       return;
     }
@@ -229,7 +234,7 @@ class ClaimedVolumes {
 
   void add_candidates(WaitingClaim& waiting) {
     const PersistentVolumeClaim& claim = *waiting.claim;
-    for (const PersistentVolume* volume : volumes_.volumes_of_class(claim.storage_class)) {
+    for (const PersistentVolume* volume : volumes_.volumes_for(claim)) {
       if (volume->capacity >= claim.request && could_hold(*volume, claim) &&
           volumes_.is_for(*volume, claim)) {
         waiting.own = candidate(*volume, cycle_.cluster.facts().texts());
@@ -249,7 +254,7 @@ class ClaimedVolumes {
                                          : std::optional(Selector::everything());
     std::vector<std::size_t> found;
     if (!selector) return found;
-    for (const PersistentVolume* volume : volumes_.volumes_of_class(claim.storage_class)) {
+    for (const PersistentVolume* volume : volumes_.volumes_for(claim)) {
       const bool has_modes = std::all_of(
           claim.access_modes.begin(), claim.access_modes.end(), [&](const std::string& mode) {
             return std::find(volume->access_modes.begin(), volume->access_modes.end(), mode) !=
@@ -274,7 +279,14 @@ class ClaimedVolumes {
   }
 
   bool suits(const Candidate& candidate, NodeId node) const {
-    return candidate.affinity.matches(cycle_.cluster.node(node), cycle_.texts());
+    NodeMatch own = NodeMatch::kUnknown;
+    const bool has_place = candidate.matches != nullptr && node < candidate.matches->size();
+    NodeMatch& match = has_place ? (*candidate.matches)[node] : own;
+    if (match == NodeMatch::kUnknown) {
+      const bool matches = candidate.affinity.matches(cycle_.cluster.node(node), cycle_.texts());
+      match = matches ? NodeMatch::kYes : NodeMatch::kNo;
+    }
+    return match == NodeMatch::kYes;
   }
 
   void check_bound(NodeId node, NodeVolumes& found) const {

@@ -35,9 +35,7 @@ using Handle = std::pair<std::string_view, std::string>;
 class LimitsFilter : public NodeFilter {
  public:
   explicit LimitsFilter(const Cycle& cycle)
-      : cycle_(cycle),
-        claims_{cycle.pod.namespace_name, cycle.pod.claims},
-        needs_driver_(cycle.profile.semantics >= Semantics::k137) {
+      : cycle_(cycle), claims_{cycle.pod.namespace_name, cycle.pod.claims} {
     for (const PodClaim& each : claims_.claims) {
       if (cycle.cluster.volumes().claim(claims_.namespace_name, each.name) != nullptr) continue;
       missing_ = "looking up PVC " + claims_.namespace_name + "/" + each.name + ": " +
@@ -50,11 +48,20 @@ class LimitsFilter : public NodeFilter {
       add_handles(claims_, has_csi_node, own);
       std::set<Handle> known;
       std::erase_if(own, [&](const Handle& handle) { return !known.insert(handle).second; });
+      needs_driver_ =
+          needs_driver_ || (cycle.profile.semantics >= Semantics::k137 &&
+                            std::any_of(own.begin(), own.end(), [&](const Handle& handle) {
+                              return !has_driver(handle.first, nullptr);
+                            }));
     }
   }
 
   Verdict filter(NodeId node) const override {
-    if (find_refusal(node).empty()) return {};
+    const auto volumes =
+        static_cast<std::int64_t>(claims_.claims.size() + cycle_.cluster.node(node).claims);
+    const bool surely_fits = missing_.empty() && !needs_driver_ &&
+                             volumes <= cycle_.cluster.volumes().surely_attachable();
+    if (surely_fits || find_refusal(node).empty()) return {};
     // A missing claim is missing for all nodes.
     return {missing_.empty() ? Code::kUnschedulable : Code::kUnresolvable, Reason::kVolumes};
   }
@@ -76,7 +83,7 @@ class LimitsFilter : public NodeFilter {
     const CsiNode* const csi_node = volumes.csi_node(name);
     const std::vector<Handle>& own = own_[csi_node != nullptr ? 1 : 0];
     if (own.empty()) return "";
-    if (needs_driver_ && !volumes.objects().csi_drivers.empty()) {
+    if (needs_driver_) {
       for (const Handle& handle : own) {
         if (!has_driver(handle.first, csi_node)) {
           return std::string(handle.first) + " CSI driver is not installed on the node";
@@ -174,7 +181,7 @@ class LimitsFilter : public NodeFilter {
 
   const Cycle& cycle_;
   PodClaims claims_;
-  bool needs_driver_;
+  bool needs_driver_ = false;               // a volume requires that the node has its driver
   std::array<std::vector<Handle>, 2> own_;  // the pod's volumes on nodes without and with a CSINode
   std::string missing_;                     // the message for a claim that does not exist
 };

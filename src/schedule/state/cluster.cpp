@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <tuple>
 #include <utility>
 
 #include "schedule/state/node_state.hpp"
@@ -191,6 +192,7 @@ void Cluster::count_load(NodeId node, const PodLoad& load, int sign) {
   resources.non_zero_milli_cpu += Int128{load.non_zero_milli_cpu} * sign;
   resources.non_zero_memory += Int128{load.non_zero_memory} * sign;
   resources.pod_count += sign;
+  if (node < caches_.ranked.size()) caches_.ranked[node].clear();
   measure_room(node);
 }
 
@@ -205,6 +207,7 @@ void Cluster::measure_room(NodeId node) {
 
 void Cluster::change_nodes() {
   ++node_version_;
+  caches_.matches.clear();
   counters_.change_nodes(nodes_.size());
 }
 
@@ -352,25 +355,39 @@ void Cluster::take_off_node(PodId pod) {
   state.node = kNoNode;
 }
 
+void Cluster::record_nominations(std::uint32_t place) {
+  if (!is_recording()) return;
+  undo_.emplace_back([place, list = nominated_[place], count = nominated_count_](Cluster& cluster) {
+    cluster.nominated_[place] = list;
+    cluster.nominated_count_ = count;
+  });
+}
+
 void Cluster::nominate(const Pod& pod) {
   if (pod.nominated_node_name.empty()) return;
   const TextId name = facts_.texts().insert(pod.nominated_node_name);
-  record_entry(&Cluster::nominated_, name);
-  Pod& kept = nominated_[name].emplace_back(Nomination{state_of(pod, name), pod}).pod;
+  if (name >= nominated_places_.size()) nominated_places_.resize(name + 1, 0);
+  if (nominated_places_[name] == 0) {
+    nominated_places_[name] = static_cast<std::uint32_t>(nominated_.size());
+    nominated_.emplace_back();
+  }
+  const std::uint32_t place = nominated_places_[name];
+  record_nominations(place);
+  Pod& kept = nominated_[place].emplace_back(Nomination{state_of(pod, name), pod}).pod;
   kept.devices = kept.allocation = 0;  // a nomination keeps no devices
+  ++nominated_count_;
 }
 
 void Cluster::end_nomination(const Pod& pod) {
-  const auto place = nominated_.find(facts_.texts().find(pod.nominated_node_name));
-  if (place == nominated_.end()) return;
-  record_entry(&Cluster::nominated_, place->first);
-  std::erase_if(place->second,
-                [&](const Nomination& other) { return is_same_pod(other.pod, pod); });
-  if (place->second.empty()) nominated_.erase(place);
+  const std::uint32_t place = nominated_place(facts_.texts().find(pod.nominated_node_name));
+  if (nominated_[place].empty()) return;
+  record_nominations(place);
+  nominated_count_ -= std::erase_if(
+      nominated_[place], [&](const Nomination& other) { return is_same_pod(other.pod, pod); });
 }
 
 bool Cluster::has_nominated_pods(std::int32_t priority) const {
-  for (const auto& [node, nominations] : nominated_) {
+  for (const std::vector<Nomination>& nominations : nominated_) {
     for (const Nomination& nomination : nominations) {
       if (nomination.state.priority >= priority) return true;
     }
@@ -378,20 +395,48 @@ bool Cluster::has_nominated_pods(std::int32_t priority) const {
   return false;
 }
 
-const std::vector<std::uint32_t>& Cluster::budgets_of(std::uint32_t labels) {
-  if (labels >= budgets_.size()) budgets_.resize(facts_.labels_count());
-  if (!budgets_[labels]) {
-    const PodLabels& pod = facts_.labels(labels);
-    budgets_[labels] = objects_.budgets_of(pod.namespace_name, pod.labels, facts_.texts());
+const std::vector<RankedPod>& Cluster::ranked_pods(NodeId node) {
+  if (node >= caches_.ranked.size()) caches_.ranked.resize(nodes_.size());
+  std::vector<RankedPod>& ranked = caches_.ranked[node];
+  if (!ranked.empty()) return ranked;
+  ranked.reserve(nodes_[node].pods.size());
+  for (const PodId id : nodes_[node].pods) {
+    RankedPod& pod = ranked.emplace_back(RankedPod{pods_[id], id});
+    for (const Amount& amount : facts_.load(pod.state.load).requested) {
+      if (amount.resource < kCommonResources) {
+        pod.requested[amount.resource] = amount.amount;
+      } else {
+        pod.has_scalars = true;
+      }
+    }
   }
-  return *budgets_[labels];
+  std::sort(ranked.begin(), ranked.end(), [](const RankedPod& a, const RankedPod& b) {
+    return std::tuple(b.state.priority, started(a.state), a.id) <
+           std::tuple(a.state.priority, started(b.state), b.id);
+  });
+  return ranked;
 }
 
-const std::vector<Nomination>& Cluster::nominations(NodeId node) const {
-  static const std::vector<Nomination> kNone;
-  if (nominated_.empty()) return kNone;
-  const auto place = nominated_.find(nodes_[node].name);
-  return place != nominated_.end() ? place->second : kNone;
+std::shared_ptr<std::vector<NodeMatch>> Cluster::node_matches(
+    const std::vector<NodeSelectorTerm>& terms) {
+  constexpr std::size_t kMostTerms = 32;  // local volumes have terms of their own
+  for (const auto& [known, matches] : caches_.matches) {
+    if (known == terms) return matches;
+  }
+  if (caches_.matches.size() == kMostTerms) caches_.matches.clear();
+  return caches_.matches
+      .emplace_back(terms, std::make_shared<std::vector<NodeMatch>>(nodes_.size()))
+      .second;
+}
+
+const std::vector<std::uint32_t>& Cluster::budgets_of(std::uint32_t labels) {
+  if (labels >= caches_.budgets.size()) caches_.budgets.resize(facts_.labels_count());
+  std::optional<std::vector<std::uint32_t>>& budgets = caches_.budgets[labels];
+  if (!budgets) {
+    const PodLabels& pod = facts_.labels(labels);
+    budgets = objects_.budgets_of(pod.namespace_name, pod.labels, facts_.texts());
+  }
+  return *budgets;
 }
 
 const ImageState* Cluster::image(TextId name) const {

@@ -2,11 +2,13 @@
 // The nodes and the pods on them, as in kube-scheduler's cache, in a form that plugins can use.
 #pragma once
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <exception>
 #include <functional>
 #include <limits>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -44,6 +46,21 @@ struct Nomination {
   PodState state;  // as it would be on the node, but without one
   Pod pod;
 };
+
+// A pod on a node, with what preemption reads of it in one place.
+struct RankedPod {
+  PodState state;
+  PodId id = 0;
+  bool has_scalars = false;  // it requests other resources than these, too
+  std::array<std::int64_t, kCommonResources> requested = {};
+};
+
+// When a pod has started. One that has not counts as if it started now.
+constexpr std::int64_t started(const PodState& pod) noexcept {
+  return pod.start_time == 0 ? std::numeric_limits<std::int64_t>::max() : pod.start_time;
+}
+
+enum class NodeMatch : std::uint8_t { kUnknown, kNo, kYes };
 
 // Allows one writer at a time, and no readers meanwhile. A copy is independent.
 class Cluster {
@@ -97,10 +114,19 @@ class Cluster {
   // node.
   void nominate(const Pod& pod);
   void end_nomination(const Pod& pod);
-  const std::vector<Nomination>& nominations(NodeId node) const;
-  bool has_nominated_pods() const { return !nominated_.empty(); }
+  const std::vector<Nomination>& nominations(NodeId node) const {
+    return nominated_[nominated_count_ == 0 ? 0 : nominated_place(nodes_[node].name)];
+  }
+  bool has_nominated_pods() const { return nominated_count_ != 0; }
   // The same for pods of at least this priority.
   bool has_nominated_pods(std::int32_t priority) const;
+
+  // The pods of the node, the most important first: by priority, start time and id. Valid until the
+  // next call.
+  const std::vector<RankedPod>& ranked_pods(NodeId node);
+  // By NodeId: a place to remember which nodes match the terms, until a node changes. Thousands of
+  // volumes have the same few terms.
+  std::shared_ptr<std::vector<NodeMatch>> node_matches(const std::vector<NodeSelectorTerm>& terms);
 
   // The indexes in Objects::disruption_budgets() of those that preemption applies to pods with this
   // number of PodLabels. Valid until the next call.
@@ -159,6 +185,11 @@ class Cluster {
   template <typename Map>
   void record_entry(Map Cluster::*map, TextId key);
   void record_pod(PodId pod);
+  void record_nominations(std::uint32_t place);
+
+  std::uint32_t nominated_place(TextId node_name) const {
+    return node_name < nominated_places_.size() ? nominated_places_[node_name] : 0;
+  }
 
   // These are in cluster_devices.cpp.
   void set_devices(NodeState& state, const Node& node);
@@ -202,8 +233,29 @@ class Cluster {
   std::vector<PodState> pods_;
   std::vector<PodId> free_pods_;
   std::unordered_map<TextId, std::vector<PodId>> waiting_;  // by the name of the missing node
-  std::unordered_map<TextId, std::vector<Nomination>> nominated_;   // by the node's name
-  std::vector<std::optional<std::vector<std::uint32_t>>> budgets_;  // by PodState::labels
+  // Nominations are looked up for each node that a pod fits on, so without a hash.
+  std::vector<std::vector<Nomination>> nominated_{1};  // the first list stays empty
+  std::vector<std::uint32_t> nominated_places_;        // in nominated_, by the node's name
+  std::size_t nominated_count_ = 0;
+
+  // What is computed on first use. A copy begins without it, since it would share the matches.
+  struct Caches {
+    Caches() = default;
+    Caches(const Caches& /*other*/) {}
+    Caches& operator=(const Caches& other) {
+      if (this != &other) {
+        budgets.clear();
+        ranked.clear();
+        matches.clear();
+      }
+      return *this;
+    }
+
+    std::vector<std::optional<std::vector<std::uint32_t>>> budgets;  // by PodState::labels
+    std::vector<std::vector<RankedPod>> ranked;  // by NodeId; cleared when its pods change
+    std::vector<std::pair<std::vector<NodeSelectorTerm>, std::shared_ptr<std::vector<NodeMatch>>>>
+        matches;
+  } caches_;
 
   std::vector<Checkpoint> checkpoints_;
   // The steps take the cluster as an argument, so that a copy can roll back on its own.

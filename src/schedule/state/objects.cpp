@@ -2,6 +2,8 @@
 #include "schedule/state/objects.hpp"
 
 #include <algorithm>
+#include <iterator>
+#include <limits>
 #include <utility>
 
 namespace tightfit::schedule {
@@ -116,13 +118,26 @@ Volumes::Index::Index(const Storage& storage) : objects(storage) {
   }
   for (const PersistentVolume& volume : objects.volumes) {
     volumes[volume.name] = &volume;
-    volumes_of_class[volume.storage_class].push_back(&volume);
+    if (volume.claim_name.empty()) {
+      unclaimed[volume.storage_class].push_back(&volume);
+    } else {
+      claimed[volume.claim_namespace][volume.claim_name].push_back(&volume);
+    }
   }
   for (const StorageClass& each : objects.classes) classes[each.name] = &each;
   for (const CsiNode& node : objects.csi_nodes) csi_nodes[node.name] = &node;
   for (const CsiDriver& driver : objects.csi_drivers) csi_drivers[driver.name] = &driver;
   for (const VolumeAttachment& attachment : objects.attachments) {
     attachments[attachment.node_name].push_back(&attachment);
+  }
+  surely_attachable = std::numeric_limits<std::int64_t>::max();
+  for (const CsiNode& node : objects.csi_nodes) {
+    const auto attached = static_cast<std::int64_t>(found(attachments, node.name).size());
+    for (const CsiNode::Driver& driver : node.drivers) {
+      if (!driver.volumes) continue;
+      surely_attachable =
+          std::min(surely_attachable, std::max<std::int64_t>(*driver.volumes, 0) - attached);
+    }
   }
 }
 
@@ -155,8 +170,17 @@ const CsiDriver* Volumes::csi_driver(std::string_view name) const {
   return found(index_->csi_drivers, name);
 }
 
-const std::vector<const PersistentVolume*>& Volumes::volumes_of_class(std::string_view name) const {
-  return found(index_->volumes_of_class, name);
+// In the order of the objects, which is that of their addresses.
+std::vector<const PersistentVolume*> Volumes::volumes_for(
+    const PersistentVolumeClaim& claim) const {
+  const auto& unclaimed = found(index_->unclaimed, claim.storage_class);
+  auto own = found(found(index_->claimed, claim.namespace_name), claim.name);
+  std::erase_if(own,
+                [&](const auto* volume) { return volume->storage_class != claim.storage_class; });
+  std::vector<const PersistentVolume*> volumes;
+  std::merge(unclaimed.begin(), unclaimed.end(), own.begin(), own.end(),
+             std::back_inserter(volumes));
+  return volumes;
 }
 
 const std::vector<const VolumeAttachment*>& Volumes::attachments(std::string_view node_name) const {

@@ -88,8 +88,12 @@ class Volumes {
   const StorageClass* storage_class(std::string_view name) const;
   const CsiNode* csi_node(std::string_view node_name) const;
   const CsiDriver* csi_driver(std::string_view name) const;
-  const std::vector<const PersistentVolume*>& volumes_of_class(std::string_view name) const;
+  // The volumes of the claim's class, but for those whose claimRef names another claim.
+  std::vector<const PersistentVolume*> volumes_for(const PersistentVolumeClaim& claim) const;
   const std::vector<const VolumeAttachment*>& attachments(std::string_view node_name) const;
+
+  // So many volumes of pods fit on any node beside its VolumeAttachments, whatever their drivers.
+  std::int64_t surely_attachable() const { return index_->surely_attachable; }
 
   // Gives a new node the CSINode of the node that it is modelled on, if that has one. A rollback
   // does not undo it.
@@ -124,8 +128,10 @@ class Volumes {
     ByName<const StorageClass*> classes;
     ByName<const CsiNode*> csi_nodes;
     ByName<const CsiDriver*> csi_drivers;
-    ByName<std::vector<const PersistentVolume*>> volumes_of_class;
-    ByName<std::vector<const VolumeAttachment*>> attachments;  // by node
+    ByName<std::vector<const PersistentVolume*>> unclaimed;        // by class
+    ByName<ByName<std::vector<const PersistentVolume*>>> claimed;  // by namespace and claim
+    ByName<std::vector<const VolumeAttachment*>> attachments;      // by node
+    std::int64_t surely_attachable = 0;
   };
 
   std::shared_ptr<const Index> index_;
