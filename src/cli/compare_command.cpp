@@ -6,6 +6,7 @@
 #include "base/text.hpp"
 #include "cli/command.hpp"
 #include "cli/doubt_warning.hpp"
+#include "cli/forecast_options.hpp"
 #include "cli/log.hpp"
 #include "cli/simulate_options.hpp"
 #include "cli/text_file.hpp"
@@ -26,12 +27,19 @@ class CompareCommand final : public Command {
             "Show what the cluster would look like with other scheduler configurations",
             "Places all pods again on the same nodes, once with each configuration, and shows the\n"
             "results side by side: nodes in use, empty nodes, pods that would have no node, and\n"
-            "the cost. That is one moment, not a forecast. It changes nothing in the cluster.",
+            "the cost. That is one moment, not a forecast. It changes nothing in the cluster.\n"
+            "\n"
+            "With --trace or a flag of the group Forecast it begins with the cluster as it is,\n"
+            "and shows what rollouts, lost nodes and cluster-autoscaler would make of it.",
             "# What would packing save?\n"
             "{tightfit} compare default pack-nodes -f cluster.json\n"
             "\n"
             "# In money, with the prices of instance types.\n"
             "{tightfit} compare today.yaml packed.yaml -f cluster.json --prices prices.csv\n"
+            "\n"
+            "# After three restarts of all workloads, and in a week with cluster-autoscaler.\n"
+            "{tightfit} compare default pack-nodes -f cluster.json --rollouts 3\n"
+            "{tightfit} compare default pack-nodes -f cluster.json --duration 7d\n"
             "\n"
             "# As a page to share.\n"
             "{tightfit} compare today.yaml packed.yaml -f cluster.json -o html > report.html\n",
@@ -51,11 +59,14 @@ class CompareCommand final : public Command {
                ->type_name("NAME")
                ->group("Configuration"));
     scene_.define(app);
+    scene_.define_trace(app);
     between(app.add_option("--orders", orders_,
-                           "How many orders of arrival to try: the real one, then shuffled ones")
+                           "How many orders of arrival to try: the real one, then shuffled ones. "
+                           "Default: 1; a forecast makes 3 to 101 runs, by the size of the cluster")
                 ->type_name("N")
                 ->group("Input"),
             1, 10'000);
+    forecast_.define(app);
     filled(
         app.add_option("--shard", shard_,
                        "Make only a part of the runs, such as 3/64 of them, and write what --merge "
@@ -81,6 +92,7 @@ class CompareCommand final : public Command {
     const auto piped = std::count(files_.begin(), files_.end(), "-");
     if (piped > 1) return Failure{ExitCode::kUsage, {"standard input can be read only once"}};
     ASSIGN_OR_RETURN(prices, prices_.load());
+    scene_.over_time = forecast_.given();
     ASSIGN_OR_RETURN(read, scene_.read(invocation, piped > 0, true));
     const Scene& scene = *read;
     std::vector<Configuration> configurations;
@@ -95,9 +107,18 @@ class CompareCommand final : public Command {
     listing.semantics = invocation.semantics;
     warn_of_unpriced(scene, prices, invocation);
     const Measurer measurer(scene, prices);
+    for (Configuration& configuration : configurations) adopt_pods(scene, configuration);
+    if (scene_.over_time) {
+      const auto merge = [&](const ScenarioKey& key, ComparisonOptions& options) {
+        return add_shards(measurer, configurations, key, options);
+      };
+      return forecast_.answer({scene_, measurer, prices, configurations, output_, fail_on_, true,
+                               false, orders_, 0, merge, !shard_.empty()},
+                              invocation);
+    }
+    RETURN_IF_FAILED(forecast_.check_unused());
     std::vector<std::string> names;
-    for (Configuration& configuration : configurations) {
-      adopt_pods(scene, configuration);
+    for (const Configuration& configuration : configurations) {
       names.push_back(configuration.name);
       for (std::string& reason : not_considered(scene, configuration)) {
         auto& all = listing.not_considered;
@@ -107,8 +128,8 @@ class CompareCommand final : public Command {
     warn_of_doubts(listing.not_considered, output_.format);
     ASSIGN_OR_RETURN(conditions, fail_on_.parse(measurer.measures(), names));
     ComparisonOptions options;
-    options.orders = static_cast<std::size_t>(orders_);
-    RETURN_IF_FAILED(add_shards(measurer, configurations, options));
+    options.orders = static_cast<std::size_t>(std::max<std::int64_t>(1, orders_));
+    RETURN_IF_FAILED(add_shards(measurer, configurations, {}, options));
     Comparison comparison = run_all(measurer, configurations, options);
     if (!shard_.empty()) {
       invocation.out = shard_text(measurer, configurations, comparison);
@@ -126,7 +147,7 @@ class CompareCommand final : public Command {
   // Reads which runs to make, and the runs of other shards.
   std::optional<Failure> add_shards(const Measurer& measurer,
                                     const std::vector<Configuration>& configurations,
-                                    ComparisonOptions& options) const {
+                                    const ScenarioKey& key, ComparisonOptions& options) const {
     if (!shard_.empty()) {
       const std::optional<Shard> shard = parse_shard(shard_);
       if (!shard) {
@@ -144,7 +165,7 @@ class CompareCommand final : public Command {
         const Result<std::string> text = read_text_file(file);
         if (!text.ok()) return Failure{ExitCode::kUnreadable, {text.status().message}};
         const Status status =
-            add_shard(text.value(), measurer, configurations, options.orders, options.known);
+            add_shard(text.value(), measurer, configurations, options.orders, options.known, key);
         if (status.ok()) continue;
         return Failure{ExitCode::kUnreadable,
                        {file_place(file, {status.line, status.column}) + status.message}};
@@ -165,7 +186,8 @@ class CompareCommand final : public Command {
   std::vector<std::string> files_;
   std::string profile_;
   SceneInputs scene_;
-  std::int64_t orders_ = 1;
+  ForecastOptions forecast_;
+  std::int64_t orders_ = 0;  // 0: not given
   std::string shard_;
   std::vector<std::string> shards_;
   PriceOptions prices_;

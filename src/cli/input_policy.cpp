@@ -76,7 +76,7 @@ Outcome qualify_outcome(Outcome outcome, const CLI::App& app, Invocation& invoca
   }
   if (!invocation.unpriced.empty() && invocation.gated && outcome.value() == ExitCode::kFine) {
     for (const std::string& condition : app.get_option("--fail-on")->results()) {
-      if (condition.find("monthlyPrice") == condition.npos) continue;
+      if (condition.find("Price") == condition.npos) continue;
       return Failure{ExitCode::kUnreadable, {"--fail-on cannot pass: " + invocation.unpriced}};
     }
   }

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "cli/node_autoscaler_options.hpp"
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include <optional>
 
 #include "base/text.hpp"
@@ -23,8 +26,8 @@ void NodeAutoscalerOptions::define(CLI::App& app) {
           ->group(kGroup));
 }
 
-Result<NodeAutoscaling, Failure> NodeAutoscalerOptions::find(const Snapshot& snapshot,
-                                                             Semantics semantics) const {
+Result<NodeAutoscaling, Failure> NodeAutoscalerOptions::find(
+    const Snapshot& snapshot, Semantics semantics, const std::vector<std::string>& groups) const {
   const auto refuse = [](const std::string& problem) {
     return Failure{ExitCode::kUsage, {"--autoscaler-flag: " + problem}};
   };
@@ -36,8 +39,19 @@ Result<NodeAutoscaling, Failure> NodeAutoscalerOptions::find(const Snapshot& sna
   for (const std::string& flag : flags_) {
     if (const std::string problem = own.set(flag); !problem.empty()) return refuse(problem);
   }
+  for (const auto& [group, least] : own.min_sizes) {
+    if (least < 0 || least > own.max_sizes.at(group)) {
+      return refuse("nodes must be MIN:MAX:GROUP with 0 <= MIN <= MAX");
+    }
+  }
   for (const SnapshotNode& node : snapshot.nodes) {
     own.min_sizes.erase(std::string(node_group(node)));
+  }
+  for (const std::string& group : groups) own.min_sizes.erase(group);
+  if (!own.min_sizes.empty() && !groups.empty()) {
+    return refuse(fmt::format("there is no node group {}; the groups are: {}",
+                              tightfit::quoted(own.min_sizes.begin()->first),
+                              fmt::join(groups, ", ")));
   }
   if (!own.min_sizes.empty()) {
     return refuse("no node has the label of node group " +

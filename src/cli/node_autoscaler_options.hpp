@@ -14,8 +14,10 @@ class NodeAutoscalerOptions {
  public:
   void define(CLI::App& app);
   bool given() const { return !name_.empty() || !flags_.empty(); }
-  // Fails with kUsage for an unknown flag, a bad value, or a node group that no node is in.
-  Result<NodeAutoscaling, Failure> find(const Snapshot& snapshot, Semantics semantics) const;
+  // Fails with kUsage for an unknown flag, a bad value, or a node group that no node is in
+  // and that is not among `groups`.
+  Result<NodeAutoscaling, Failure> find(const Snapshot& snapshot, Semantics semantics,
+                                        const std::vector<std::string>& groups = {}) const;
 
  private:
   std::string name_;

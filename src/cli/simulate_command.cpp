@@ -5,9 +5,9 @@
 #include "cli/cluster_input.hpp"
 #include "cli/command.hpp"
 #include "cli/doubt_warning.hpp"
+#include "cli/forecast_options.hpp"
 #include "cli/log.hpp"
 #include "cli/simulate_options.hpp"
-#include "cli/time_format_option.hpp"
 #include "report/cluster_report.hpp"
 #include "simulate/simulation.hpp"
 
@@ -24,12 +24,21 @@ class SimulateCommand final : public Command {
             "Places the waiting pods one after another, as kube-scheduler would, with the pods\n"
             "of manifests if there are any. Each pod sees the ones that were placed before.\n"
             "Shows where they go, which of them keep waiting, and why. It changes nothing in the\n"
-            "cluster.",
+            "cluster.\n"
+            "\n"
+            "With a manifest of a running workload, or a flag of the group Forecast, it lets the\n"
+            "controllers act: updates roll out, nodes are lost or added, and time passes.",
             "# Where would the waiting pods go?\n"
             "{tightfit} simulate -f cluster.json\n"
             "\n"
             "# Would 20 replicas of a new workload fit?\n"
             "{tightfit} simulate -f cluster.json --pods web.yaml --replicas 20\n"
+            "\n"
+            "# Will this update finish?\n"
+            "{tightfit} simulate -f cluster.json --pods web.yaml\n"
+            "\n"
+            "# What if a zone fails, and which nodes would make up for it?\n"
+            "{tightfit} simulate -f cluster.json --remove-nodes worst-zone --add-nodes auto\n"
             "\n"
             "# All pods again, with another configuration.\n"
             "{tightfit} simulate -f cluster.json -c packed.yaml --from-empty\n"
@@ -45,18 +54,20 @@ class SimulateCommand final : public Command {
     app.add_flag("--from-empty", from_empty_,
                  "Also place running pods again, as if the cluster were new")
         ->group("Input");
-    filled(app.add_option("--trace", scene_.trace_file,
-                          "Replicas over time: CSV with time,workload,replicas, or the JSON of hpa "
-                          "replay")
-               ->type_name("FILE")
-               ->group("Input"));
-    add_time_format(app, scene_.time_format);
+    scene_.define_trace(app);
     between(app.add_option("--seed", seed_,
                            "Shuffle the pods first; a number always gives the same order. Default: "
                            "the order in which they came")
                 ->type_name("N")
                 ->group("Input"),
             1, 1'000'000'000);
+    forecast_.define(app);
+    between(app.add_option("--orders", orders_,
+                           "How many runs to make, which differ in ties and timing. Default: 3 to "
+                           "101, by the size of the cluster")
+                ->type_name("N")
+                ->group("Forecast"),
+            1, 10'000);
     config_.define(app);
     prices_.define(app);
     output_.define(app, {"html", "svg"});
@@ -66,10 +77,34 @@ class SimulateCommand final : public Command {
 
   Outcome run(Invocation& invocation) override {
     ASSIGN_OR_RETURN(prices, prices_.load());
+    if (from_empty_ && forecast_.given()) {
+      return Failure{ExitCode::kUsage,
+                     {"--from-empty: a forecast begins with the cluster as it is"}};
+    }
+    scene_.over_time = forecast_.given();
     ASSIGN_OR_RETURN(read, scene_.read(invocation, config_.file == "-", from_empty_));
     const Scene& scene = *read;
     ASSIGN_OR_RETURN(configuration,
                      load_configuration(config_.file, config_.profile, invocation.semantics));
+    if (forecast_.given() || (scene_.over_time && !scene_.trace)) {
+      adopt_pods(scene, configuration);
+      warn_of_unpriced(scene, prices, invocation);
+      return forecast_.answer({scene_,
+                               Measurer(scene, prices),
+                               prices,
+                               {configuration},
+                               output_,
+                               fail_on_,
+                               false,
+                               all_,
+                               orders_,
+                               static_cast<std::uint64_t>(seed_)},
+                              invocation);
+    }
+    RETURN_IF_FAILED(forecast_.check_unused());
+    if (orders_ > 0) {
+      return Failure{ExitCode::kUsage, {"--orders: needs a forecast; --seed tries another order"}};
+    }
     if (output_.format == "svg" && !scene_.trace) {
       return Failure{ExitCode::kUsage, {"-o svg draws what changes over time: it needs --trace"}};
     }
@@ -86,7 +121,16 @@ class SimulateCommand final : public Command {
     listing.style = output_.style(invocation);
     listing.semantics = invocation.semantics;
     listing.configuration = configuration.name;
-    listing.not_considered = not_considered(scene, configuration);
+    std::optional<ClusterTrace> trace;
+    const loop::LoadedCluster* cluster = nullptr;
+    if (scene_.trace) {
+      cluster = &load_cluster(scene_, scene, prices, invocation.semantics);
+      ASSIGN_OR_RETURN(matched, trace_of(scene_, *cluster));
+      trace = std::move(matched);
+    }
+    listing.not_considered = trace ? not_considered(scene.snapshot_cluster(),
+                                                    traced_pods(*cluster, *trace), configuration)
+                                   : not_considered(scene, configuration);
     warn_of_doubts(listing.not_considered, output_.format);
     listing.top = all_ || listing.style.format != OutputFormat::kTable ? 0 : 10;
     warn_of_unpriced(scene, prices, invocation);
@@ -95,7 +139,7 @@ class SimulateCommand final : public Command {
     if (scene_.trace) {
       const Timeline timeline = [&] {
         ProgressLine line("scaling workloads", false);
-        return run_timeline(measurer, configuration, *scene_.trace, line.counter());
+        return run_timeline(measurer, *cluster, configuration, *trace, from_empty_, line.counter());
       }();
       invocation.out = output_.format == "svg" ? svg_charts(timeline_charts(measurer, timeline))
                                                : timeline_report(measurer, timeline, listing);
@@ -140,7 +184,9 @@ class SimulateCommand final : public Command {
   PriceOptions prices_;
   OutputOptions output_;
   FailOn fail_on_;
-  std::int64_t seed_ = 0;  // 0: not shuffled
+  ForecastOptions forecast_;
+  std::int64_t orders_ = 0;  // 0: by the size of the cluster
+  std::int64_t seed_ = 0;    // 0: not shuffled
   bool from_empty_ = false;
   bool all_ = false;
 };

@@ -9,6 +9,7 @@
 #include "cli/cluster_input.hpp"
 #include "cli/log.hpp"
 #include "cli/text_file.hpp"
+#include "cli/time_format_option.hpp"
 #include "kube/input_gaps.hpp"
 #include "report/cluster_report.hpp"
 #include "simulate/price_text.hpp"
@@ -30,10 +31,20 @@ void SceneInputs::define(CLI::App& app) {
              ->allow_extra_args(false)
              ->group("Input"));
   between(app.add_option("--replicas", replicas,
-                         "Copies of each pod of --pods. Default: the workload's replicas")
+                         "Add so many copies of each pod of --pods. Default: a running workload is "
+                         "updated, a new one gets its replicas")
               ->type_name("N")
               ->group("Input"),
           1, kMostPods);
+}
+
+void SceneInputs::define_trace(CLI::App& app) {
+  filled(app.add_option("--trace", trace_file,
+                        "Replicas over time: CSV with time,workload,replicas, or the JSON of hpa "
+                        "replay")
+             ->type_name("FILE")
+             ->group("Input"));
+  add_time_format(app, time_format);
 }
 
 Result<const Scene*, Failure> SceneInputs::read(Invocation& invocation, bool taken,
@@ -47,24 +58,18 @@ Result<const Scene*, Failure> SceneInputs::read(Invocation& invocation, bool tak
   RETURN_IF_FAILED(all.check(taken));
   ASSIGN_OR_RETURN(snapshot, keep_until_exit(all.read(invocation)));
   if (snapshot.nodes.empty()) return no_nodes(all.inputs);
-  SceneOptions options;
-  options.from_empty = from_empty;
   options.manifests = manifests;
-  options.preemption = preemption;
   if (!trace_file.empty()) {
     const FileText table = read_file(trace_file, kMostTableBytes);
     if (!table.problem.empty()) return Failure{ExitCode::kUnreadable, {table.problem}};
     trace.emplace();
     RETURN_IF_FAILED(unreadable(read_trace(table.text, trace_file, *trace, time_format)));
-    const std::string missing = missing_workload(snapshot, *trace);
-    if (!missing.empty()) {
-      return Failure{ExitCode::kUnreadable,
-                     {trace_file + ": the input has no pod of the workload " + missing +
-                      "; --pods takes its manifest"}};
-    }
-    options.trace = &*trace;
   }
   if (replicas > 0) options.replicas = replicas;
+  over_time = over_time || trace ||
+              (!from_empty && !manifests.empty() && !replaced_pods(snapshot, options).empty());
+  options.from_empty = from_empty && !over_time;
+  options.preemption = preemption && !over_time;
   if (count_pods(snapshot, options) > kMostPods) {
     return Failure{ExitCode::kUsage,
                    {"more than " + std::to_string(kMostPods) + " pods would have to be placed"}};

@@ -9,6 +9,8 @@
 #include "cli/command.hpp"
 #include "simulate/comparison.hpp"
 #include "simulate/price_table.hpp"
+#include "simulate/shard.hpp"
+#include "simulate/trace.hpp"
 
 // Shared by commands that place many pods.
 
@@ -22,8 +24,13 @@ struct SceneInputs {
   std::string trace_file;     // "": nothing changes over time
   std::string time_format;    // of the trace; "": by its cells
   std::optional<Trace> trace;
+  // The scene is for the event loop, and keeps all pods on their nodes. read() also sets it for a
+  // trace, and for a manifest that updates running pods unless they are all placed again.
+  bool over_time = false;
+  SceneOptions options;  // of the scene, once it is read
 
   void define(CLI::App& app);
+  void define_trace(CLI::App& app);
   // Also reads the trace. `taken`: a configuration is read from standard input. The scene exists
   // until the process ends.
   Result<const Scene*, Failure> read(Invocation& invocation, bool taken, bool from_empty);

@@ -30,6 +30,10 @@ bool is_to_be_created(const SnapshotPod& pod);
 class PodCreation {
  public:
   PodCreation(const Snapshot& snapshot, Semantics semantics);
+  // The copy has its own quotas.
+  PodCreation(const PodCreation& other)
+      : snapshot_(other.snapshot_), semantics_(other.semantics_), allowances_(other.allowances_) {}
+  PodCreation(PodCreation&&) = default;
 
   // Creates one more pod like this one, or says why that fails.
   std::optional<CreationRefusal> create(const SnapshotPod& pod);

@@ -47,11 +47,14 @@ std::string_view read_group_size(std::string_view text, ClusterAutoscalerFlags& 
   const std::size_t first = text.find(':');
   const std::size_t second = text.find(':', first + 1);
   std::int64_t least = 0;
+  std::int64_t most = 0;
   if (second == std::string_view::npos || second + 1 == text.size() ||
-      !read_flag_value(text.substr(0, first), least).empty()) {
+      !read_flag_value(text.substr(0, first), least).empty() ||
+      !read_flag_value(text.substr(first + 1, second - first - 1), most).empty()) {
     return "MIN:MAX:GROUP";
   }
   flags.min_sizes[std::string(text.substr(second + 1))] = least;
+  flags.max_sizes[std::string(text.substr(second + 1))] = most;
   return "";
 }
 

@@ -35,6 +35,7 @@ struct ClusterAutoscalerFlags {
   std::int64_t min_replica_count = 0;
   std::int64_t expendable_priority = -10;
   std::map<std::string, std::int64_t, std::less<>> min_sizes;  // by node group
+  std::map<std::string, std::int64_t, std::less<>> max_sizes;  // the same
   bool has_min_total = false;  // --cores-total or --memory-total has a minimum
 
   // Applies "name=value", with or without dashes. Returns what is wrong with it, or "".

@@ -14,9 +14,9 @@
 #include "report/document_text.hpp"
 #include "report/table.hpp"
 #include "simulate/comparison.hpp"
+#include "simulate/forecast/timeline.hpp"
 #include "simulate/measures.hpp"
 #include "simulate/simulation.hpp"
-#include "simulate/timeline.hpp"
 
 namespace tightfit {
 
@@ -155,6 +155,13 @@ std::vector<std::string> comparison_verdicts(const Measurer& measurer,
 // side by side, and the pods that would wait.
 std::string comparison_report(const Measurer& measurer, const Comparison& comparison,
                               const ComparisonListing& listing);
+
+// A row for the cluster as it is, and one for each run.
+std::string comparison_csv(const std::vector<Measure>& measures, const Comparison& comparison,
+                           const OutputStyle& style);
+
+// The beginning of an HTML page, up to its <main>. `style`: CSS besides that of all pages.
+std::string page_head(const std::string& title, std::string_view style = {});
 
 // The same answers as an HTML page to share. It needs no network, and is readable without scripts.
 // Equal comparisons give equal pages.

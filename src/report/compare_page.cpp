@@ -163,11 +163,7 @@ class Page {
   }
 
   std::string text(const PageText& words) {
-    out_ =
-        "<!doctype html>\n<html lang=en>\n<meta charset=utf-8>\n"
-        "<meta name=viewport content=\"width=device-width, initial-scale=1\">\n" +
-        element("title", words.title) + "\n<style>" + std::string(kPageStyle) +
-        "</style>\n<body>\n<main>\n";
+    out_ = page_head(words.title);
     for (std::size_t i = 0; i < words.verdicts.size(); ++i) {
       out_ += element(i == 0 ? "h1" : "p", words.verdicts[i]) + "\n";
     }
@@ -396,6 +392,13 @@ class Page {
 };
 
 }  // namespace
+
+std::string page_head(const std::string& title, std::string_view style) {
+  return "<!doctype html>\n<html lang=en>\n<meta charset=utf-8>\n"
+         "<meta name=viewport content=\"width=device-width, initial-scale=1\">\n" +
+         element("title", title) + "\n<style>" + std::string(kPageStyle) + std::string(style) +
+         "</style>\n<body>\n<main>\n";
+}
 
 std::string comparison_page(const Measurer& measurer, const Comparison& comparison,
                             const ComparisonListing& listing) {

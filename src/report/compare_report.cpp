@@ -20,6 +20,19 @@ constexpr std::pair<std::string_view, std::string_view> kTitles[] = {
     {"podsLost", "running pods that would lose their node"},
     {"podsMoved", "pods that would move"},
     {"monthlyPrice", "price a month"},
+    {"nodes", "nodes"},
+    {"podsPreempted", "pods preempted"},
+    {"rolloutsStalled", "rollouts that stall"},
+    {"workloadsDown", "workloads that lose all replicas"},
+    {"downIfNodeFails", "workloads down if a node fails"},
+    {"downIfZoneFails", "workloads down if a zone fails"},
+    {"nodesAdded", "nodes added"},
+    {"addedPrice", "price of added nodes a month"},
+    {"nodeHours", "node-hours"},
+    {"totalPrice", "price of the period"},
+    {"evictions", "evictions"},
+    {"waitMinutes", "minutes that pods wait"},
+    {"longestWaitSeconds", "longest wait in seconds"},
 };
 
 std::string tenths_text(std::int64_t tenths) {
@@ -176,9 +189,20 @@ std::string comparison_document(const Measurer& measurer, const Comparison& comp
   return document_text(document, listing.style.format);
 }
 
-std::string comparison_csv(const Measurer& measurer, const Comparison& comparison,
+MeasureColumn column_of(const ComparedConfiguration& compared, std::size_t measures) {
+  MeasureColumn column{compared.name, {}, {}, {}};
+  for (std::size_t i = 0; i < measures; ++i) {
+    column.values.push_back(compared.median(i));
+    column.lowest.push_back(compared.lowest(i));
+    column.highest.push_back(compared.highest(i));
+  }
+  return column;
+}
+
+}  // namespace
+
+std::string comparison_csv(const std::vector<Measure>& measures, const Comparison& comparison,
                            const OutputStyle& style) {
-  const std::vector<Measure>& measures = measurer.measures();
   std::vector<TableColumn> columns = {{"configuration"}, {"run"}};
   for (const Measure& measure : measures) columns.push_back({measure.name});
   Table table(std::move(columns));
@@ -199,25 +223,14 @@ std::string comparison_csv(const Measurer& measurer, const Comparison& compariso
   return table.text(style);
 }
 
-MeasureColumn column_of(const ComparedConfiguration& compared, std::size_t measures) {
-  MeasureColumn column{compared.name, {}, {}, {}};
-  for (std::size_t i = 0; i < measures; ++i) {
-    column.values.push_back(compared.median(i));
-    column.lowest.push_back(compared.lowest(i));
-    column.highest.push_back(compared.highest(i));
-  }
-  return column;
-}
-
-}  // namespace
-
 std::string comparison_report(const Measurer& measurer, const Comparison& comparison,
                               const ComparisonListing& listing) {
   const OutputStyle& style = listing.style;
   if (style.format == OutputFormat::kJson || style.format == OutputFormat::kYaml) {
     return comparison_document(measurer, comparison, listing);
   }
-  if (style.format == OutputFormat::kCsv) return comparison_csv(measurer, comparison, style);
+  if (style.format == OutputFormat::kCsv)
+    return comparison_csv(measurer.measures(), comparison, style);
 
   const std::vector<ComparedConfiguration>& all = comparison.configurations;
   std::string text;

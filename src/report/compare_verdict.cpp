@@ -2,7 +2,11 @@
 // The headline of a comparison, which claims only what a placement at one moment can show.
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <array>
 #include <cstdlib>
+#include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -36,6 +40,34 @@ std::string protected_nodes_text(const Measurer& measurer, const SimulationRun& 
                      listed_names({annotations.begin(), annotations.end()}));
 }
 
+// The most workloads that have all their pods on one node.
+std::int64_t most_on_one_node(const Scene& scene, const SimulationRun& run) {
+  std::map<std::array<std::string_view, 3>, std::optional<schedule::NodeId>> hosts;
+  for (std::size_t i = 0; i < run.nodes.size(); ++i) {
+    const SnapshotPod& pod = *scene.pods()[i].source;
+    if (run.nodes[i] == schedule::kNoNode || belongs_to_node(pod)) continue;
+    const std::string_view kind = pod.controller ? pod.controller->kind : pod.workload_kind;
+    const std::string_view name = pod.controller ? pod.controller->name : pod.name;
+    auto& host = hosts.try_emplace({pod.namespace_name, kind, name}, run.nodes[i]).first->second;
+    if (host != run.nodes[i]) host.reset();
+  }
+  std::vector<std::int64_t> workloads(scene.node_count());
+  for (const auto& [workload, host] : hosts) {
+    if (host) ++workloads[*host];
+  }
+  return *std::max_element(workloads.begin(), workloads.end());
+}
+
+// The cost of packing; "" if it is not higher than with the first configuration.
+std::string exposure_text(const Scene& scene, const ComparedConfiguration& first,
+                          const ComparedConfiguration& other) {
+  const std::int64_t before = most_on_one_node(scene, first.first);
+  const std::int64_t after = most_on_one_node(scene, other.first);
+  if (after <= before) return "";
+  return fmt::format(" The loss of one node takes all replicas of up to {}; with {}, of {}.",
+                     counted(after, "workload"), first.name, before);
+}
+
 std::string comparison_verdict(const Measurer& measurer, const ComparedConfiguration& first,
                                const ComparedConfiguration& other) {
   const auto more = [&](std::string_view name) -> std::int64_t {
@@ -67,6 +99,7 @@ std::string comparison_verdict(const Measurer& measurer, const ComparedConfigura
   if (price == 0 && more("nodesUsed") >= 0) return text;
   if (lost > 0 || waiting > 0) return text + " That is no saving.";
   if (price < 0) text += " Its nodes cost " + money_text(-price) + " less a month.";
+  text += exposure_text(measurer.scene(), first, other);
   text += protected_nodes_text(measurer, other.first);
   return other.drain_suffices ? text + " Draining alone frees the same nodes." : text;
 }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <algorithm>
 #include <map>
-#include <set>
 #include <string>
 #include <unordered_map>
 #include <utility>
@@ -297,7 +296,7 @@ std::vector<WaitGroup> wait_groups(const Timeline& timeline) {
   std::map<std::string_view, WaitGroup> by_message;
   for (const Wait& wait : timeline.waits) {
     WaitGroup& group = by_message[wait.message];
-    ++group.pods;
+    group.pods += static_cast<std::size_t>(wait.pods);
     const bool is_longer =
         group.longest == nullptr || wait.to - wait.from > group.longest->to - group.longest->from;
     if (is_longer) group.longest = &wait;
@@ -323,16 +322,16 @@ std::string headline(const Measurer& measurer, const Timeline& timeline,
                      " would be used within " + hpa::span_text(span) + ".";
   text = group_caveat(not_considered) + text + not_considered_text(not_considered);
   std::int64_t longest = 0;
-  std::set<std::size_t> waiting;
+  std::int64_t waiting = 0;
   for (const Wait& wait : timeline.waits) {
-    waiting.insert(wait.pod);
+    waiting += wait.pods;
     longest = std::max(longest, wait.to - wait.from);
   }
   if (timeline.waits.empty()) {
     text += " No pod would have to wait for a node.";
   } else {
-    text += " " + counted(static_cast<std::int64_t>(waiting.size()), "pod") +
-            " would wait for a node, for up to " + hpa::span_text(longest) + ".";
+    text += " " + counted(waiting, "pod") + " would wait for a node, for up to " +
+            hpa::span_text(longest) + ".";
   }
   if (timeline.preempted > 0) {
     text += " " + counted(static_cast<std::int64_t>(timeline.preempted), "pod") +
@@ -341,14 +340,14 @@ std::string headline(const Measurer& measurer, const Timeline& timeline,
   return text;
 }
 
-std::string waits_table(const Scene& scene, const Timeline& timeline, const OutputStyle& style) {
+std::string waits_table(const Timeline& timeline, const OutputStyle& style) {
   if (timeline.waits.empty()) return "";
   Table table({{"WAITS", true}, {"LONGEST", true}, {"FOR EXAMPLE"}, {"REASON"}});
   for (const WaitGroup& group : wait_groups(timeline)) {
     const Wait& longest = *group.longest;
     table.add({{std::to_string(group.pods), CellStyle::kBad},
                {hpa::span_text(longest.to - longest.from)},
-               {pod_title(*scene.pods()[longest.pod].source)},
+               {pod_title(*longest.pod)},
                {longest.message}});
   }
   return table.text(style);
@@ -385,11 +384,18 @@ std::string timeline_document(const Measurer& measurer, const Timeline& timeline
     document["steps"].push_back(std::move(item));
   }
   document["waits"] = Json::array();
+  constexpr std::int64_t kMostListed = 100'000;
+  std::int64_t pods = 0;
+  for (const Wait& wait : timeline.waits) pods += wait.pods;
   for (const Wait& wait : timeline.waits) {
-    document["waits"].push_back({{"pod", pod_title(*measurer.scene().pods()[wait.pod].source)},
-                                 {"from", time_text(wait.from)},
-                                 {"to", time_text(wait.to)},
-                                 {"reason", wait.message}});
+    Json item = {{"pod", pod_title(*wait.pod)},
+                 {"from", time_text(wait.from)},
+                 {"to", time_text(wait.to)},
+                 {"reason", wait.message}};
+    if (pods > kMostListed) item["pods"] = wait.pods;
+    for (std::int64_t i = 0; i < (pods > kMostListed ? 1 : wait.pods); ++i) {
+      document["waits"].push_back(item);
+    }
   }
   return document_text(document, listing.style.format);
 }
@@ -427,7 +433,7 @@ std::string timeline_report(const Measurer& measurer, const Timeline& timeline,
   std::string text =
       wrapped("", headline(measurer, timeline, column, listing.not_considered), style.width);
   text += "\n" + terminal_charts(timeline_charts(measurer, timeline), style, kChartRows);
-  const std::string waits = waits_table(measurer.scene(), timeline, style);
+  const std::string waits = waits_table(timeline, style);
   return text + (waits.empty() ? "" : "\n" + waits) + "\n" +
          measure_table(measurer.measures(), {column}, style);
 }

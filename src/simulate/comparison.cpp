@@ -173,8 +173,9 @@ Result<Condition> parse_condition(std::string_view text, const std::vector<Measu
   std::vector<std::string_view> known;
   for (const Measure& measure : measures) known.push_back(measure.name);
   const auto found = std::find(known.begin(), known.end(), name);
-  if (found == known.end() && name == "monthlyPrice") {
-    return error("monthlyPrice needs node prices: --price, --prices or --price-label");
+  if (found == known.end() && name.ends_with("Price") &&
+      std::count(known.begin(), known.end(), "monthlyPrice") == 0) {
+    return error(std::string(name) + " needs node prices: --price, --prices or --price-label");
   }
   if (found == known.end()) {
     const std::string_view near = nearest_name(name, known);

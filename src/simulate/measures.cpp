@@ -26,7 +26,10 @@ std::int64_t share(Int128 part, Int128 whole) {
 }  // namespace
 
 Measurer::Measurer(const Scene& scene, const Prices& prices)
-    : scene_(scene), has_prices_(!prices.empty()) {
+    : scene_(scene),
+      has_prices_(!prices.empty()),
+      total_cpu_(scene.mix().total(schedule::kMilliCpu)),
+      total_memory_(scene.mix().total(schedule::kMemory)) {
   for (const char* name :
        {"nodesUsed", "nodesEmpty", "podsPlaced", "podsWaiting", "podsLost", "podsMoved"}) {
     measures_.push_back({name, MeasureUnit::kCount});
@@ -134,11 +137,9 @@ std::array<std::int64_t, NodeFill::kBands> histogram(const std::vector<NodeFill>
   return counts;
 }
 
-std::vector<std::int64_t> Measurer::measure(const std::vector<NodeId>& nodes,
-                                            const std::vector<bool>& is_there) const {
+std::vector<std::int64_t> Measurer::measure(const std::vector<NodeId>& nodes) const {
   std::vector<std::int64_t> values(measures_.size());
   for (std::size_t i = 0; i < nodes.size(); ++i) {
-    if (!is_there.empty() && !is_there[i]) continue;
     const NodeId before = scene_.pods()[i].before;
     const bool placed = nodes[i] != kNoNode;
     if (!scene_.pods()[i].stays || !placed) ++values[place(placed ? "podsPlaced" : "podsWaiting")];
@@ -161,94 +162,90 @@ void Measurer::add_capacity(const std::vector<NodeId>& nodes,
                             std::vector<std::int64_t>& values) const {
   const schedule::Cluster& cluster = scene_.cluster();
   const std::vector<bool> in_use = used(nodes);
-  const auto count = std::count(in_use.begin(), in_use.end(), true);
-  values[place("nodesUsed")] = count;
-  values[place("nodesEmpty")] = static_cast<std::int64_t>(in_use.size()) - count;
-
-  Free free{requested(nodes), {}};
-  const std::size_t first = place("requested.cpu");
-  for (std::size_t i = 0; i < resources_.size(); ++i) {
-    Int128 requested = 0;
-    Int128 allocatable = 0;
-    for (NodeId node = 0; node < in_use.size(); ++node) {
-      const std::int64_t capacity = cluster.allocatable(node, resources_[i]);
-      if (in_use[node]) {
-        requested += free.amounts[i][node];
-        allocatable += capacity;
-      }
-      free.amounts[i][node] = std::max<std::int64_t>(0, capacity - free.amounts[i][node]);
-    }
-    values[first + i] = share(requested, allocatable);
-  }
-  for (NodeId node = 0; node < in_use.size(); ++node) {
-    const schedule::NodeResources& resources = cluster.resources(node);
-    free.pods.push_back(resources.allowed_pods - resources.pod_count);
-    if (has_prices_ && in_use[node]) values[place("monthlyPrice")] += prices_[node];
-  }
+  const std::vector<std::vector<std::int64_t>> amounts = requested(nodes);
+  std::vector<std::int64_t> pods(in_use.size());
   for (const NodeId node : nodes) {
-    if (node != kNoNode) --free.pods[node];
+    if (node != kNoNode) ++pods[node];
   }
-
-  const std::vector<std::int64_t> strandeds = stranded(free);
-  std::copy(strandeds.begin(), strandeds.end(),
-            values.begin() + static_cast<std::ptrdiff_t>(place("stranded.cpu")));
-  const std::int64_t cpu = largest_cpu(free);
-  const std::int64_t total = std::max<std::int64_t>(1, scene_.mix().total(schedule::kMilliCpu));
-  values[place("largestPod.cpu")] = cpu;
-  constexpr std::int64_t kMi = std::int64_t{1} << 20;
-  values[place("largestPod.memory")] =
-      schedule::saturated(Int128{cpu} * scene_.mix().total(schedule::kMemory) / total / kMi * kMi);
-}
-
-std::vector<std::int64_t> Measurer::stranded(const Free& free) const {
-  const schedule::Cluster& cluster = scene_.cluster();
-  const std::vector<PodKind>& kinds = scene_.mix().kinds();
-  std::vector<Int128> lost(resources_.size());
-  std::vector<Int128> all(resources_.size());
-  std::vector<std::int64_t> wanting(resources_.size());  // pods that may arrive and request some
-  std::vector<std::int64_t> fitting(resources_.size());  // and that fit
-  for (NodeId node = 0; node < free.pods.size(); ++node) {
-    std::fill(wanting.begin(), wanting.end(), 0);
-    std::fill(fitting.begin(), fitting.end(), 0);
-    for (std::size_t kind = 0; kind < kinds.size(); ++kind) {
-      if (!scene_.mix().allows(kind, node)) continue;
-      const std::vector<schedule::Amount>& requests = kinds[kind].requests;
-      bool fits = free.pods[node] > 0;
-      for (std::size_t i = 0; i < requests.size(); ++i) {
-        const std::size_t at = wanted_[kind][i];
-        if (at == resources_.size()) continue;  // a resource that is not measured
-        wanting[at] += kinds[kind].pods;
-        fits = fits && requests[i].amount <= free.amounts[at][node];
-      }
-      for (std::size_t i = 0; fits && i < requests.size(); ++i) {
-        if (wanted_[kind][i] < resources_.size()) fitting[wanted_[kind][i]] += kinds[kind].pods;
-      }
-    }
+  CapacitySums sums;
+  for (NodeId node = 0; node < in_use.size(); ++node) {
+    NodeLoad load{node, in_use[node], prices_[node], cluster.room(node).pods - pods[node]};
     for (std::size_t i = 0; i < resources_.size(); ++i) {
-      all[i] += cluster.allocatable(node, resources_[i]);
-      if (wanting[i] > 0) {
-        lost[i] += Int128{free.amounts[i][node]} * (wanting[i] - fitting[i]) / wanting[i];
-      }
+      load.allocatable.push_back(cluster.allocatable(node, resources_[i]));
+      load.requested.push_back(amounts[i][node]);
     }
+    sums.add(capacity_of(load), 1);
   }
-  std::vector<std::int64_t> shares;
-  for (std::size_t i = 0; i < lost.size(); ++i) shares.push_back(share(lost[i], all[i]));
-  return shares;
+  set_capacity(sums, values);
 }
 
-std::int64_t Measurer::largest_cpu(const Free& free) const {
-  const Int128 cpu = scene_.mix().total(schedule::kMilliCpu);
-  const Int128 memory = scene_.mix().total(schedule::kMemory);
-  std::int64_t largest = 0;
-  for (NodeId node = 0; node < free.pods.size(); ++node) {
-    if (free.pods[node] <= 0 || !scene_.mix().is_open(node)) continue;
-    std::int64_t fits = free.amounts[0][node];
-    if (memory > 0) {
-      fits = std::min(fits, schedule::saturated(free.amounts[1][node] * cpu / memory));
-    }
-    largest = std::max(largest, fits);
+void CapacitySums::add(const CapacitySums& other, int sign) {
+  nodes += other.nodes * sign;
+  used += other.used * sign;
+  price += other.price * sign;
+  largest_cpu = std::max(largest_cpu, other.largest_cpu);
+  resources.resize(std::max(resources.size(), other.resources.size()));
+  for (std::size_t i = 0; i < other.resources.size(); ++i) {
+    resources[i].allocatable += other.resources[i].allocatable * sign;
+    resources[i].used_allocatable += other.resources[i].used_allocatable * sign;
+    resources[i].used_requested += other.resources[i].used_requested * sign;
+    resources[i].stranded += other.resources[i].stranded * sign;
   }
-  return largest;
+}
+
+CapacitySums Measurer::capacity_of(const NodeLoad& node) const {
+  const std::size_t count = resources_.size();
+  std::vector<std::int64_t> free(count);
+  for (std::size_t i = 0; i < count; ++i) {
+    free[i] = std::max<std::int64_t>(0, node.allocatable[i] - node.requested[i]);
+  }
+  std::vector<std::int64_t> wanting(count);  // pods that may arrive and request some
+  std::vector<std::int64_t> fitting(count);  // and that fit
+  const std::vector<PodKind>& kinds = scene_.mix().kinds();
+  for (std::size_t kind = 0; kind < kinds.size(); ++kind) {
+    if (node.like != kNoNode && !scene_.mix().allows(kind, node.like)) continue;
+    const std::vector<schedule::Amount>& requests = kinds[kind].requests;
+    bool fits = node.free_pods > 0;
+    for (std::size_t i = 0; i < requests.size(); ++i) {
+      const std::size_t at = wanted_[kind][i];
+      if (at == count) continue;  // a resource that is not measured
+      wanting[at] += kinds[kind].pods;
+      fits = fits && requests[i].amount <= free[at];
+    }
+    for (std::size_t i = 0; fits && i < requests.size(); ++i) {
+      if (wanted_[kind][i] < count) fitting[wanted_[kind][i]] += kinds[kind].pods;
+    }
+  }
+  CapacitySums sums{1, node.used ? 1 : 0, node.used ? node.price : 0, {}, 0};
+  for (std::size_t i = 0; i < count; ++i) {
+    sums.resources.push_back(
+        {node.allocatable[i], node.used ? node.allocatable[i] : 0,
+         node.used ? node.requested[i] : 0,
+         wanting[i] > 0 ? Int128{free[i]} * (wanting[i] - fitting[i]) / wanting[i] : 0});
+  }
+  if (node.free_pods > 0 && (node.like == kNoNode || scene_.mix().is_open(node.like))) {
+    sums.largest_cpu = free[0];
+    if (total_memory_ > 0) {
+      sums.largest_cpu =
+          std::min(free[0], schedule::saturated(Int128{free[1]} * total_cpu_ / total_memory_));
+    }
+  }
+  return sums;
+}
+
+void Measurer::set_capacity(const CapacitySums& sums, std::vector<std::int64_t>& values) const {
+  values[place("nodesUsed")] = sums.used;
+  values[place("nodesEmpty")] = sums.nodes - sums.used;
+  if (has_prices_) values[place("monthlyPrice")] = schedule::saturated(sums.price);
+  for (std::size_t i = 0; i < sums.resources.size(); ++i) {
+    const CapacitySums::OfResource& each = sums.resources[i];
+    values[place("requested.cpu") + i] = share(each.used_requested, each.used_allocatable);
+    values[place("stranded.cpu") + i] = share(each.stranded, each.allocatable);
+  }
+  constexpr std::int64_t kMi = std::int64_t{1} << 20;
+  values[place("largestPod.cpu")] = sums.largest_cpu;
+  values[place("largestPod.memory")] = schedule::saturated(
+      Int128{sums.largest_cpu} * total_memory_ / std::max<std::int64_t>(1, total_cpu_) / kMi * kMi);
 }
 
 std::vector<NodeId> nodes_now(const Scene& scene) {

@@ -58,6 +58,34 @@ struct NodeFill {
 // How many nodes each band has.
 std::array<std::int64_t, NodeFill::kBands> histogram(const std::vector<NodeFill>& nodes);
 
+// One node with its pods. Amounts are by index in Measurer::resources().
+struct NodeLoad {
+  // The node of the scene that it is, or is a copy of; kNoNode: every pod may go there.
+  schedule::NodeId like = schedule::kNoNode;
+  bool used = false;
+  Money price = 0;  // a month
+  std::int64_t free_pods = 0;
+  std::vector<std::int64_t> allocatable{};
+  std::vector<std::int64_t> requested{};
+};
+
+// What nodes contribute to the measures of capacity.
+struct CapacitySums {
+  struct OfResource {
+    Int128 allocatable = 0;
+    Int128 used_allocatable = 0;  // of used nodes
+    Int128 used_requested = 0;
+    Int128 stranded = 0;
+  };
+  std::int64_t nodes = 0;
+  std::int64_t used = 0;
+  Int128 price = 0;  // of used nodes
+  std::vector<OfResource> resources;
+  std::int64_t largest_cpu = 0;  // a maximum: subtracting leaves it as it is
+
+  void add(const CapacitySums& other, int sign);
+};
+
 // Measures of a scene:
 //   nodesUsed     nodes that have pods which could be elsewhere, and those of the control plane
 //   nodesEmpty    all others: they could be drained, and nothing would need another place
@@ -80,10 +108,12 @@ class Measurer {
   // The index of a measure that all scenes have.
   std::size_t place(std::string_view name) const { return *find(name); }
 
-  // The values by measure if the pods are on these nodes. `is_there` says for each pod whether it
-  // exists; empty: all do. Thread-safe.
-  std::vector<std::int64_t> measure(const std::vector<schedule::NodeId>& nodes,
-                                    const std::vector<bool>& is_there = {}) const;
+  // The values by measure if the pods are on these nodes. Thread-safe.
+  std::vector<std::int64_t> measure(const std::vector<schedule::NodeId>& nodes) const;
+
+  // For clusters whose nodes change: one node's part, and the values that follow from all parts.
+  CapacitySums capacity_of(const NodeLoad& node) const;
+  void set_capacity(const CapacitySums& sums, std::vector<std::int64_t>& values) const;
 
   // The values of the cluster as it is, where empty nodes are paid for, too.
   std::vector<std::int64_t> measure_now() const;
@@ -100,14 +130,8 @@ class Measurer {
       const std::vector<schedule::NodeId>& nodes) const;
   // Whether each node is used: by node.
   std::vector<bool> used(const std::vector<schedule::NodeId>& nodes) const;
-  struct Free {
-    std::vector<std::vector<std::int64_t>> amounts;  // by place in resources(), then by node
-    std::vector<std::int64_t> pods;                  // by node
-  };
   void add_capacity(const std::vector<schedule::NodeId>& nodes,
                     std::vector<std::int64_t>& values) const;
-  std::vector<std::int64_t> stranded(const Free& free) const;  // by place in resources()
-  std::int64_t largest_cpu(const Free& free) const;
 
   const Scene& scene_;
   std::vector<Measure> measures_;
@@ -115,6 +139,8 @@ class Measurer {
   std::vector<std::vector<std::size_t>> wanted_;  // of each kind's requests: place in resources()
   std::vector<Money> prices_;                     // a month, by node
   bool has_prices_ = false;
+  std::int64_t total_cpu_ = 0;  // of the mix of pods
+  std::int64_t total_memory_ = 0;
 };
 
 // Where the scene's pods are now.

@@ -25,14 +25,6 @@ std::vector<const SnapshotPod*> all_pods(const Snapshot& snapshot) {
   return pods;
 }
 
-bool is_from(const SnapshotPod& pod, const std::vector<std::string>& inputs) {
-  return std::any_of(inputs.begin(), inputs.end(), [&](const std::string& input) {
-    const std::string_view file = pod.place.file;
-    return file == input || (file.starts_with(input) && file.size() > input.size() &&
-                             (input.ends_with('/') || file[input.size()] == '/'));
-  });
-}
-
 // Whether the pod waits for a node, or is a template from one of the given manifests.
 bool is_asked(const SnapshotPod& pod, bool is_new) {
   return pod.state == PodState::kPending ? !pod.terminating
@@ -43,7 +35,7 @@ bool is_asked(const SnapshotPod& pod, bool is_new) {
 std::int32_t highest_priority(const Snapshot& snapshot, const SceneOptions& options) {
   std::int32_t highest = std::numeric_limits<std::int32_t>::min();
   for (const SnapshotPod& pod : snapshot.pods) {
-    const bool is_placed = is_asked(pod, is_from(pod, options.manifests)) ||
+    const bool is_placed = is_asked(pod, is_from_manifests(pod, options.manifests)) ||
                            (options.from_empty && pod.state == PodState::kBound);
     if (is_placed && !pod.never_preempts) highest = std::max(highest, pod.priority);
   }
@@ -52,10 +44,42 @@ std::int32_t highest_priority(const Snapshot& snapshot, const SceneOptions& opti
 
 }  // namespace
 
+bool is_from_manifests(const SnapshotPod& pod, const std::vector<std::string>& manifests) {
+  return std::any_of(manifests.begin(), manifests.end(), [&](const std::string& input) {
+    const std::string_view file = pod.place.file;
+    return file == input || (file.starts_with(input) && file.size() > input.size() &&
+                             (input.ends_with('/') || file[input.size()] == '/'));
+  });
+}
+
+bool replaces_pods(const SnapshotPod& manifest, const SceneOptions& options) {
+  const std::string& kind = manifest.workload_kind;
+  return (kind == "Deployment" || kind == "StatefulSet" || kind == "DaemonSet") &&
+         !options.replicas && is_from_manifests(manifest, options.manifests);
+}
+
+std::unordered_set<const SnapshotPod*> replaced_pods(const Snapshot& snapshot,
+                                                     const SceneOptions& options) {
+  std::unordered_multimap<std::string_view, std::string> workloads;  // by namespace
+  for (const SnapshotPod& pod : snapshot.pods) {
+    if (!replaces_pods(pod, options)) continue;
+    workloads.emplace(pod.namespace_name,
+                      pod.namespace_name + "/" + pod.workload_kind + "/" + pod.name);
+  }
+  std::unordered_set<const SnapshotPod*> replaced;
+  for (const SnapshotPod& pod : snapshot.pods) {
+    if (pod.state != PodState::kBound && pod.state != PodState::kPending) continue;
+    for (auto [each, end] = workloads.equal_range(pod.namespace_name); each != end; ++each) {
+      if (is_of_workload(pod, each->second)) replaced.insert(&pod);
+    }
+  }
+  return replaced;
+}
+
 std::int64_t count_pods(const Snapshot& snapshot, const SceneOptions& options) {
   Int128 count = 0;
   for (const SnapshotPod& pod : snapshot.pods) {
-    const bool is_new = is_from(pod, options.manifests);
+    const bool is_new = is_from_manifests(pod, options.manifests);
     if (is_new && is_daemon(pod)) {
       count += snapshot.nodes.size();
     } else if (is_new || pod.state != PodState::kTemplate) {
@@ -83,12 +107,18 @@ Scene::Scene(const Snapshot& snapshot, const SceneOptions& options)
   const auto bound = static_cast<schedule::PodId>(cluster.pods().size());
   const std::int32_t highest = options.preemption ? highest_priority(snapshot, options)
                                                   : std::numeric_limits<std::int32_t>::min();
+  std::unordered_set<const SnapshotPod*> replaced;
+  if (options.from_empty && !options.manifests.empty()) replaced = replaced_pods(snapshot, options);
   for (schedule::PodId id = 0; id < bound; ++id) {
     const SnapshotPod& pod = cluster_.pod(id);
     const schedule::NodeId node = cluster.pods()[id].node;
     if (node == schedule::kNoNode) continue;
+    if (replaced.contains(&pod)) {
+      cluster.remove_pod(id);
+      continue;
+    }
     if (!options.from_empty || belongs_to_node(pod)) {
-      if (pod.priority < highest || options.trace != nullptr) {
+      if (pod.priority < highest) {
         cluster.remove_pod(id);
         add_running(pod, node, /*stays=*/true);
       } else if (!belongs_to_node(pod)) {
@@ -100,10 +130,10 @@ Scene::Scene(const Snapshot& snapshot, const SceneOptions& options)
     if (!pod.terminating) add_running(pod, node, /*stays=*/false);
   }
   for (const SnapshotPod& pod : snapshot.pods) {
-    const bool is_new = is_from(pod, options.manifests);
+    const bool is_new = is_from_manifests(pod, options.manifests);
     const std::int64_t copies = is_new ? options.replicas.value_or(pod.replicas) : 1;
     if (pod.state == PodState::kPending) cluster.end_nomination(pod);
-    if (!is_asked(pod, is_new)) continue;
+    if (!is_asked(pod, is_new) || replaced.contains(&pod)) continue;
     if (is_daemon(pod)) {
       add_daemons(pod);
     } else if (pod.node_name.empty()) {
@@ -112,7 +142,6 @@ Scene::Scene(const Snapshot& snapshot, const SceneOptions& options)
       add({&pod, &asked_.emplace_back(waiting_pod(pod))}, copies);
     }
   }
-  if (options.trace != nullptr) add_traced(*options.trace);
   // Pods that have not started come last.
   const auto started = [](const ScenePod& pod) {
     return pod.source->start_time == 0 ? std::numeric_limits<std::int64_t>::max()
@@ -120,40 +149,6 @@ Scene::Scene(const Snapshot& snapshot, const SceneOptions& options)
   };
   std::stable_sort(pods_.begin(), pods_.end(),
                    [&](const ScenePod& a, const ScenePod& b) { return started(a) < started(b); });
-}
-
-// Assigns pods to the workloads of the trace, and adds as many pods to each as it will have at
-// most.
-void Scene::add_traced(const Trace& trace) {
-  std::vector<std::int64_t> most(trace.workloads.size());
-  for (const ScaleChange& change : trace.changes) {
-    most[change.workload] = std::max(most[change.workload], change.replicas);
-  }
-  for (std::size_t workload = 0; workload < most.size(); ++workload) {
-    const std::string& name = trace.workloads[workload];
-    std::int64_t there = 0;
-    for (ScenePod& pod : pods_) {
-      if (!is_of_workload(*pod.source, name)) continue;
-      pod.workload = workload;
-      // Pods of a manifest are created when the trace says so.
-      if (pod.source->state == PodState::kTemplate) pod.comes_later = true;
-      ++there;
-    }
-    const auto model =
-        std::find_if(snapshot().pods.begin(), snapshot().pods.end(),
-                     [&](const SnapshotPod& pod) { return is_of_workload(pod, name); });
-    if (model == snapshot().pods.end() || most[workload] <= there) continue;
-    const std::size_t first = pods_.size();
-    schedule::Pod& asked = asked_.emplace_back(waiting_pod(*model));
-    asked.nominated_node_name.clear();
-    asked.start_time = 0;
-    asked.terminating = asked.preempted = false;
-    add({&*model, &asked}, most[workload] - there);
-    for (std::size_t i = first; i < pods_.size(); ++i) {
-      pods_[i].comes_later = true;
-      pods_[i].workload = workload;
-    }
-  }
 }
 
 // One for each node that may have it, and for no other.

@@ -6,10 +6,10 @@
 #include <deque>
 #include <optional>
 #include <string>
+#include <unordered_set>
 #include <vector>
 
 #include "explain/snapshot_cluster.hpp"
-#include "simulate/trace.hpp"
 
 namespace tightfit {
 
@@ -58,9 +58,18 @@ struct SceneOptions {
   std::optional<std::int64_t> replicas;  // for each of them; otherwise as in the workload
   // Running pods can be preempted. Otherwise they always stay.
   bool preemption = false;
-  // Workloads that are scaled over time. Then all running pods may be removed.
-  const Trace* trace = nullptr;
 };
+
+// Whether the pod or template was read from one of these files and folders.
+bool is_from_manifests(const SnapshotPod& pod, const std::vector<std::string>& manifests);
+
+// Whether this is the manifest of a workload that would replace its running pods, if it has any.
+// With a number of replicas, copies are added to them instead.
+bool replaces_pods(const SnapshotPod& manifest, const SceneOptions& options);
+
+// The running and Pending pods that manifests replace.
+std::unordered_set<const SnapshotPod*> replaced_pods(const Snapshot& snapshot,
+                                                     const SceneOptions& options);
 
 // A pod to be placed, or one that may be preempted.
 struct ScenePod {
@@ -69,17 +78,13 @@ struct ScenePod {
   schedule::NodeId before = schedule::kNoNode;  // where it runs now
   std::uint32_t load = 0;                       // what it uses of a node, by number in PodFacts
   bool stays = false;                           // on its node, unless it is preempted
-  bool comes_later = false;                     // created only when the trace says so
-  std::size_t workload = kNoWorkload;           // of the trace
-
-  static constexpr std::size_t kNoWorkload = SIZE_MAX;
 };
 
 // The cluster with the pods that stay where they are, and the pods to be placed, sorted by their
 // start time. Refers to the snapshot. Many threads can read it.
 //
 // Pods of DaemonSets and static pods belong to their nodes: they are never placed again, but can be
-// preempted. With from_empty, pods that are being deleted are left out.
+// preempted. With from_empty, pods that are being deleted or replaced are left out.
 class Scene {
  public:
   Scene(const Snapshot& snapshot, const SceneOptions& options);
@@ -102,7 +107,6 @@ class Scene {
   void add_running(const SnapshotPod& pod, schedule::NodeId node, bool stays);
   void add(ScenePod pod, std::int64_t copies);
   void add_daemons(const SnapshotPod& pod);
-  void add_traced(const Trace& trace);
 
   SnapshotCluster cluster_;
   PodMix mix_;

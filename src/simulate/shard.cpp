@@ -117,7 +117,7 @@ std::size_t object_end(std::string_view json, std::size_t begin) {
 // Adds the part that goes from `begin` to the end of the text.
 Status add_part(std::string_view text, std::size_t begin, const std::string& key,
                 const Measurer& measurer, const std::vector<Configuration>& configurations,
-                KnownRuns& known) {
+                const ScenarioKey& scenario, KnownRuns& known) {
   const Document document = read_json(text.substr(begin), {text.size(), text.size()});
   const auto fail = [&](std::size_t offset, std::string message) {
     const TextPosition position = TextLines(text).position(begin + offset);
@@ -137,10 +137,12 @@ Status add_part(std::string_view text, std::size_t begin, const std::string& key
   }
   const std::size_t kept = measurer.place("requested.memory") + 1;
   const bool has_other_mix = comparison->text != key;
-  if (key_without_mix(comparison->text, kept) != key_without_mix(key, kept)) {
+  const std::size_t count = scenario.text.empty() ? measurer.measures().size() : scenario.values;
+  if (key_without_mix(comparison->text, kept) != key_without_mix(key, kept) ||
+      (has_other_mix && !scenario.text.empty())) {
     return fail(comparison->offset,
                 "belongs to another comparison, with other configurations, pods, nodes, prices, "
-                "--semantics or --orders");
+                "flags of a forecast, --semantics or --orders");
   }
   for (const Value* run : runs->items) {
     const Value* const place = run->find("configuration");
@@ -151,7 +153,7 @@ Status add_part(std::string_view text, std::size_t begin, const std::string& key
              static_cast<std::size_t>(number->integer) < limit;
     };
     if (!is_below(place, known.size()) || !is_below(order, known.front().size()) ||
-        (!has_other_mix && values.size() != measurer.measures().size())) {
+        (!has_other_mix && values.size() != count)) {
       return fail(run->offset, "expected a run of the comparison, got " + describe(*run));
     }
     if (has_other_mix) {
@@ -179,11 +181,11 @@ std::optional<Shard> parse_shard(std::string_view text) {
 }
 
 std::string shard_text(const Measurer& measurer, const std::vector<Configuration>& configurations,
-                       const Comparison& comparison) {
+                       const Comparison& comparison, const ScenarioKey& scenario) {
   const std::size_t orders = comparison.configurations.front().runs.size();
   std::string text = R"({"apiVersion": ")" + std::string(kShardVersion) + R"(", "kind": ")";
   text.append(kKind).append("\",\n \"comparison\": ");
-  append_json_string(text, comparison_key(measurer, configurations, orders));
+  append_json_string(text, comparison_key(measurer, configurations, orders) + scenario.text);
   text += ",\n \"runs\": [";
   const char* separator = "\n";
   for (std::size_t place = 0; place < configurations.size(); ++place) {
@@ -201,10 +203,10 @@ std::string shard_text(const Measurer& measurer, const std::vector<Configuration
 
 Status add_shard(std::string_view text, const Measurer& measurer,
                  const std::vector<Configuration>& configurations, std::size_t orders,
-                 KnownRuns& known) {
+                 KnownRuns& known, const ScenarioKey& scenario) {
   known.resize(configurations.size());
   for (auto& by_order : known) by_order.resize(orders);
-  const std::string key = comparison_key(measurer, configurations, orders);
+  const std::string key = comparison_key(measurer, configurations, orders) + scenario.text;
   const std::string json = without_log(text);
   std::size_t begin = json.find_first_not_of(kJsonBlanks);
   if (begin == json.npos) {
@@ -215,7 +217,7 @@ Status add_shard(std::string_view text, const Measurer& measurer,
   while (begin != json.npos) {
     const std::size_t end = object_end(json, begin);
     Status status = add_part(std::string_view(json).substr(0, end), begin, key, measurer,
-                             configurations, known);
+                             configurations, scenario, known);
     if (!status.ok()) return status;
     begin = json.find_first_not_of(kJsonBlanks, end);
   }

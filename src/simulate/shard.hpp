@@ -15,15 +15,21 @@ namespace tightfit {
 // "3/64": the fourth of 64 shards.
 std::optional<Shard> parse_shard(std::string_view text);
 
+// What sets the runs of a forecast apart from those of other comparisons; empty for a placement.
+struct ScenarioKey {
+  std::string text{};
+  std::size_t values = 0;  // of a run
+};
+
 // The finished runs of a comparison, with a text that identifies the comparison.
 std::string shard_text(const Measurer& measurer, const std::vector<Configuration>& configurations,
-                       const Comparison& comparison);
+                       const Comparison& comparison, const ScenarioKey& scenario = {});
 
 // Adds the runs of such a text to the known ones. The text may be the log of one or more pods.
 // Returns an error, in one line with its position, if the text is invalid or belongs to another
 // comparison.
 Status add_shard(std::string_view text, const Measurer& measurer,
                  const std::vector<Configuration>& configurations, std::size_t orders,
-                 KnownRuns& known);
+                 KnownRuns& known, const ScenarioKey& scenario = {});
 
 }  // namespace tightfit

@@ -5,6 +5,7 @@
 #include <array>
 #include <cmath>
 #include <optional>
+#include <unordered_map>
 #include <utility>
 
 #include "base/text.hpp"
@@ -13,7 +14,6 @@
 #include "document/scalar_parsers.hpp"
 #include "document/table_text.hpp"
 #include "document/time_column.hpp"
-#include "explain/find_pods.hpp"
 
 namespace tightfit {
 namespace {
@@ -88,6 +88,10 @@ class Reader {
       if (table.broken()) return refuse(*table.broken(), "a quoted cell does not end");
       if (row.empty()) return;
       if (row.front().text.starts_with('#')) continue;
+      if (trace_.changes.size() == kMostTraceRows) {
+        return refuse(row.front(), "a trace may have at most " + std::to_string(kMostTraceRows) +
+                                       " rows; leave out those that change nothing");
+      }
       if (times) {
         read_row(table, *times, row, columns);
         continue;
@@ -190,15 +194,15 @@ class Reader {
       return refuse(line,
                     "replicas: must be a whole number from 0 to " + std::to_string(kMostReplicas));
     }
-    const auto known = std::find(trace_.workloads.begin(), trace_.workloads.end(), workload);
-    const auto place = static_cast<std::size_t>(known - trace_.workloads.begin());
-    if (known == trace_.workloads.end()) trace_.workloads.push_back(workload);
-    trace_.changes.push_back({time, place, replicas});
+    const auto [known, is_new] = places_.try_emplace(workload, trace_.workloads.size());
+    if (is_new) trace_.workloads.push_back(workload);
+    trace_.changes.push_back({time, known->second, replicas});
   }
 
   const std::string& file_;
   Trace& trace_;
-  std::size_t width_ = 0;  // of a table's heading
+  std::size_t width_ = 0;                                // of a table's heading
+  std::unordered_map<std::string, std::size_t> places_;  // in Trace::workloads
   std::vector<Finding> findings_;
 };
 
@@ -215,16 +219,6 @@ std::vector<Finding> read_trace(std::string_view text, const std::string& file, 
     reader.read_table(text, time_format);
   }
   return reader.finish();
-}
-
-std::string missing_workload(const Snapshot& snapshot, const Trace& trace) {
-  for (const std::string& workload : trace.workloads) {
-    if (std::none_of(snapshot.pods.begin(), snapshot.pods.end(),
-                     [&](const SnapshotPod& pod) { return is_of_workload(pod, workload); })) {
-      return workload;
-    }
-  }
-  return "";
 }
 
 }  // namespace tightfit

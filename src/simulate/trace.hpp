@@ -11,6 +11,12 @@
 
 namespace tightfit {
 
+// A month of 5,000 nodes stays below these, even if all of its 150,000 pods are replaced each day.
+inline constexpr std::size_t kMostTraceRows = 5'000'000;
+inline constexpr std::size_t kMostTraceSteps = 500'000;     // different times
+inline constexpr std::int64_t kMostPodEvents = 20'000'000;  // creations and deletions
+inline constexpr std::int64_t kMostLivePods = 5'000'000;
+
 struct ScaleChange {
   std::int64_t time = 0;     // ms since 1970
   std::size_t workload = 0;  // in Trace::workloads
@@ -27,8 +33,5 @@ struct Trace {
 // takes it.
 std::vector<Finding> read_trace(std::string_view text, const std::string& file, Trace& trace,
                                 std::string_view time_format = {});
-
-// The first workload without a pod or a template in the snapshot; "" if there is none.
-std::string missing_workload(const Snapshot& snapshot, const Trace& trace);
 
 }  // namespace tightfit

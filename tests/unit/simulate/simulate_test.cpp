@@ -4,8 +4,9 @@
 #include "base/time.hpp"
 #include "config/scheduler_config.hpp"
 #include "simulate/comparison.hpp"
+#include "simulate/forecast/timeline.hpp"
+#include "simulate/loop/input_workloads.hpp"
 #include "simulate/price_table.hpp"
-#include "simulate/timeline.hpp"
 #include "support/snapshot_text.hpp"
 
 namespace tightfit {
@@ -157,13 +158,13 @@ TEST(Timeline, DeletesWhatAReplicaSetWould) {
   Trace trace;
   const std::string table = "\xEF\xBB\xBFtime,workload,replicas\n0,default/web,2\n";
   ASSERT_EQ(testing::lines(read_trace(table, "trace.csv", trace)), "");
-  SceneOptions options;
-  options.trace = &trace;
-  const Scene scene(snapshot, options);
+  const Scene scene(snapshot, {});
+  const loop::LoadedCluster cluster(scene, {}, {}, kDefaultSemantics);
   const Measurer measurer(scene, {});
   Configuration configuration;
   configuration.profiles = {load_scheduler_config("").profiles.front()};
-  const Timeline timeline = run_timeline(measurer, configuration, trace);
+  const Timeline timeline =
+      run_timeline(measurer, cluster, configuration, match_trace(cluster, trace).value());
   EXPECT_EQ(timeline.steps.back().values[measurer.place("nodesUsed")], 1);
 }
 

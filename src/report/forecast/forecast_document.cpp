@@ -1,0 +1,177 @@
+// SPDX-License-Identifier: Apache-2.0
+#include <utility>
+
+#include "base/time.hpp"
+#include "core/policy.hpp"
+#include "report/explain_words.hpp"
+#include "report/forecast/forecast_parts.hpp"
+#include "simulate/loop/live_measures.hpp"
+
+namespace tightfit {
+namespace {
+
+Json text_or_null(const std::string& text) { return text.empty() ? Json() : Json(text); }
+
+Json update_json(const ForecastView& view, std::size_t configuration, std::size_t update) {
+  const Forecaster& forecaster = view.forecaster;
+  const ComparedConfiguration& compared = view.compared(configuration);
+  const auto lowest = [&](UpdateValue which) {
+    return compared.lowest(forecaster.place(update, which));
+  };
+  const auto highest = [&](UpdateValue which) {
+    return compared.highest(forecaster.place(update, which));
+  };
+  const loop::WorkloadIndex index = forecaster.updates()[update].manifest.workload;
+  const Stall& stall = view.details(configuration).stalls[update];
+  std::string settings = view.forecast.configurations[configuration].settings[update];
+  if (settings.ends_with(',')) settings.pop_back();
+  Json json;
+  json["workload"] = forecaster.cluster().state.workload(index).facts->title;
+  json["verdict"] = update_verdict(view, configuration, update);
+  json["stalledRuns"] = stalled_runs(view, configuration, update);
+  json["pods"] = highest(UpdateValue::kWanted);
+  json["updated"] = lowest(UpdateValue::kUpdated);
+  json["leastAvailable"] = lowest(UpdateValue::kLeastAvailable);
+  json["peakPods"] = highest(UpdateValue::kPeakPods);
+  json["peakExtra"]["cpu"] = amount_json(kCpu, highest(UpdateValue::kExtraMilliCpu));
+  json["peakExtra"]["memory"] = amount_json(kMemory, highest(UpdateValue::kExtraMemory));
+  json["cause"] = text_or_null(stall.cause);
+  json["settings"] = text_or_null(settings);
+  json["remedy"] = text_or_null(stall.remedy);
+  return json;
+}
+
+Json loss_json(const LossResult& loss) {
+  Json json;
+  json["nodes"] = loss.nodes;
+  json["zone"] = text_or_null(loss.zone);
+  Json& workloads = json["workloads"] = Json::array();
+  for (const HitWorkload& hit : loss.workloads) {
+    Json& item = workloads.emplace_back();
+    item["workload"] = hit.title;
+    item["running"] = hit.before;
+    item["survivors"] = hit.survivors;
+    item["inTheEnd"] = hit.after;
+  }
+  return json;
+}
+
+Json outcome_json(const ForecastView& view, std::size_t configuration) {
+  const Forecaster& forecaster = view.forecaster;
+  const ConfigurationForecast& result = view.forecast.configurations[configuration];
+  const ForecastMeasures numbers = forecast_measures(view, true);
+  const MeasureColumn& column = numbers.columns[configuration + 1];
+  Json json;
+  json["median"] = measures_json(numbers.measures, column.values);
+  json["lowest"] = measures_json(numbers.measures, column.lowest);
+  json["highest"] = measures_json(numbers.measures, column.highest);
+  json["shownRun"] = result.shown;
+  json["updates"] = Json::array();
+  for (std::size_t update = 0; update < forecaster.updates().size(); ++update) {
+    json["updates"].push_back(update_json(view, configuration, update));
+  }
+  json["addedNodes"] = Json::array();
+  for (const auto& [shape, nodes] : result.additions) {
+    Json& item = json["addedNodes"].emplace_back();
+    item["group"] = shape->group;
+    item["zone"] = text_or_null(shape->zone);
+    item["nodes"] = nodes;
+  }
+  const bool has_loss = forecaster.scenario().loss.kind != NodeLoss::Kind::kNone;
+  json["loss"] = has_loss ? loss_json(result.details.loss) : Json();
+  json["waiting"] = Json::array();
+  for (const WaitingPods& each : result.details.waiting) {
+    Json& item = json["waiting"].emplace_back();
+    item["pods"] = each.pods;
+    item["example"] = each.example;
+    item["reason"] = each.message;
+  }
+  json["samples"] = Json::array();
+  for (const Sample& sample : result.details.samples) {
+    Json& item = json["samples"].emplace_back();
+    item["nodes"] = sample.nodes;
+    item["podsWaiting"] = sample.waiting;
+    if (forecaster.find("monthlyPrice")) {
+      item["monthlyPrice"] = money_text(schedule::saturated(Int128{sample.price} * kHoursAMonth));
+    }
+  }
+  return json;
+}
+
+void add_outcome(Json& json, const ForecastView& view, std::size_t configuration) {
+  const RunDetails& details = view.details(configuration);
+  json["fill"] = fill_json(details.fill);
+  json["ties"]["pods"] = details.ties.pods;
+  json["ties"]["median"] = details.ties.median;
+  json["ties"]["most"] = details.ties.most;
+  json["outcome"] = outcome_json(view, configuration);
+}
+
+void add_pod_lists(Json& json, const RunDetails& details) {
+  json["pods"] = Json::array();
+  for (const PodOutcome& pod : details.pods) {
+    Json& item = json["pods"].emplace_back();
+    item["pod"] = pod.in_input ? pod_title(*pod.source) : pod.workload;
+    item["nodeNow"] = text_or_null(pod.node_now);
+    item["node"] = text_or_null(pod.node);
+    item["reason"] = pod.node.empty() ? Json(details.waiting[pod.reason].message) : Json();
+  }
+  json["preempted"] = Json::array();
+  for (const PreemptionOutcome& each : details.preempted) {
+    Json& item = json["preempted"].emplace_back();
+    item["pod"] = pod_title(*each.pod);
+    item["node"] = each.node;
+    item["by"] = pod_title(*each.by);
+  }
+}
+
+Json forecast_json(const ForecastView& view) {
+  const std::int64_t taken = view.forecaster.cluster().taken;
+  Json json;
+  json["summary"] = Json::array();
+  for (const ForecastSentence& each : forecast_summary(view)) json["summary"].push_back(each.text);
+  json["assumptions"] = forecast_assumptions(view);
+  json["runs"] = view.compared(0).runs.size();
+  json["inputTime"] = taken > 0 ? Json(time_text(taken * 1000)) : Json();
+  json["currency"] = text_or_null(view.listing.currency);
+  return json;
+}
+
+}  // namespace
+
+std::string forecast_document(const ForecastView& view) {
+  const Forecaster& forecaster = view.forecaster;
+  const std::vector<Measure>& measures = forecaster.measures();
+  const ForecastListing& listing = view.listing;
+  const loop::ClusterState& state = forecaster.cluster().state;
+  Json document = make_document(listing.compares ? "Comparison" : "Simulation");
+  const std::string caveat = forecast_caveat(forecaster);
+  document["caveat"] = caveat.empty() ? "A forecast: see its range and its assumptions." : caveat;
+  document["semantics"] = semantics_name(listing.semantics);
+  if (!listing.compares) document["configuration"] = text_or_null(view.compared(0).name);
+  document["notConsidered"] = listing.not_considered;
+  document["forecast"] = forecast_json(view);
+  document["nodes"] = state.nodes().size();
+  document["now"] = measures_json(measures, view.forecast.comparison.now);
+  document["fillNow"] = fill_json(loop::live_fill(state));
+  if (!listing.compares) {
+    const std::size_t shown = view.forecast.configurations.front().shown;
+    document["then"] = measures_json(measures, view.compared(0).runs[shown]);
+    add_outcome(document, view, 0);
+    add_pod_lists(document, view.details(0));
+    return document_text(document, listing.style.format);
+  }
+  document["pods"] = state.pods().size();
+  document["configurations"] = Json::array();
+  for (std::size_t i = 0; i < view.count(); ++i) {
+    Json& item = document["configurations"].emplace_back();
+    item["name"] = view.compared(i).name;
+    item["runs"] = Json::array();
+    for (const auto& run : view.compared(i).runs)
+      item["runs"].push_back(measures_json(measures, run));
+    add_outcome(item, view, i);
+  }
+  return document_text(document, listing.style.format);
+}
+
+}  // namespace tightfit

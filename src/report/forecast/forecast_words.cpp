@@ -1,0 +1,486 @@
+// SPDX-License-Identifier: Apache-2.0
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <optional>
+
+#include "base/text.hpp"
+#include "hpa/autoscaler_model.hpp"
+#include "report/explain_words.hpp"
+#include "report/forecast/forecast_parts.hpp"
+#include "simulate/forecast/node_addition.hpp"
+
+namespace tightfit {
+namespace {
+
+struct Range {
+  std::int64_t lowest = 0;
+  std::int64_t highest = 0;
+
+  std::string text() const {
+    return lowest == highest ? std::to_string(lowest) : fmt::format("{} to {}", lowest, highest);
+  }
+  // "1 pod", "0 to 3 pods".
+  std::string of(const std::string& one) const {
+    return lowest == highest ? counted(lowest, one) : fmt::format("{} {}s", text(), one);
+  }
+  // The form of a verb that goes with of().
+  const char* verb(const char* one, const char* many) const {
+    return lowest == 1 && highest == 1 ? one : many;
+  }
+  std::string money(const std::string& currency) const {
+    const std::string least = money_text(lowest);
+    const std::string most = money_text(highest);
+    return (least == most ? least : least + " to " + most) + (currency.empty() ? "" : " ") +
+           currency;
+  }
+};
+
+// What happens with one configuration.
+class Story {
+ public:
+  Story(const ForecastView& view, std::size_t configuration)
+      : view_(view),
+        forecaster_(view.forecaster),
+        scenario_(forecaster_.scenario()),
+        configuration_(configuration),
+        details_(view.details(configuration)) {}
+
+  const std::string& name() const { return view_.compared(configuration_).name; }
+  // Zeros for a measure that the scenario lacks.
+  Range range(std::string_view measure) const {
+    const auto place = forecaster_.find(measure);
+    return place ? range(*place) : Range();
+  }
+
+  std::vector<ForecastSentence> tell() {
+    if (scenario_.finds_additions) tell_additions();
+    tell_updates();
+    if (scenario_.restarts.rounds > 0) tell_restarts();
+    if (scenario_.loss.kind != NodeLoss::Kind::kNone) tell_loss();
+    if (scenario_.period) tell_period();
+    tell_pods();
+    return std::move(sentences_);
+  }
+
+ private:
+  Range range(std::size_t place) const {
+    const ComparedConfiguration& compared = view_.compared(configuration_);
+    return {compared.lowest(place), compared.highest(place)};
+  }
+  std::int64_t now(std::string_view measure) const {
+    return view_.forecast.comparison.now[*forecaster_.find(measure)];
+  }
+  void say(std::string text, bool is_risk = false) {
+    sentences_.push_back({std::move(text), is_risk});
+  }
+
+  // "3 nodes (2 of m5/a, 1 of m5/b) for 420.00 a month".
+  std::string additions_text() const {
+    std::vector<std::string> parts;
+    for (const auto& [shape, nodes] : view_.forecast.configurations[configuration_].additions) {
+      parts.push_back(fmt::format("{}={}", loop::shape_name(*shape), nodes));
+    }
+    std::string text =
+        fmt::format("{} ({})", range("nodesAdded").of("node"), fmt::join(parts, ", "));
+    if (!forecaster_.find("addedPrice")) return text;
+    return text + " for " + range("addedPrice").money(view_.listing.currency) + " a month";
+  }
+
+  void tell_additions() {
+    if (range("nodesAdded").highest > 0) {
+      say("The cheapest addition found is " + additions_text() + ".");
+    } else {
+      say(range("podsWaiting").highest + range("podsLost").highest > 0
+              ? "No new node would help."
+              : "No node needs to be added.");
+    }
+  }
+
+  std::string peak_text(std::size_t update) const {
+    const auto value = [&](UpdateValue which) { return range(forecaster_.place(update, which)); };
+    std::vector<std::string> amounts;
+    for (const auto& [resource, which] : {std::pair(kCpu, UpdateValue::kExtraMilliCpu),
+                                          std::pair(kMemory, UpdateValue::kExtraMemory)}) {
+      if (const std::int64_t amount = value(which).highest; amount > 0) {
+        amounts.push_back(fmt::format("{} {}", resource, amount_text(resource, amount)));
+      }
+    }
+    const std::int64_t least = value(UpdateValue::kLeastAvailable).lowest;
+    return fmt::format(
+        "At the peak it has up to {} and requests {}; {}.",
+        counted(value(UpdateValue::kPeakPods).highest, "pod"),
+        amounts.empty() ? "no more than now"
+                        : fmt::format("{} more than now", fmt::join(amounts, " and ")),
+        least == 0 ? "for a while none is available"
+                   : fmt::format("at least {} {} available", least, least == 1 ? "stays" : "stay"));
+  }
+
+  void tell_stall(std::size_t update, const std::string& title) {
+    const std::vector<std::vector<std::int64_t>>& runs = view_.compared(configuration_).runs;
+    Range updated{INT64_MAX, 0};
+    for (const std::vector<std::int64_t>& run : runs) {
+      if (run[forecaster_.place(update, UpdateValue::kFinished)] != 0) continue;
+      const std::int64_t pods = run[forecaster_.place(update, UpdateValue::kUpdated)];
+      updated = {std::min(updated.lowest, pods), std::max(updated.highest, pods)};
+    }
+    const Stall& stall = details_.stalls[update];
+    std::string cause = without_long_end(stall.cause);
+    if (!cause.ends_with('.')) cause += '.';
+    const std::string where =
+        fmt::format("stalls at {} of {}: {}", updated.text(),
+                    range(forecaster_.place(update, UpdateValue::kWanted)).of("pod"), cause);
+    const std::size_t stalled = stalled_runs(view_, configuration_, update);
+    std::string text =
+        stalled == runs.size()
+            ? fmt::format("The update of {} {}", title, where)
+            : fmt::format(
+                  "Whether the update of {} finishes depends on timing. In {} of {} runs it {}",
+                  title, stalled, runs.size(), where);
+    const std::string& settings = view_.forecast.configurations[configuration_].settings[update];
+    if (!settings.empty()) text += " With " + settings + " it finishes.";
+    if (!stall.remedy.empty()) text += " " + stall.remedy;
+    if (settings.empty() && stall.remedy.empty() && !scenario_.finds_additions) {
+      text += " --add-nodes auto looks for nodes that would help.";
+    }
+    say(std::move(text), true);
+  }
+
+  void tell_updates() {
+    constexpr std::size_t kMostTold = 3;
+    std::vector<std::pair<std::size_t, std::string>> finishing;
+    for (std::size_t update = 0; update < forecaster_.updates().size(); ++update) {
+      const loop::WorkloadIndex index = forecaster_.updates()[update].manifest.workload;
+      const std::string& title = forecaster_.cluster().state.workload(index).facts->title;
+      if (stalled_runs(view_, configuration_, update) > 0) {
+        tell_stall(update, title);
+      } else {
+        finishing.emplace_back(update, title);
+      }
+    }
+    if (finishing.size() > kMostTold) {
+      return say(
+          fmt::format("{} of {} updates finish.", finishing.size(), forecaster_.updates().size()));
+    }
+    for (const auto& [update, title] : finishing) {
+      say(fmt::format("The update of {} finishes. {}", title, peak_text(update)));
+    }
+  }
+
+  void tell_restarts() {
+    // Later steps change the number.
+    if (scenario_.period || scenario_.loss.kind != NodeLoss::Kind::kNone) return;
+    const Range used = range("nodesUsed");
+    std::string text = fmt::format(
+        "After {}, {} of {} {} used{}; {} now.", counted(scenario_.restarts.rounds, "restart"),
+        used.text(), range("nodes").of("node"), used.verb("is", "are"),
+        forecaster_.find("monthlyPrice")
+            ? ", for " + range("monthlyPrice").money(view_.listing.currency) + " a month"
+            : "",
+        fmt::format("{} {}", now("nodesUsed"), now("nodesUsed") == 1 ? "is" : "are"));
+    say(std::move(text));
+  }
+
+  void tell_loss() {
+    const LossResult& loss = details_.loss;
+    const std::string nodes = counted(std::ssize(loss.nodes), "node");
+    std::string text = "Without " + (loss.nodes.size() == 1 ? loss.nodes.front() : nodes) + ",";
+    if (!loss.zone.empty()) {
+      text = fmt::format("The worst zone to lose is {}. Without its {},", loss.zone, nodes);
+    } else if (scenario_.loss.kind == NodeLoss::Kind::kWorstNode) {
+      text = fmt::format("The worst node to lose is {}. Without it,", fmt::join(loss.nodes, ""));
+    }
+    say(fmt::format("{} {} {} a new node.", text, counted(loss.displaced, "pod"),
+                    loss.displaced == 1 ? "needs" : "need"));
+    const Range down = range("workloadsDown");
+    if (down.highest == 0) return say("Every workload keeps a replica.");
+    std::vector<std::string> names;
+    for (const HitWorkload& hit : loss.workloads) {
+      if (hit.survivors == 0) names.push_back(hit.title);
+    }
+    say(fmt::format("{} {} all replicas{}{}.", down.of("workload"), down.verb("loses", "lose"),
+                    names.empty() ? "" : ": ", listed_names(names)),
+        true);
+  }
+
+  void tell_period() {
+    const std::string& currency = view_.listing.currency;
+    const bool has_prices = forecaster_.find("totalPrice").has_value();
+    const auto bill = [&](Range hours, Range price) {
+      return hours.of("node-hour") + (has_prices ? " for " + price.money(currency) : "");
+    };
+    const std::int64_t price = has_prices ? now("totalPrice") : 0;
+    say(fmt::format("In {} the cluster needs {}; today's nodes would be {}.",
+                    period_text(scenario_.period->duration),
+                    bill(range("nodeHours"), range("totalPrice")),
+                    bill({now("nodeHours"), now("nodeHours")}, {price, price})));
+    const Range evictions = range("evictions");
+    const std::int64_t longest = range("longestWaitSeconds").highest;
+    say(fmt::format("{} {} evicted, and {}.", evictions.of("pod"), evictions.verb("is", "are"),
+                    longest == 0 ? "none waits for a new node"
+                                 : fmt::format("pods wait {} in all, up to {} each",
+                                               range("waitMinutes").of("minute"),
+                                               period_text(longest * loop::kSecond))));
+  }
+
+  void tell_pods() {
+    const bool is_plain = sentences_.empty();
+    if (!scenario_.finds_additions && !scenario_.additions.empty()) {
+      say("This adds " + additions_text() + ".");
+    }
+    const Range lost = range("podsLost");
+    const Range waiting = range("podsWaiting");
+    if (lost.highest > 0) {
+      say(fmt::format("In the end {} {} than now.", lost.of("fewer pod"), lost.verb("runs", "run")),
+          true);
+    }
+    if (waiting.highest > 0) {
+      say(fmt::format("{} {} no node ({} now).", waiting.of("pod"), waiting.verb("has", "have"),
+                      now("podsWaiting")),
+          waiting.highest > now("podsWaiting"));
+    } else if (lost.highest == 0 && (is_plain || forecaster_.updates().empty())) {
+      say("Every pod has a node.");
+    }
+    if (const Range preempted = range("podsPreempted"); preempted.highest > 0) {
+      say(fmt::format("{} {} preempted.", preempted.of("pod"), preempted.verb("is", "are")));
+    }
+    if (!details_.stalled_restarts.empty()) {
+      const Range stalled = range("rolloutsStalled");
+      say(fmt::format("{} {}.", stalled.of("rollout"), stalled.verb("stalls", "stall")), true);
+    }
+  }
+
+  const ForecastView& view_;
+  const Forecaster& forecaster_;
+  const Scenario& scenario_;
+  std::size_t configuration_;
+  const RunDetails& details_;
+  std::vector<ForecastSentence> sentences_;
+};
+
+// "up to 3 running pods lose their node"; "" if it does no more harm than the first.
+std::string harm_text(const Story& first, const Story& other) {
+  const auto excess = [&](std::string_view measure) {
+    return Range{0, other.range(measure).highest - first.range(measure).highest};
+  };
+  const auto up_to = [](Range more, const std::string& what, const char* one, const char* many) {
+    return fmt::format("up to {} {}", counted(more.highest, "more " + what),
+                       more.highest == 1 ? one : many);
+  };
+  if (const Range more = excess("podsLost"); more.highest > 0) {
+    return up_to(more, "running pod", "loses its node", "lose their node");
+  }
+  if (const Range more = excess("rolloutsStalled"); more.highest > 0) {
+    return up_to(more, "rollout", "stalls", "stall");
+  }
+  const Range more = excess("podsWaiting");
+  return more.highest > 0 ? up_to(more, "pod", "is unschedulable", "are unschedulable") : "";
+}
+
+// The measure that configurations are chosen by, and its unit; none if the scenario saves nothing.
+std::optional<std::pair<std::string_view, std::string>> saved_measure(
+    const Forecaster& forecaster) {
+  const bool restarts = forecaster.scenario().restarts.rounds > 0;
+  const bool finds = forecaster.scenario().finds_additions;
+  const std::tuple<bool, std::string_view, const char*> choices[] = {
+      {true, "totalPrice", ""},
+      {true, "nodeHours", "node-hour"},
+      {finds, "addedPrice", " a month"},
+      {finds, "nodesAdded", "new node"},
+      {restarts, "monthlyPrice", " a month"},
+      {restarts, "nodesUsed", "node"}};
+  for (const auto& [applies, name, unit] : choices) {
+    if (applies && forecaster.find(name)) return std::pair(name, unit);
+  }
+  return std::nullopt;
+}
+
+// A saving counts only if every run of the one beats every run of the other.
+ForecastSentence recommend(const ForecastView& view) {
+  const Story first(view, 0);
+  const auto saved = saved_measure(view.forecaster);
+  std::string harm;
+  std::string best;
+  Range saving;
+  for (std::size_t i = 1; i < view.count(); ++i) {
+    const Story other(view, i);
+    if (const std::string own = harm_text(first, other); !own.empty()) {
+      if (harm.empty()) harm = fmt::format("with {}, {}", other.name(), own);
+      continue;
+    }
+    if (!saved) continue;
+    const Range before = first.range(saved->first);
+    const Range after = other.range(saved->first);
+    if (before.lowest - after.highest <= saving.lowest) continue;
+    saving = {before.lowest - after.highest, before.highest - after.lowest};
+    best = other.name();
+  }
+  if (!best.empty()) {
+    std::string amount = saved->first.ends_with("Price")
+                             ? saving.money(view.listing.currency) + saved->second
+                             : saving.of(saved->second);
+    if (const auto& period = view.forecaster.scenario().period) {
+      amount += " in " + period_text(period->duration);
+    }
+    return {fmt::format("Choose {}: it saves {} against {}.", best, amount, first.name())};
+  }
+  for (std::size_t i = 1; i < view.count(); ++i) {
+    const Story other(view, i);
+    const std::string avoided = harm_text(other, first);
+    if (avoided.empty() || !harm_text(first, other).empty()) continue;
+    return {fmt::format("Consider {}: with {}, {}.", other.name(), first.name(), avoided)};
+  }
+  if (!harm.empty()) return {fmt::format("Keep {}: {}.", first.name(), harm), true};
+  return {fmt::format("Keep {}: {} {}.", first.name(),
+                      view.count() == 2 ? view.compared(1).name + " is not" : "no other is",
+                      saved ? "cheaper in all runs" : "safer")};
+}
+
+// The cost of packing.
+void tell_exposure(const ForecastView& view, std::vector<ForecastSentence>& sentences) {
+  const Story first(view, 0);
+  for (std::size_t i = 1; i < view.count(); ++i) {
+    const Story other(view, i);
+    for (const auto& [measure, what] :
+         {std::pair("downIfNodeFails", "node"), std::pair("downIfZoneFails", "zone")}) {
+      const std::int64_t most = other.range(measure).highest;
+      const std::int64_t before = first.range(measure).highest;
+      if (most <= before) continue;
+      sentences.push_back(
+          {fmt::format(
+               "With {}, the loss of one {} takes all replicas of up to {}; with {}, of {}.",
+               other.name(), what, counted(most, "workload"), first.name(), before),
+           true});
+      break;
+    }
+  }
+}
+
+void add_update_assumptions(const Forecaster& forecaster, std::vector<std::string>& all) {
+  const std::pair<ChangeKind, const char*> meanings[] = {
+      {ChangeKind::kAssumed, "are rolled out, as if something else such as env changed"},
+      {ChangeKind::kReplicas, "are only scaled"},
+      {ChangeKind::kNone, "are left alone"}};
+  for (const auto& [kind, meaning] : meanings) {
+    std::vector<std::string> titles;
+    for (const Change& change : forecaster.changes()) {
+      if (change.kind != kind) continue;
+      titles.push_back(forecaster.cluster().state.workload(change.manifest.workload).facts->title);
+    }
+    if (titles.empty()) continue;
+    all.push_back(fmt::format("Workloads whose pods stay the same to the scheduler {}: {}.",
+                              meaning, listed_names(titles)));
+  }
+}
+
+void add_period_assumptions(const Forecaster& forecaster, std::vector<std::string>& all) {
+  const Period& period = *forecaster.scenario().period;
+  const ClusterAutoscalerFlags& flags = period.autoscaling.flags;
+  std::vector<std::string> limits;
+  const std::vector<std::string> groups = forecaster.groups().names();
+  for (const std::string& group : groups) {
+    const auto most = flags.max_sizes.find(group);
+    if (most == flags.max_sizes.end()) continue;
+    limits.push_back(
+        fmt::format("{} has {} to {} nodes", group, flags.min_sizes.at(group), most->second));
+  }
+  if (limits.size() < groups.size()) {
+    limits.emplace_back(limits.empty() ? "all may shrink to 0 and grow without limit"
+                                       : "the others have no limits");
+  }
+  all.push_back(fmt::format(
+      "cluster-autoscaler removes nodes up to a utilization of {} "
+      "(--autoscaler-flag scale-down-utilization-threshold=N). A node boots in {} (--node-start).",
+      plain_number(flags.threshold), period_text(period.boot)));
+  all.push_back(fmt::format("Node groups ({}): {} (--autoscaler-flag nodes=MIN:MAX:GROUP).",
+                            listed_names(groups), fmt::join(limits, "; ")));
+  all.push_back(fmt::format("{} (--rollout-interval). Replicas {} (--trace), and Jobs never end.",
+                            period.rollout_interval == 0 ? "There are no rollouts"
+                                                         : "Each workload is rolled out every " +
+                                                               period_text(period.rollout_interval),
+                            period.trace ? "follow the trace" : "stay as they are"));
+}
+
+}  // namespace
+
+std::string period_text(loop::Millis duration) {
+  constexpr loop::Millis kDay = 24 * loop::kHour;
+  if (duration > kDay && duration % kDay == 0) return fmt::format("{}d", duration / kDay);
+  return hpa::span_text(duration);
+}
+
+std::size_t stalled_runs(const ForecastView& view, std::size_t configuration, std::size_t update) {
+  const std::size_t finished = view.forecaster.place(update, UpdateValue::kFinished);
+  return static_cast<std::size_t>(std::ranges::count_if(
+      view.compared(configuration).runs, [&](const auto& run) { return run[finished] == 0; }));
+}
+
+std::string_view update_verdict(const ForecastView& view, std::size_t configuration,
+                                std::size_t update) {
+  const std::size_t stalled = stalled_runs(view, configuration, update);
+  if (stalled == 0) return "Finishes";
+  return stalled == view.compared(configuration).runs.size() ? "Stalls" : "DependsOnTiming";
+}
+
+std::string forecast_caveat(const Forecaster& forecaster) {
+  return forecaster.scenario().period
+             ? "This is a model of cluster-autoscaler, not checked against the real one."
+             : "";
+}
+
+std::vector<ForecastSentence> forecast_summary(const ForecastView& view) {
+  if (view.count() == 1) return Story(view, 0).tell();
+  std::vector<ForecastSentence> sentences = {recommend(view)};
+  for (std::size_t i = 0; i < view.count(); ++i) {
+    ForecastSentence whole{view.compared(i).name + ":"};
+    for (const ForecastSentence& each : Story(view, i).tell()) {
+      whole.text += " " + each.text;
+      whole.is_risk = whole.is_risk || each.is_risk;
+    }
+    sentences.push_back(std::move(whole));
+  }
+  tell_exposure(view, sentences);
+  return sentences;
+}
+
+std::vector<std::string> forecast_assumptions(const ForecastView& view) {
+  const Forecaster& forecaster = view.forecaster;
+  const Scenario& scenario = forecaster.scenario();
+  const std::size_t runs = view.compared(0).runs.size();
+  std::vector<std::string> all = {fmt::format(
+      "{} (--orders). New pods are Ready after about {} (--pod-start), and deleted ones are gone "
+      "after about {} (--pod-stop).",
+      runs == 1 ? "1 run, which shows no range"
+                : fmt::format("{} runs, which differ in ties and timing", runs),
+      period_text(scenario.pod_start), period_text(scenario.pod_stop))};
+  add_update_assumptions(forecaster, all);
+  if (scenario.finds_additions && !has_all_prices(forecaster.groups())) {
+    all.emplace_back("Not all groups have a price, so the cheapest is the least cpu and memory.");
+  }
+  if (const Restarts& restarts = scenario.restarts; restarts.rounds > 0) {
+    all.push_back(fmt::format(
+        "Deployments and StatefulSets are restarted {} at a time (--concurrent-rollouts), in {} "
+        "order (--rollout-order).",
+        restarts.at_once, restarts.listed ? "the listed" : "random"));
+  }
+  const auto is_default = [](const loop::LiveWorkload& workload) {
+    return !workload.facts->has_strategy && (workload.kind == loop::WorkloadKind::kDeployment ||
+                                             workload.kind == loop::WorkloadKind::kStatefulSet);
+  };
+  const auto defaults = std::ranges::count_if(forecaster.cluster().state.workloads(), is_default);
+  if (defaults > 0 && (scenario.restarts.rounds > 0 ||
+                       (scenario.period && scenario.period->rollout_interval > 0))) {
+    all.push_back(fmt::format("The input lacks the update strategy of {}, so the default applies.",
+                              counted(defaults, "workload")));
+  }
+  if (scenario.loss.kind != NodeLoss::Kind::kNone) {
+    all.emplace_back(
+        "The Node objects are deleted. Until then, their StatefulSet pods are not replaced, and "
+        "their zone still counts for topology spread.");
+  }
+  if (scenario.period) add_period_assumptions(forecaster, all);
+  return all;
+}
+
+}  // namespace tightfit

@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: Apache-2.0
+// Runs a scenario several times with each configuration. The runs differ in ties and timing.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "simulate/comparison.hpp"
+#include "simulate/forecast/node_loss.hpp"
+#include "simulate/forecast/restarts.hpp"
+#include "simulate/forecast/scenario.hpp"
+#include "simulate/forecast/updates.hpp"
+#include "simulate/loop/node_groups.hpp"
+#include "simulate/shard.hpp"
+
+namespace tightfit {
+
+// A run has a value for each measure, and then these for each update.
+enum class UpdateValue : std::uint8_t {
+  kFinished,  // 0 or 1
+  kUpdated,   // new pods that are available in the end
+  kWanted,
+  kLeastAvailable,
+  kPeakPods,  // with a node, terminating ones included
+  // What they request at the peak, more than before.
+  kExtraMilliCpu,
+  kExtraMemory,
+};
+inline constexpr std::size_t kUpdateValues = 7;
+
+// A cluster, and what is to happen to it. Refers to the first three arguments, which must be of one
+// scene. Many threads can read it.
+//
+// Its measures are those of a Measurer, where podsPlaced counts all new pods with a node, and of
+// these the ones that the scenario has a use for:
+//   nodes                  all of them
+//   podsPreempted
+//   rolloutsStalled        they are not complete in the end
+//   workloadsDown          they lose all running pods with the lost nodes
+//   downIfNodeFails, downIfZoneFails   the most that would, with one more node or zone
+//   nodesAdded, addedPrice (a month)
+//   nodeHours, totalPrice  of the period
+//   evictions              by cluster-autoscaler
+//   waitMinutes, longestWaitSeconds    of pods that get a node in the end
+class Forecaster {
+ public:
+  Forecaster(const Measurer& measurer, const loop::LoadedCluster& cluster,
+             const loop::NodeGroups& groups, Scenario scenario);
+
+  const Measurer& measurer() const { return measurer_; }
+  const loop::LoadedCluster& cluster() const { return cluster_; }
+  const loop::NodeGroups& groups() const { return groups_; }
+  const Scenario& scenario() const { return scenario_; }
+  const std::vector<Change>& changes() const { return changes_; }
+  // Those of the changes that are updates.
+  const std::vector<Change>& updates() const { return updates_; }
+
+  const std::vector<Measure>& measures() const { return measures_; }
+  std::optional<std::size_t> find(std::string_view name) const;
+  // Where a run has this value, and how many it has.
+  std::size_t place(std::size_t update, UpdateValue value) const {
+    return measures_.size() + update * kUpdateValues + static_cast<std::size_t>(value);
+  }
+  std::size_t value_count() const { return measures_.size() + updates_.size() * kUpdateValues; }
+
+  // How many runs take a few seconds, within bounds.
+  std::size_t default_runs() const;
+
+ private:
+  const Measurer& measurer_;
+  const loop::LoadedCluster& cluster_;
+  const loop::NodeGroups& groups_;
+  Scenario scenario_;
+  std::vector<Change> changes_;
+  std::vector<Change> updates_;
+  std::vector<Measure> measures_;
+};
+
+ScenarioKey scenario_key(const Forecaster& forecaster);
+
+// A pod that is new or has no node at the end.
+struct PodOutcome {
+  const SnapshotPod* source = nullptr;
+  std::string workload;  // its title
+  bool in_input = false;
+  std::string node_now;    // of the pod that it replaces; "": none
+  std::string node;        // "": none
+  std::size_t reason = 0;  // without a node: in RunDetails::waiting
+};
+
+struct WaitingPods {
+  std::string message;
+  std::int64_t pods = 0;
+  std::string example;  // the title of a workload
+};
+
+struct PreemptionOutcome {
+  const SnapshotPod* pod = nullptr;
+  const SnapshotPod* by = nullptr;
+  std::string node;
+};
+
+// What one run shows besides its values.
+struct RunDetails {
+  std::vector<Stall> stalls;  // by update; empty texts for one that finishes
+  std::vector<std::pair<std::string, Stall>> stalled_restarts;  // the first few, by title
+  LossResult loss;
+  std::vector<Sample> samples;  // of the period, or else of the restarts
+  std::vector<PodOutcome> pods;
+  std::vector<WaitingPods> waiting;          // the most pods first
+  std::vector<PreemptionOutcome> preempted;  // the first kMostPreemptionsKept
+  std::vector<NodeFill> fill;
+  TieWidth ties;
+};
+inline constexpr std::size_t kMostPreemptionsKept = 10'000;
+
+struct ConfigurationForecast {
+  NodeAdditions additions;  // those of the scenario, and those that were found
+  std::size_t shown = 0;    // the worst run; of a period the first one
+  RunDetails details;       // of that run; for an update, of one in which it stalls
+  // By update: settings with which it finishes in all runs; "" if none is needed or was found.
+  std::vector<std::string> settings;
+};
+
+struct Forecast {
+  Comparison comparison;                              // without ComparedConfiguration::first
+  std::vector<ConfigurationForecast> configurations;  // without details for a shard
+};
+
+// The result does not depend on the number of threads. Progress counts runs.
+Forecast make_forecast(const Forecaster& forecaster,
+                       const std::vector<Configuration>& configurations,
+                       const ComparisonOptions& options);
+
+}  // namespace tightfit

@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <cstdint>
+#include <vector>
+
+#include "simulate/forecast/forecast.hpp"
+
+namespace tightfit {
+
+// Spreads so many new nodes over the shapes of a group. Each goes to the zone that has fewest.
+void spread_nodes(const loop::ClusterState& state, const loop::NodeGroups& groups,
+                  const std::vector<const loop::NodeShape*>& shapes, std::int64_t nodes,
+                  NodeAdditions& additions);
+
+// Whether additions are weighed by price. If a group has none, it is by cpu and memory.
+bool has_all_prices(const loop::NodeGroups& groups);
+
+// The scenario's additions, and the cheapest further ones that a greedy search finds with which, in
+// the runs of these seeds, no pod lacks a node that any group could give it. It is no optimum.
+// Thread-safe.
+NodeAdditions find_additions(const Forecaster& forecaster, const Configuration& configuration,
+                             const std::vector<std::uint64_t>& seeds);
+
+}  // namespace tightfit

@@ -1,0 +1,158 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "simulate/forecast/node_loss.hpp"
+
+#include <algorithm>
+#include <map>
+#include <tuple>
+#include <utility>
+
+#include "simulate/loop/controllers.hpp"
+#include "simulate/loop/pod_specs.hpp"
+
+namespace tightfit {
+namespace {
+
+using schedule::kNoNode;
+using schedule::NodeId;
+
+// How many workloads have all their running pods there.
+struct SoleHosts {
+  explicit SoleHosts(const loop::ClusterState& state) : nodes(state.nodes().size()) {
+    std::vector<std::string_view> zone_of;
+    for (const loop::LiveNode& node : state.nodes()) {
+      zone_of.push_back(node.source != nullptr ? loop::zone_name(*node.source) : "");
+    }
+    for (const loop::LiveWorkload& workload : state.workloads()) {
+      if (workload.kind == loop::WorkloadKind::kDaemonSet || workload.running == 0) continue;
+      NodeId first = kNoNode;
+      bool one_node = true;
+      bool one_zone = true;
+      for (const loop::PodIndex index : workload.pods) {
+        const loop::LivePod& pod = state.pod(index);
+        if (!pod.is_running()) continue;
+        if (first == kNoNode) first = pod.node;
+        one_node = one_node && pod.node == first;
+        one_zone = one_zone && zone_of[pod.node] == zone_of[first];
+      }
+      if (one_node) ++nodes[first];
+      if (one_zone && !zone_of[first].empty()) ++zones[zone_of[first]];
+    }
+  }
+
+  std::vector<std::int64_t> nodes;  // by NodeId
+  std::map<std::string_view, std::int64_t> zones;
+};
+
+LossResult delete_nodes(loop::EventLoop& events, const std::vector<NodeId>& nodes) {
+  loop::ClusterState& state = events.state();
+  LossResult result;
+  std::vector<HitWorkload> all;
+  for (const loop::LiveWorkload& workload : state.workloads()) {
+    all.push_back({.title = "", .before = workload.running});
+  }
+  for (const NodeId node : nodes) {
+    result.nodes.emplace_back(state.cluster().node_name(node));
+    loop::delete_node(state, node);
+  }
+  for (std::size_t i = 0; i < all.size(); ++i) all[i].survivors = state.workloads()[i].running;
+  events.settle();
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    const loop::LiveWorkload& workload = state.workloads()[i];
+    HitWorkload& hit = all[i];
+    hit.after = workload.running;
+    if (workload.kind == loop::WorkloadKind::kDaemonSet ||
+        std::min(hit.survivors, hit.after) == hit.before) {
+      continue;
+    }
+    hit.title = workload.facts->title;
+    result.displaced += hit.before - hit.survivors;
+    result.down += hit.survivors == 0 ? 1 : 0;
+    result.missing += std::max<std::int64_t>(0, hit.before - hit.after);
+    result.workloads.push_back(std::move(hit));
+  }
+  std::ranges::stable_sort(result.workloads, {}, [](const HitWorkload& hit) {
+    return std::tuple(hit.after > 0, std::min<std::int64_t>(0, hit.after - hit.before),
+                      hit.survivors > 0, hit.survivors - hit.before);
+  });
+  return result;
+}
+
+// The sets of nodes of which one is lost.
+std::vector<std::vector<NodeId>> loss_candidates(const loop::ClusterState& state,
+                                                 const NodeLoss& loss) {
+  std::vector<NodeId> nodes;
+  for (NodeId node = 0; node < state.nodes().size(); ++node) {
+    if (state.nodes()[node].source != nullptr) nodes.push_back(node);
+  }
+  std::vector<std::vector<NodeId>> candidates;
+  if (loss.kind == NodeLoss::Kind::kChosen) {
+    std::erase_if(nodes, [&](NodeId node) {
+      const auto matches = [&](const LabelQuery& query) {
+        return query.matches(state.nodes()[node].source->labels);
+      };
+      return !loss.names.contains(std::string(state.cluster().node_name(node))) &&
+             std::ranges::none_of(loss.selectors, matches);
+    });
+    candidates.push_back(std::move(nodes));
+  } else if (loss.kind == NodeLoss::Kind::kWorstZone) {
+    std::map<std::string_view, std::vector<NodeId>> zones;
+    for (const NodeId node : nodes) {
+      zones[loop::zone_name(*state.nodes()[node].source)].push_back(node);
+    }
+    zones.erase("");
+    for (auto& [zone, members] : zones) candidates.push_back(std::move(members));
+  } else {
+    const SoleHosts hosts(state);
+    std::ranges::stable_sort(nodes, std::greater<>(), [&](NodeId node) {
+      return std::pair(hosts.nodes[node], state.nodes()[node].tenants);
+    });
+    nodes.resize(std::min(nodes.size(), most_nodes_tried(state.scene().snapshot().pods.size())));
+    for (const NodeId node : nodes) candidates.push_back({node});
+  }
+  return candidates;
+}
+
+}  // namespace
+
+std::size_t most_nodes_tried(std::size_t pods) {
+  return std::max<std::size_t>(10, 3'000'000 / std::max<std::size_t>(1, pods));
+}
+
+LossResult lose_nodes(loop::EventLoop& events, const NodeLoss& loss) {
+  const std::vector<std::vector<NodeId>> candidates = loss_candidates(events.state(), loss);
+  if (candidates.empty()) return {};
+  std::size_t worst = 0;
+  std::tuple<std::int64_t, std::int64_t, std::int64_t> most;
+  for (std::size_t i = 0; i < candidates.size() && candidates.size() > 1; ++i) {
+    loop::EventLoop trial(events);
+    const LossResult result = delete_nodes(trial, candidates[i]);
+    if (const auto harm = std::tuple(result.missing, result.down, result.displaced); harm > most) {
+      most = harm;
+      worst = i;
+    }
+  }
+  std::string zone;
+  if (loss.kind == NodeLoss::Kind::kWorstZone) {
+    zone = loop::zone_name(*events.state().nodes()[candidates[worst].front()].source);
+  }
+  LossResult result = delete_nodes(events, candidates[worst]);
+  result.zone = std::move(zone);
+  return result;
+}
+
+bool is_lost(const loop::NodeShape& shape, const NodeLoss& loss, const LossResult& result) {
+  return (!result.zone.empty() && shape.zone == result.zone) ||
+         std::ranges::any_of(loss.selectors, [&](const LabelQuery& query) {
+           return query.matches(shape.node.labels);
+         });
+}
+
+Exposure exposure_of(const loop::ClusterState& state) {
+  const SoleHosts hosts(state);
+  Exposure exposure;
+  for (const std::int64_t count : hosts.nodes) exposure.node = std::max(exposure.node, count);
+  for (const auto& [zone, count] : hosts.zones) exposure.zone = std::max(exposure.zone, count);
+  return exposure;
+}
+
+}  // namespace tightfit

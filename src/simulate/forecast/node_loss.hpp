@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+// What the loss of nodes does to workloads. The Node objects are deleted, as a cloud provider does
+// it once their machines are gone.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "simulate/forecast/scenario.hpp"
+#include "simulate/loop/event_loop.hpp"
+
+namespace tightfit {
+
+// A workload with pods on lost nodes, or whose pods were preempted for their replacements.
+struct HitWorkload {
+  std::string title;
+  std::int64_t before = 0;     // running pods
+  std::int64_t survivors = 0;  // those on other nodes
+  std::int64_t after = 0;      // running pods once the cluster is at rest
+};
+
+struct LossResult {
+  std::vector<std::string> nodes;
+  std::string zone;                    // of kWorstZone
+  std::vector<HitWorkload> workloads;  // the worst first
+  std::int64_t displaced = 0;          // pods on the nodes, without those of DaemonSets
+  std::int64_t down = 0;               // workloads without survivors
+  std::int64_t missing = 0;            // how many fewer pods run afterwards
+};
+
+// Each try copies the cluster, so in a large one only so many nodes are tried for kWorstNode: those
+// with the most workloads that have no other node, then those with the most pods.
+std::size_t most_nodes_tried(std::size_t pods);
+
+// Deletes the nodes and lets the cluster come to rest. The worst node or zone is the one that
+// leaves most pods missing, then takes most workloads down, then has most pods. Not thread-safe.
+LossResult lose_nodes(loop::EventLoop& events, const NodeLoss& loss);
+
+// Whether a new node of that shape would be among the lost ones.
+bool is_lost(const loop::NodeShape& shape, const NodeLoss& loss, const LossResult& result);
+
+// The most workloads that have all their running pods on one node, and in one zone.
+struct Exposure {
+  std::int64_t node = 0;
+  std::int64_t zone = 0;
+};
+Exposure exposure_of(const loop::ClusterState& state);
+
+}  // namespace tightfit

@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: Apache-2.0
+// Rollouts that change nothing but the place of pods. None of this is thread-safe.
+#pragma once
+
+#include <cstdint>
+#include <vector>
+
+#include "simulate/forecast/scenario.hpp"
+#include "simulate/loop/cluster_autoscaler.hpp"
+#include "simulate/loop/event_loop.hpp"
+
+namespace tightfit {
+
+// The cluster at one point of a forecast.
+struct Sample {
+  std::int64_t nodes = 0;  // that are paid for; during restarts, that are used
+  Money price = 0;         // of these, an hour
+  std::int64_t waiting = 0;
+};
+
+// The Deployments and StatefulSets that the configuration schedules, as kubectl lists them.
+std::vector<loop::WorkloadIndex> restartable_workloads(const loop::ClusterState& state,
+                                                       const Configuration& configuration);
+
+// As `kubectl rollout restart` and `rollout status` for each of them, until the cluster is at rest.
+// Returns a sample for each percent of the rollouts, from 0 to 100.
+std::vector<Sample> restart_all(loop::EventLoop& events, const Restarts& restarts);
+
+inline constexpr std::int64_t kPeriodSamples = 168;
+
+struct PeriodResult {
+  loop::Bill bill;
+  std::vector<Sample> samples;  // at its beginning, and after each of kPeriodSamples equal parts
+};
+
+// Lets the period pass, and then what is under way come to an end, which is not billed. Each
+// workload but the `exempt` ones is restarted at its own time of the rollout interval.
+PeriodResult run_period(loop::EventLoop& events, const loop::NodeGroups& groups,
+                        const Period& period, const std::vector<loop::WorkloadIndex>& exempt);
+
+}  // namespace tightfit

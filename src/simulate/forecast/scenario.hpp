@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+// What happens to a cluster in a forecast, in this order: nodes are added, manifests are applied,
+// all workloads are restarted, nodes are lost, and time passes with cluster-autoscaler.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "explain/node_autoscaler.hpp"
+#include "kube/label_selector.hpp"
+#include "simulate/forecast/timeline.hpp"
+#include "simulate/loop/live_objects.hpp"
+
+namespace tightfit {
+
+struct NodeAddition {
+  const loop::NodeShape* shape = nullptr;
+  std::int64_t nodes = 0;
+};
+using NodeAdditions = std::vector<NodeAddition>;
+
+struct NodeLoss {
+  enum class Kind : std::uint8_t { kNone, kChosen, kWorstNode, kWorstZone };
+  Kind kind = Kind::kNone;
+  // Of kChosen. Added nodes that match a selector are lost, too.
+  std::set<std::string> names;
+  std::vector<LabelQuery> selectors;
+};
+
+struct Restarts {
+  std::int64_t rounds = 0;
+  std::int64_t at_once = 4;
+  bool listed = false;  // in the order of `kubectl get deploy,sts -A`; otherwise shuffled
+};
+
+struct Period {
+  loop::Millis duration = 0;
+  loop::Millis rollout_interval = 48 * loop::kHour;  // of each workload; 0: none
+  loop::Millis boot = 3 * loop::kMinute;             // of a node
+  NodeAutoscaling autoscaling;
+  std::optional<ClusterTrace> trace;  // it begins with the period
+};
+
+struct Scenario {
+  // Means: see loop::Timing.
+  loop::Millis pod_start = 10 * loop::kSecond;
+  loop::Millis pod_stop = 10 * loop::kSecond;
+  NodeAdditions additions;
+  bool finds_additions = false;  // further ones, so that all pods have a node
+  Restarts restarts;
+  NodeLoss loss;
+  std::optional<Period> period;
+};
+
+}  // namespace tightfit

@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "simulate/forecast/forecast.hpp"
+
+namespace tightfit {
+namespace {
+
+// The same on all platforms, unlike std::hash.
+class Digest {
+ public:
+  template <typename... Values>
+  void add(const Values&... values) {
+    for (const std::string& text : {fmt::format("{};", values)...}) {
+      for (const char byte : text) value_ = schedule::mix(value_, static_cast<unsigned char>(byte));
+    }
+  }
+  std::uint64_t value() const { return value_; }
+
+ private:
+  std::uint64_t value_ = 0;
+};
+
+void add_strategy(Digest& digest, const UpdateStrategy& strategy) {
+  for (const auto& amount : {strategy.max_surge, strategy.max_unavailable}) {
+    digest.add(amount ? amount->value : -1, amount && amount->percent);
+  }
+  digest.add(static_cast<int>(strategy.type), strategy.min_ready_seconds, strategy.paused,
+             strategy.partition, strategy.parallel);
+}
+
+void add_period(Digest& digest, const Period& period) {
+  const ClusterAutoscalerFlags& flags = period.autoscaling.flags;
+  digest.add(period.duration, period.rollout_interval, period.boot, flags.scale_down_enabled,
+             flags.scale_down_unready, flags.threshold, flags.gpu_threshold,
+             flags.ignore_daemon_sets, flags.ignore_mirror_pods, flags.skip_system_pods,
+             flags.skip_local_storage, flags.skip_custom_controllers, flags.system_pod_seconds,
+             flags.min_replica_count, flags.expendable_priority);
+  for (const auto& [group, least] : flags.min_sizes) {
+    digest.add(group, least, flags.max_sizes.at(group));
+  }
+  if (!period.trace) return;
+  for (const ScaleChange& change : period.trace->trace->changes) {
+    digest.add(change.time, period.trace->workloads[change.workload], change.replicas);
+  }
+}
+
+}  // namespace
+
+ScenarioKey scenario_key(const Forecaster& forecaster) {
+  const Scenario& scenario = forecaster.scenario();
+  Digest digest;
+  digest.add(scenario.pod_start, scenario.pod_stop, scenario.finds_additions,
+             scenario.restarts.rounds, scenario.restarts.at_once, scenario.restarts.listed,
+             static_cast<int>(scenario.loss.kind));
+  for (const std::string& name : scenario.loss.names) digest.add(name);
+  for (const LabelQuery& query : scenario.loss.selectors) digest.add(query.text());
+  for (const auto& [shape, nodes] : scenario.additions) digest.add(loop::shape_name(*shape), nodes);
+  for (const loop::NodeShape& shape : forecaster.groups().shapes()) {
+    digest.add(loop::shape_name(shape), shape.node.allocatable.milli_cpu,
+               shape.node.allocatable.memory, shape.price.value_or(-1));
+  }
+  const loop::ClusterState& state = forecaster.cluster().state;
+  for (const loop::LiveWorkload& workload : state.workloads()) {
+    add_strategy(digest, *workload.strategy);
+  }
+  for (const loop::LivePod& pod : state.pods()) digest.add(pod.workload, pod.node);
+  if (scenario.period) add_period(digest, *scenario.period);
+  return {fmt::format(", scenario {}", digest.value()), forecaster.value_count()};
+}
+
+}  // namespace tightfit

@@ -1,0 +1,227 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "simulate/forecast/scenario_run.hpp"
+
+#include <algorithm>
+#include <map>
+#include <numeric>
+
+#include "simulate/loop/live_measures.hpp"
+
+namespace tightfit {
+namespace {
+
+// Whether old pods are gone before new ones are Ready is the race that matters most, and users
+// seldom know. So in a third of the runs pods stop three times as fast, and in a third as slowly.
+loop::Timing timing_of(const Scenario& scenario, std::uint64_t seed) {
+  const loop::Millis stop = scenario.pod_stop;
+  return {scenario.pod_start, seed % 3 == 0 ? stop : seed % 3 == 1 ? stop * 3 : stop / 3, seed};
+}
+
+class ValueSetter {
+ public:
+  ValueSetter(const Forecaster& forecaster, const loop::ClusterState& state)
+      : forecaster_(forecaster), values_(loop::LiveMeasurer(forecaster.measurer()).measure(state)) {
+    values_.resize(forecaster.measures().size());
+    const Exposure exposure = exposure_of(state);
+    set("nodes", state.cluster().node_count());
+    set("downIfNodeFails", exposure.node);
+    set("downIfZoneFails", exposure.zone);
+  }
+
+  // Does nothing for a measure that the scenario has no use for.
+  void set(std::string_view name, Int128 value) {
+    if (const auto place = forecaster_.find(name)) values_[*place] = schedule::saturated(value);
+  }
+  void set_bill(const loop::Bill& bill) {
+    set("nodeHours", (bill.node_millis + loop::kHour / 2) / loop::kHour);
+    set("totalPrice", bill.price_millis / loop::kHour);
+  }
+  std::vector<std::int64_t> take() { return std::move(values_); }
+
+ private:
+  const Forecaster& forecaster_;
+  std::vector<std::int64_t> values_;
+};
+
+// Fills in the pods, why they wait, and their ties.
+void list_pods(loop::EventLoop& events, RunDetails& details) {
+  const loop::ClusterState& state = events.state();
+  std::vector<loop::PodIndex> order;
+  for (loop::PodIndex index = 0; index < state.pods().size(); ++index) {
+    const loop::LivePod& pod = state.pod(index);
+    const bool stays = pod.in_input && pod.source->state == PodState::kBound;
+    if (pod.is_active() && !stays) order.push_back(index);
+  }
+  std::ranges::sort(order, {}, [&](loop::PodIndex index) { return state.pod(index).serial; });
+  std::map<std::pair<const schedule::Pod*, loop::Phase>, std::size_t> known;
+  std::map<std::string, std::size_t> reasons;
+  std::vector<WaitingPods> waiting;
+  SimulationRun tied;
+  for (const loop::PodIndex index : order) {
+    const loop::LivePod& pod = state.pod(index);
+    PodOutcome& outcome = details.pods.emplace_back();
+    outcome.source = pod.source;
+    outcome.workload = state.workload(pod.workload).facts->title;
+    outcome.in_input = pod.in_input;
+    if (pod.origin != loop::kNoIndex) outcome.node_now = state.origin_node(pod.origin);
+    if (!pod.is_waiting()) {
+      outcome.node = state.cluster().node_name(pod.node);
+      tied.ties.push_back(pod.ties);
+      continue;
+    }
+    const auto [same, is_new] = known.try_emplace({pod.spec, pod.phase});
+    if (is_new) {
+      const auto [reason, is_first] = reasons.emplace(events.why_waiting(index), waiting.size());
+      if (is_first) waiting.push_back({reason->first, 0, outcome.workload});
+      same->second = reason->second;
+    }
+    outcome.reason = same->second;
+    ++waiting[outcome.reason].pods;
+  }
+  details.ties = tie_width(tied);
+
+  std::vector<std::size_t> ranked(waiting.size());
+  std::iota(ranked.begin(), ranked.end(), std::size_t{0});
+  std::ranges::stable_sort(ranked, {}, [&](std::size_t each) { return -waiting[each].pods; });
+  std::vector<std::size_t> rank_of(waiting.size());
+  for (const std::size_t each : ranked) {
+    rank_of[each] = details.waiting.size();
+    details.waiting.push_back(std::move(waiting[each]));
+  }
+  for (PodOutcome& outcome : details.pods) {
+    if (outcome.node.empty()) outcome.reason = rank_of[outcome.reason];
+  }
+}
+
+}  // namespace
+
+ScenarioRun::ScenarioRun(const Forecaster& forecaster, const Configuration& configuration,
+                         const NodeAdditions& additions, std::uint64_t seed)
+    : forecaster_(forecaster),
+      events_(forecaster.cluster().state, configuration, seed),
+      additions_(additions),
+      update_values_(forecaster.updates().size() * kUpdateValues) {
+  loop::ClusterState& state = events_.state();
+  state.on_preemption = [this](const loop::LivePod& victim, const loop::LivePod& by) {
+    if (details_.preempted.size() == kMostPreemptionsKept) return;
+    const std::string_view node = events_.state().cluster().node_name(victim.node);
+    details_.preempted.push_back({victim.source, by.source, std::string(node)});
+  };
+  state.start(timing_of(forecaster.scenario(), seed));
+  for (const auto& [shape, nodes] : additions) {
+    for (std::int64_t i = 0; i < nodes; ++i) loop::join_node(state, *shape);
+  }
+  events_.settle();
+  details_.stalls.resize(forecaster.updates().size());
+}
+
+void ScenarioRun::apply_manifests(const Change* other) {
+  loop::ClusterState& state = events_.state();
+  for (const Change& update : forecaster_.updates()) {
+    before_.push_back(state.workload(update.manifest.workload).footprint);
+  }
+  for (const Change& change : forecaster_.changes()) {
+    const bool is_other = other != nullptr && other->manifest.workload == change.manifest.workload;
+    apply_change(state, is_other ? *other : change);
+  }
+  events_.settle();
+}
+
+void ScenarioRun::judge_update(std::size_t update) {
+  const loop::WorkloadIndex index = forecaster_.updates()[update].manifest.workload;
+  const loop::LiveWorkload& workload = events_.state().workload(index);
+  const auto set = [&](UpdateValue which, std::int64_t value) {
+    update_values_[update * kUpdateValues + static_cast<std::size_t>(which)] = value;
+  };
+  const std::int64_t wanted = loop::pods_to_update(workload);
+  set(UpdateValue::kFinished, workload.rolling ? 0 : 1);
+  set(UpdateValue::kUpdated, std::min(wanted, workload.revisions[workload.current].available));
+  set(UpdateValue::kWanted, wanted);
+  set(UpdateValue::kLeastAvailable, workload.least_available);
+  set(UpdateValue::kPeakPods, workload.peak.pods);
+  set(UpdateValue::kExtraMilliCpu, workload.peak.milli_cpu - before_[update].milli_cpu);
+  set(UpdateValue::kExtraMemory, workload.peak.memory - before_[update].memory);
+  details_.stalls[update] = workload.rolling ? explain_stall(events_, index) : Stall();
+}
+
+void ScenarioRun::run() {
+  const Scenario& scenario = forecaster_.scenario();
+  apply_manifests();
+  std::vector<loop::WorkloadIndex> updated;
+  for (std::size_t update = 0; update < before_.size(); ++update) {
+    judge_update(update);
+    updated.push_back(forecaster_.updates()[update].manifest.workload);
+  }
+  if (scenario.restarts.rounds > 0) details_.samples = restart_all(events_, scenario.restarts);
+  if (scenario.loss.kind != NodeLoss::Kind::kNone) {
+    details_.loss = lose_nodes(events_, scenario.loss);
+  }
+  if (!scenario.period) return;
+  PeriodResult period = run_period(events_, forecaster_.groups(), *scenario.period, updated);
+  bill_ = period.bill;
+  details_.samples = std::move(period.samples);
+  // New nodes may have let them finish.
+  for (std::size_t update = 0; update < before_.size(); ++update) {
+    if (!details_.stalls[update].cause.empty()) judge_update(update);
+  }
+}
+
+std::int64_t ScenarioRun::stalled_rollouts() const {
+  return std::ranges::count_if(events_.state().workloads(), &loop::LiveWorkload::rolling);
+}
+
+std::vector<std::int64_t> ScenarioRun::values() {
+  const loop::Counts& counts = events_.state().counts();
+  ValueSetter setter(forecaster_, events_.state());
+  setter.set("podsPlaced", counts.placed);
+  setter.set("podsPreempted", counts.preempted);
+  setter.set("rolloutsStalled", stalled_rollouts());
+  setter.set("workloadsDown", details_.loss.down);
+  Int128 nodes = 0;
+  Int128 price = 0;
+  for (const NodeAddition& addition : additions_) {
+    nodes += addition.nodes;
+    price += Int128{addition.shape->price.value_or(0)} * addition.nodes * kHoursAMonth;
+  }
+  setter.set("nodesAdded", nodes);
+  setter.set("addedPrice", price);
+  setter.set_bill(bill_);
+  setter.set("evictions", counts.evicted);
+  setter.set("waitMinutes", (counts.waited + loop::kMinute - 1) / loop::kMinute);
+  setter.set("longestWaitSeconds", (counts.longest_wait + loop::kSecond - 1) / loop::kSecond);
+  std::vector<std::int64_t> all = setter.take();
+  all.insert(all.end(), update_values_.begin(), update_values_.end());
+  return all;
+}
+
+RunDetails ScenarioRun::details() {
+  constexpr std::size_t kMostStalls = 20;
+  RunDetails details = details_;
+  const loop::ClusterState& state = events_.state();
+  for (loop::WorkloadIndex index = 0; index < state.workloads().size(); ++index) {
+    const bool is_update = std::ranges::any_of(
+        forecaster_.updates(), [&](const Change& each) { return each.manifest.workload == index; });
+    const loop::LiveWorkload& workload = state.workload(index);
+    if (workload.rolling && !is_update && details.stalled_restarts.size() < kMostStalls) {
+      details.stalled_restarts.emplace_back(workload.facts->title, explain_stall(events_, index));
+    }
+  }
+  list_pods(events_, details);
+  details.fill = loop::live_fill(state);
+  return details;
+}
+
+std::vector<std::int64_t> values_now(const Forecaster& forecaster) {
+  const loop::ClusterState& state = forecaster.cluster().state;
+  ValueSetter setter(forecaster, state);
+  Int128 price = 0;
+  for (const loop::LiveNode& node : state.nodes()) price += node.price;
+  setter.set("monthlyPrice", price * kHoursAMonth);
+  if (const std::optional<Period>& period = forecaster.scenario().period) {
+    setter.set_bill(
+        {0, 0, Int128{period->duration} * std::ssize(state.nodes()), price * period->duration});
+  }
+  return setter.take();
+}
+
+}  // namespace tightfit

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <cstdint>
+#include <vector>
+
+#include "simulate/forecast/forecast.hpp"
+
+namespace tightfit {
+
+// One run of a scenario. Not thread-safe. The first two arguments must outlive it.
+class ScenarioRun {
+ public:
+  // Adds the nodes, and lets Pending pods try them.
+  ScenarioRun(const Forecaster& forecaster, const Configuration& configuration,
+              const NodeAdditions& additions, std::uint64_t seed);
+  ScenarioRun(const ScenarioRun&) = delete;
+  ScenarioRun& operator=(const ScenarioRun&) = delete;
+
+  // The first step alone. `other`: if not null, a manifest in place of that of its workload.
+  void apply_manifests(const Change* other = nullptr);
+  // All steps.
+  void run();
+
+  loop::EventLoop& events() { return events_; }
+  const LossResult& loss() const { return details_.loss; }
+  std::int64_t stalled_rollouts() const;
+  std::vector<std::int64_t> values();
+  RunDetails details();
+
+ private:
+  void judge_update(std::size_t update);
+
+  const Forecaster& forecaster_;
+  loop::EventLoop events_;
+  NodeAdditions additions_;
+  std::vector<loop::Footprint> before_;      // by update
+  std::vector<std::int64_t> update_values_;  // by update and UpdateValue
+  loop::Bill bill_;
+  RunDetails details_;
+};
+
+// The values of the cluster as it is, and as it would be billed if nothing changed.
+std::vector<std::int64_t> values_now(const Forecaster& forecaster);
+
+}  // namespace tightfit

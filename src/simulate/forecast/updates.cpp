@@ -1,0 +1,171 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "simulate/forecast/updates.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "kube/object_kinds.hpp"
+#include "kube/pod_request.hpp"
+
+namespace tightfit {
+namespace {
+
+template <typename Item>
+bool has_all(const std::vector<Item>& all, const std::vector<Item>& some) {
+  return std::ranges::all_of(some, [&](const Item& each) { return std::ranges::count(all, each); });
+}
+
+// Admission and controllers add labels and tolerations to a pod.
+bool looks_like(const SnapshotPod& manifest, const SnapshotPod& pod) {
+  schedule::Labels labels = manifest.labels;
+  std::erase_if(labels, [](const schedule::Label& label) { return label.key == kTemplateHash; });
+  std::vector<schedule::Toleration> tolerations = manifest.tolerations;
+  std::erase_if(tolerations,
+                [](const auto& each) { return each.key.starts_with("node.kubernetes.io/"); });
+  const auto same_limits = [](const Container& a, const Container& b) {
+    return to_resources(a.limits) == to_resources(b.limits);
+  };
+  const bool same_nodes = is_daemon(manifest)
+                              ? !manifest.node_affinity.required
+                              : manifest.node_affinity.required == pod.node_affinity.required;
+  return same_nodes && manifest.images == pod.images &&
+         manifest.filter_request == pod.filter_request && manifest.priority == pod.priority &&
+         manifest.node_selector == pod.node_selector && manifest.host_ports == pod.host_ports &&
+         manifest.node_affinity.preferred == pod.node_affinity.preferred &&
+         manifest.pod_affinity == pod.pod_affinity &&
+         manifest.pod_anti_affinity == pod.pod_anti_affinity &&
+         manifest.spread_constraints == pod.spread_constraints && has_all(pod.labels, labels) &&
+         has_all(pod.tolerations, tolerations) &&
+         std::ranges::equal(manifest.pod.containers, pod.pod.containers, same_limits);
+}
+
+ChangeKind kind_of_change(const loop::ClusterState& state, const loop::Manifest& manifest) {
+  if (!manifest.is_update) return ChangeKind::kNew;
+  const loop::LiveWorkload& workload = state.workload(manifest.workload);
+  // The reader has compared a Deployment with its ReplicaSets, if the input has them.
+  const bool by_replica_set = workload.kind == loop::WorkloadKind::kDeployment &&
+                              state.scene().snapshot().present.replica_sets;
+  const bool is_same = std::ranges::all_of(workload.pods, [&](loop::PodIndex index) {
+    const SnapshotPod& pod = *state.pod(index).source;
+    return pod.terminating || (by_replica_set ? pod.controller == manifest.pod->controller
+                                              : looks_like(*manifest.pod, pod));
+  });
+  if (!is_same) return ChangeKind::kTemplate;
+  const bool scales = workload.kind != loop::WorkloadKind::kDaemonSet &&
+                      manifest.replicas.value_or(workload.replicas) != workload.replicas;
+  return scales ? ChangeKind::kReplicas : ChangeKind::kNone;
+}
+
+std::vector<std::string> injected_containers(const Pod& manifest, const Pod& running) {
+  std::vector<std::string> names;
+  for (const auto* list : {&running.containers, &running.init_containers}) {
+    for (const Container& each : *list) {
+      if (each.requests.begin() != each.requests.end() &&
+          std::ranges::count(manifest.containers, each.name, &Container::name) +
+                  std::ranges::count(manifest.init_containers, each.name, &Container::name) ==
+              0) {
+        names.push_back(each.name);
+      }
+    }
+  }
+  // If none of the names stays, the containers were renamed, as in a redacted snapshot.
+  if (names.size() >= running.containers.size() + running.init_containers.size()) names.clear();
+  return names;
+}
+
+}  // namespace
+
+std::vector<Change> find_changes(const loop::LoadedCluster& cluster, const ClusterTrace* trace) {
+  std::vector<Change> changes;
+  for (const loop::Manifest& manifest : cluster.manifests) {
+    Change& change =
+        changes.emplace_back(Change{manifest, kind_of_change(cluster.state, manifest)});
+    const loop::LiveWorkload& workload = cluster.state.workload(manifest.workload);
+    if (change.kind == ChangeKind::kTemplate) {
+      change.injected =
+          injected_containers(manifest.pod->pod, workload.revisions[workload.current].source->pod);
+    }
+    if (trace != nullptr && std::ranges::count(trace->workloads, manifest.workload) > 0) {
+      change.manifest.replicas.reset();
+    }
+  }
+  if (trace == nullptr && std::ranges::all_of(changes, [](const Change& change) {
+        return change.kind == ChangeKind::kNone;
+      })) {
+    for (Change& change : changes) change.kind = ChangeKind::kAssumed;
+  }
+  return changes;
+}
+
+void apply_change(loop::ClusterState& state, const Change& change) {
+  if (change.kind == ChangeKind::kNone) return;
+  loop::apply_manifest(state, change.manifest, change.kind != ChangeKind::kReplicas);
+}
+
+Stall explain_stall(loop::EventLoop& events, loop::WorkloadIndex index) {
+  const loop::ClusterState& state = events.state();
+  const loop::LiveWorkload& workload = state.workload(index);
+  if (workload.strategy->paused) return {"it is paused", ""};
+  if (workload.strategy->type == UpdateStrategy::Type::kOnDelete) {
+    return {"with the strategy OnDelete, pods are replaced only when you delete them", ""};
+  }
+  // A new pod without a node is the likeliest cause, and the oldest of them came first.
+  const auto suspicion = [&](loop::PodIndex each) {
+    const loop::LivePod& pod = state.pod(each);
+    return std::tuple(pod.phase == loop::Phase::kAvailable, !pod.is_waiting(),
+                      pod.revision != workload.current, pod.serial);
+  };
+  const auto first = std::ranges::min_element(workload.pods, {}, suspicion);
+  if (first == workload.pods.end() || state.pod(*first).phase == loop::Phase::kAvailable) {
+    return {"its controller has nothing left to do", ""};
+  }
+  const loop::LivePod& pod = state.pod(*first);
+  if (pod.is_waiting()) {
+    return {events.why_waiting(*first),
+            pod.phase == loop::Phase::kRefused ? state.refusal(*first).change : ""};
+  }
+  if (const SnapshotNode& node = *state.nodes()[pod.node].source; node.not_ready) {
+    return {fmt::format("it waits for a pod on node {}, which is not ready", node.name),
+            "Repair or delete that node."};
+  }
+  return {fmt::format("it waits for pod {}, which is not Ready", pod.source->name),
+          "Make that pod Ready, or delete it."};
+}
+
+std::vector<std::pair<std::string, UpdateStrategy>> other_strategies(loop::WorkloadKind kind,
+                                                                     const UpdateStrategy& strategy,
+                                                                     std::int64_t replicas) {
+  using Type = UpdateStrategy::Type;
+  std::vector<std::pair<std::string, UpdateStrategy>> others;
+  const auto add = [&](std::string settings) -> UpdateStrategy& {
+    return others.emplace_back(std::move(settings), strategy).second;
+  };
+  const auto pods = [](std::int64_t count) {
+    return CountOrPercent{static_cast<std::int32_t>(count), false};
+  };
+  const auto add_without_surge = [&](std::int64_t down) {
+    UpdateStrategy& other = add(fmt::format("maxSurge: 0 and maxUnavailable: {}", down));
+    other.max_surge = pods(0);
+    other.max_unavailable = pods(down);
+  };
+  if (strategy.paused) {
+    add("paused: false").paused = false;
+  } else if (strategy.type == Type::kOnDelete) {
+    add("the strategy RollingUpdate").type = Type::kRollingUpdate;
+  } else if (kind == loop::WorkloadKind::kDaemonSet) {
+    if (loop::daemon_set_limits(strategy, replicas).surge > 0) add_without_surge(1);
+  } else if (kind == loop::WorkloadKind::kDeployment && strategy.type == Type::kRollingUpdate) {
+    const loop::RollingLimits limits = loop::deployment_limits(strategy, replicas);
+    if (limits.unavailable == 0) add("maxUnavailable: 1").max_unavailable = pods(1);
+    const std::int64_t least = std::max<std::int64_t>(1, limits.unavailable);
+    if (limits.surge > 0) add_without_surge(least);
+    for (std::int64_t down = 2 * least; down < replicas; down *= 2) {
+      add(fmt::format("maxUnavailable: {}", down)).max_unavailable = pods(down);
+    }
+    add("the strategy Recreate, which stops all pods first,").type = Type::kRecreate;
+  }
+  return others;
+}
+
+}  // namespace tightfit

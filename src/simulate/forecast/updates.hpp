@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+// What the manifests of --pods do to a cluster, and why a rollout does not finish.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "simulate/forecast/timeline.hpp"
+#include "simulate/loop/controllers.hpp"
+#include "simulate/loop/event_loop.hpp"
+
+namespace tightfit {
+
+// A dump does not tell whether a manifest changes what scheduling does not read, such as env.
+enum class ChangeKind : std::uint8_t {
+  kNew,       // the workload does not run yet
+  kTemplate,  // its pods change
+  kReplicas,  // only their number does
+  kAssumed,   // no manifest shows any change, so this assumes one that does not show
+  kNone,      // it shows none, and other manifests do: it is left alone
+};
+
+struct Change {
+  loop::Manifest manifest;
+  ChangeKind kind = ChangeKind::kNew;
+  // Containers of the running pods that the manifest lacks. A webhook may add them again.
+  std::vector<std::string> injected{};
+
+  bool is_update() const { return kind != ChangeKind::kNew && kind != ChangeKind::kNone; }
+};
+
+// One for each manifest. `trace`: if not null, it says when its new workloads get pods.
+std::vector<Change> find_changes(const loop::LoadedCluster& cluster, const ClusterTrace* trace);
+void apply_change(loop::ClusterState& state, const Change& change);
+
+struct Stall {
+  std::string cause;   // one line
+  std::string remedy;  // a sentence; "" if none is known without trying
+};
+// For a workload whose rollout has come to rest unfinished.
+Stall explain_stall(loop::EventLoop& events, loop::WorkloadIndex index);
+
+// Strategies that might finish where this one stalls, the mildest first, each with the settings
+// that differ: "maxSurge: 0 and maxUnavailable: 1".
+std::vector<std::pair<std::string, UpdateStrategy>> other_strategies(loop::WorkloadKind kind,
+                                                                     const UpdateStrategy& strategy,
+                                                                     std::int64_t replicas);
+
+}  // namespace tightfit

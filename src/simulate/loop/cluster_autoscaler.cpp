@@ -1,0 +1,134 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "simulate/loop/cluster_autoscaler.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "simulate/loop/controllers.hpp"
+#include "simulate/loop/scale_up.hpp"
+
+namespace tightfit::loop {
+namespace {
+
+constexpr Millis kScanInterval = 10 * kSecond;
+constexpr Millis kYoungestPod = 2 * kSecond;
+constexpr Millis kDelayAfterAdd = 10 * kMinute;
+constexpr std::int64_t kMostNodesAtOnce = 1000;
+constexpr std::int64_t kMostNodesInAll = 15'000;  // for groups without a maximum
+
+// The shares of cpu and of memory that would stay unused.
+double waste_of(const Expansion& expansion) {
+  const auto unused = [&](std::int64_t requested, std::int64_t each) {
+    const double all = static_cast<double>(each) * static_cast<double>(expansion.nodes);
+    return all > 0 ? 1 - static_cast<double>(requested) / all : 0;
+  };
+  const schedule::Resources& has = expansion.shape->node.allocatable;
+  return unused(expansion.placed.milli_cpu, has.milli_cpu) +
+         unused(expansion.placed.memory, has.memory);
+}
+
+}  // namespace
+
+ClusterAutoscaler::ClusterAutoscaler(const ClusterState& state, const Configuration& configuration,
+                                     const NodeGroups& groups, NodeAutoscaling autoscaling,
+                                     Millis boot)
+    : configuration_(configuration),
+      groups_(groups),
+      autoscaling_(std::move(autoscaling)),
+      facts_(state.scene().snapshot(), autoscaling_),
+      taken_(autoscaling_.now),
+      boot_(boot),
+      last_scan_(state.now()),
+      next_scan_(state.now() + kScanInterval) {
+  for (schedule::NodeId id = 0; id < state.nodes().size(); ++id) {
+    const LiveNode& node = state.nodes()[id];
+    if (node.source != nullptr) count_node(groups.group_of(id, node), node.price, 1);
+  }
+}
+
+void ClusterAutoscaler::count_node(const std::string& group, Money price, int sign) {
+  sizes_[group] += sign;
+  bill_.nodes += sign;
+  bill_.price += price * sign;
+}
+
+Bill ClusterAutoscaler::bill(Millis now) const {
+  Bill bill = bill_;
+  bill.node_millis += Int128{bill.nodes} * (now - last_scan_);
+  bill.price_millis += Int128{bill.price} * (now - last_scan_);
+  return bill;
+}
+
+void ClusterAutoscaler::scan(ClusterState& state, schedule::Schedulers& schedulers) {
+  const Millis now = state.now();
+  bill_ = bill(now);
+  last_scan_ = now;
+  next_scan_ = now + kScanInterval;
+  autoscaling_.now = taken_ + now / kSecond;
+  const bool has_joined = !booting_.empty() && booting_.front().first <= now;
+  for (; !booting_.empty() && booting_.front().first <= now; booting_.pop_front()) {
+    join_node(state, *booting_.front().second);
+  }
+  statuses_.resize(state.nodes().size());
+  if (has_joined) return;  // the scheduler goes first
+  scale_up(state);
+  if (draining_) drain(state);
+  find_unneeded(state, schedulers);
+  if (now >= paused_until_) scale_down(state);
+}
+
+void ClusterAutoscaler::scale_up(ClusterState& state) {
+  const Millis now = state.now();
+  std::erase_if(considered_, [&](const auto& each) { return each.second.first <= now; });
+  const auto is_considered = [&](const schedule::Pod* pod, std::int64_t count) {
+    const auto known = considered_.find(pod);
+    return pod->priority < autoscaling_.flags.expendable_priority ||
+           (known != considered_.end() && count <= known->second.second);
+  };
+  if (std::ranges::all_of(state.pending(), [&](const auto& each) {
+        return is_considered(each.first, std::ssize(each.second));
+      })) {
+    return;
+  }
+  std::vector<Demand> demand = find_demand(state, configuration_, now - kYoungestPod);
+  if (std::ranges::all_of(
+          demand, [&](const Demand& each) { return is_considered(each.pod, each.count); })) {
+    return;
+  }
+  std::erase_if(demand, [&](const Demand& each) {
+    return each.pod->priority < autoscaling_.flags.expendable_priority;
+  });
+
+  std::vector<Expansion> offers;
+  for (const NodeShape& shape : groups_.shapes()) {
+    std::int64_t most = std::min(kMostNodesAtOnce, kMostNodesInAll - bill_.nodes);
+    const auto& limits = autoscaling_.flags.max_sizes;
+    if (const auto limit = limits.find(shape.group); limit != limits.end()) {
+      most = std::min(most, limit->second - sizes_[shape.group]);
+    }
+    if (most > 0) offers.push_back({&shape, most});
+  }
+  std::vector<const NodeShape*> booting;
+  for (const auto& [time, shape] : booting_) booting.push_back(shape);
+  std::vector<Demand> hopeless = demand;
+  std::vector<Expansion> expansions = estimate_expansions(state, hopeless, booting, offers);
+  if (expansions.empty()) {
+    const Millis joined = (booting_.empty() ? now : booting_.front().first) + kScanInterval;
+    for (const Demand& each : demand) considered_[each.pod] = {joined, each.count};
+  }
+  // The real one asks again in every scan, with the same result until a node goes.
+  for (const Demand& each : hopeless) considered_[each.pod] = {now + kHour, INT64_MAX};
+  if (expansions.empty()) return;
+
+  // Among equals the real one chooses at random.
+  const auto first = static_cast<std::ptrdiff_t>(state.random() % expansions.size());
+  std::rotate(expansions.begin(), expansions.begin() + first, expansions.end());
+  const Expansion& best = *std::ranges::min_element(expansions, {}, waste_of);
+  for (std::int64_t i = 0; i < best.nodes; ++i) {
+    booting_.emplace_back(now + boot_, best.shape);
+    count_node(best.shape->group, best.shape->price.value_or(0), 1);
+  }
+  paused_until_ = std::max(paused_until_, now + kDelayAfterAdd);
+}
+
+}  // namespace tightfit::loop

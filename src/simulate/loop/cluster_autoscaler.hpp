@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+// A model of cluster-autoscaler with its default timers and the expander least-waste. It has not
+// been checked against the real one.
+// Source: core of kubernetes-sigs/cluster-autoscaler at 33c3f97.
+#pragma once
+
+#include <cstdint>
+#include <deque>
+#include <map>
+#include <optional>
+#include <string>
+#include <unordered_map>
+#include <vector>
+
+#include "simulate/loop/event_loop.hpp"
+#include "simulate/loop/node_groups.hpp"
+#include "simulate/scale_down_rules.hpp"
+
+namespace tightfit::loop {
+
+// Nodes that are paid for: from when they are asked for until they are deleted.
+struct Bill {
+  std::int64_t nodes = 0;  // now
+  Money price = 0;         // of these, an hour
+  Int128 node_millis = 0;  // so far
+  Int128 price_millis = 0;
+};
+
+// Not thread-safe. The arguments of the constructor must outlive it, and nothing else may add or
+// delete nodes meanwhile.
+class ClusterAutoscaler final : public PeriodicController {
+ public:
+  // `boot`: from the request for a node until it takes pods.
+  ClusterAutoscaler(const ClusterState& state, const Configuration& configuration,
+                    const NodeGroups& groups, NodeAutoscaling autoscaling, Millis boot);
+  ClusterAutoscaler(const ClusterAutoscaler&) = delete;
+  ClusterAutoscaler& operator=(const ClusterAutoscaler&) = delete;
+
+  Millis next_scan() const override { return next_scan_; }
+  void scan(ClusterState& state, schedule::Schedulers& schedulers) override;
+
+  // No further node is taken away.
+  void stop_scale_down() { paused_until_ = next_search_ = INT64_MAX; }
+  // Up to `now`, which is not before the last scan.
+  Bill bill(Millis now) const;
+  // Whether a node is booting or being drained.
+  bool is_busy() const { return !booting_.empty() || draining_.has_value(); }
+
+ private:
+  struct NodeStatus {
+    std::uint64_t version = 0;  // of the node, when `is_eligible` was found
+    bool is_eligible = false;
+    Millis recheck = 0;  // of an ineligible node: some rules depend on the time
+    std::optional<Millis> unneeded_since;
+    Millis next_trial = 0;
+    // The pod that fitted nowhere in the last trial, and until when it may stand for a trial.
+    const schedule::Pod* stuck = nullptr;
+    Millis stuck_until = 0;
+  };
+  struct Drain {
+    schedule::NodeId node = schedule::kNoNode;
+    std::string group;
+    Millis deadline = 0;
+  };
+
+  // In cluster_autoscaler.cpp.
+  void count_node(const std::string& group, Money price, int sign);
+  void scale_up(ClusterState& state);
+
+  // In node_removal.cpp.
+  std::vector<PodIndex> leaving_pods(const ClusterState& state, schedule::NodeId node) const;
+  bool is_eligible(const ClusterState& state, schedule::NodeId node);
+  bool can_shrink(const std::string& group) const;
+  bool is_still_stuck(const ClusterState& state, schedule::Schedulers& schedulers,
+                      schedule::NodeId node);
+  bool try_moves(ClusterState& state, schedule::NodeId node, const std::vector<bool>& closed);
+  void find_unneeded(ClusterState& state, schedule::Schedulers& schedulers);
+  void set_unneeded(ClusterState& state, schedule::NodeId node, bool unneeded);
+  void scale_down(ClusterState& state);
+  void drain(ClusterState& state);
+  void remove(ClusterState& state, schedule::NodeId node);
+
+  const Configuration& configuration_;
+  const NodeGroups& groups_;
+  NodeAutoscaling autoscaling_;  // its time moves with the clock
+  ScaleDownFacts facts_;
+  std::int64_t taken_;
+  Millis boot_;
+  Millis last_scan_;
+  Millis next_scan_;
+  Bill bill_;
+  std::map<std::string, std::int64_t> sizes_;  // by group, with booting nodes
+
+  std::deque<std::pair<Millis, const NodeShape*>> booting_;
+  // Pending pods that need no new look until the time, as long as there are no more of them.
+  std::unordered_map<const schedule::Pod*, std::pair<Millis, std::int64_t>> considered_;
+
+  std::vector<NodeStatus> statuses_;  // by NodeId
+  std::vector<schedule::NodeId> unneeded_;
+  std::optional<Drain> draining_;
+  Millis next_search_ = 0;
+  Millis paused_until_ = 0;
+  std::size_t rotation_ = 0;
+};
+
+}  // namespace tightfit::loop

@@ -1,0 +1,499 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "simulate/loop/cluster_state.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "explain/kubelet.hpp"
+#include "explain/protection.hpp"
+#include "schedule/plugins/plugins.hpp"
+#include "simulate/loop/pod_specs.hpp"
+
+namespace tightfit::loop {
+
+using schedule::kNoNode;
+using schedule::NodeId;
+
+namespace {
+
+schedule::Node node_like(const NodeShape& shape, const std::string& name) {
+  schedule::Node node = static_cast<const schedule::Node&>(shape.node);
+  node.name = name;
+  node.labels.push_back({"kubernetes.io/hostname", name});
+  return node;
+}
+
+}  // namespace
+
+std::int64_t lost_pods(const LiveWorkload& workload) {
+  if (workload.kind == WorkloadKind::kDaemonSet) return 0;
+  return std::max<std::int64_t>(
+      0, std::min(workload.facts->running, workload.replicas) - workload.running);
+}
+
+NodeId add_node_like(schedule::Cluster& cluster, const NodeShape& shape, const std::string& name) {
+  cluster.volumes().copy_csi_node(shape.node.name, name);
+  return cluster.set_node(node_like(shape, name));
+}
+
+ClusterState::ClusterState(const Scene& scene, const Prices& prices, Semantics semantics)
+    : scene_(&scene),
+      semantics_(semantics),
+      cluster_(scene.cluster()),
+      creation_(scene.snapshot(), semantics),
+      indexes_(cluster_.pods().size(), kNoIndex) {
+  for (NodeId id = 0; id < scene.node_count(); ++id) {
+    const SnapshotNode& node = scene.node(id);
+    // The control plane always counts as used.
+    const int tenants = is_control_plane(node) ? 1 : 0;
+    nodes_.push_back({&node, nullptr, 0, prices.of(node).value_or(0), tenants, ++versions_});
+    counts_.nodes_used += tenants;
+  }
+}
+
+WorkloadIndex ClusterState::add_workload(LiveWorkload workload) {
+  counts_.lost += lost_pods(workloads_.emplace_back(std::move(workload)));
+  return static_cast<WorkloadIndex>(workloads_.size() - 1);
+}
+
+PodIndex ClusterState::insert(LivePod pod) {
+  auto index = static_cast<PodIndex>(pods_.size());
+  if (unused_.empty()) {
+    pods_.emplace_back();
+  } else {
+    index = unused_.back();
+    unused_.pop_back();
+  }
+  std::vector<PodIndex>& siblings = workloads_[pod.workload].pods;
+  pod.position = static_cast<std::uint32_t>(siblings.size());
+  pod.serial = pod.uid = ++serials_;
+  siblings.push_back(index);
+  pods_[index] = pod;
+  return index;
+}
+
+void ClusterState::adopt(LivePod pod, std::optional<schedule::PodId> id, std::int64_t taken) {
+  const SnapshotPod& source = *pod.source;
+  const auto since_taken = [&](std::int64_t seconds) {
+    return seconds == 0 ? -kSecond : (seconds - taken - 1) * kSecond;
+  };
+  pod.in_input = true;
+  pod.created = since_taken(source.creation_time != 0 ? source.creation_time : source.start_time);
+  const PodStatus& status = source.pod.status;
+  pod.ready_since =
+      since_taken(status.ready_since ? *status.ready_since / 1000 : source.start_time);
+  pod.phase = Phase::kPending;
+  if (id) {
+    pod.id = *id;
+    pod.node = cluster_.pods()[*id].node;
+    const bool is_ready =
+        status.ready == ReadyStatus::kTrue || status.ready == ReadyStatus::kAbsent;
+    pod.phase = is_ready ? Phase::kAvailable : Phase::kStarting;
+    if (source.terminating) pod.phase = Phase::kTerminating;
+  }
+  if (pod.is_running() && workloads_[pod.workload].kind != WorkloadKind::kDaemonSet) {
+    pod.origin = static_cast<std::uint32_t>(origins_.size());
+    origins_.push_back(pod.node);
+  }
+  const PodIndex index = insert(pod);
+  if (id) indexes_[*id] = index;
+  count(index, 1);
+  if (id) return;
+  pending_[pod.spec].emplace(pod.created, pods_[index].uid, index);
+  changes_.arrived.push_back(pod.spec);
+  cluster_.nominate(*pod.spec);
+}
+
+void ClusterState::start(const Timing& timing) {
+  timing_ = timing;
+  random_.seed(timing.seed);
+  for (PodIndex index = 0; index < pods_.size(); ++index) {
+    LivePod& pod = pods_[index];
+    if (pod.is_waiting() && on_wait) on_wait(index, true);
+    if (pod.is_running() && is_random()) pod.uid = random();
+    // A pod that runs and is not Ready stays so: nothing tells that it would recover.
+    const bool is_being_created =
+        pod.phase == Phase::kStarting && pod.source->pod.status.phase == PodPhase::kPending;
+    if (is_being_created || pod.phase == Phase::kTerminating) set_timer(index);
+  }
+}
+
+void ClusterState::count(PodIndex index, int sign) {
+  const LivePod& pod = pods_[index];
+  if (pod.phase == Phase::kGone) return;
+  LiveWorkload& workload = workloads_[pod.workload];
+  Revision& revision = workload.revisions[pod.revision];
+  (pod.is_active() ? revision.active : revision.terminating) += sign;
+  if (pod.is_waiting()) counts_.waiting += sign;
+  if (pod.phase == Phase::kRefused) workload.refused += sign;
+  if (pod.phase == Phase::kAvailable) {
+    revision.available += sign;
+    workload.available += sign;
+  }
+  if (pod.is_waiting()) return;
+  if (pod.is_running()) {
+    counts_.lost -= lost_pods(workload);
+    workload.running += sign;
+    counts_.lost += lost_pods(workload);
+    if (!pod.in_input || pod.source->state != PodState::kBound) counts_.placed += sign;
+    if (pod.origin == kNoIndex) {
+      if (!pod.in_input || pod.source->state != PodState::kBound) counts_.added += sign;
+    } else if (origins_[pod.origin] != pod.node || nodes_[pod.node].shape != nullptr) {
+      counts_.moved += sign;
+    }
+  }
+  const auto add = [sign](std::int64_t& sum, std::int64_t amount) {
+    sum = schedule::saturated(Int128{sum} + Int128{amount} * sign);
+  };
+  add(workload.footprint.pods, 1);
+  add(workload.footprint.milli_cpu, pod.spec->node_request.milli_cpu);
+  add(workload.footprint.memory, pod.spec->node_request.memory);
+  LiveNode& node = nodes_[pod.node];
+  node.version = ++versions_;
+  if (workload.kind == WorkloadKind::kDaemonSet) return;
+  counts_.nodes_used -= node.tenants > 0 ? 1 : 0;
+  node.tenants += sign;
+  counts_.nodes_used += node.tenants > 0 ? 1 : 0;
+}
+
+void ClusterState::set_phase(PodIndex index, Phase phase) {
+  LivePod& pod = pods_[index];
+  const bool waited = pod.is_waiting();
+  if (pod.phase == Phase::kPending) {
+    const auto queue = pending_.find(pod.spec);
+    queue->second.erase({pod.created, pod.uid, index});
+    if (queue->second.empty()) pending_.erase(queue);
+    cluster_.end_nomination(*pod.spec);
+  }
+  if (pod.phase == Phase::kRefused && phase != Phase::kRefused) refusals_.erase(index);
+  count(index, -1);
+  pod.phase = phase;
+  count(index, 1);
+  if (phase == Phase::kPending) {
+    pending_[pod.spec].emplace(pod.created, pod.uid, index);
+    if (changes_.arrived.empty() || changes_.arrived.back() != pod.spec) {
+      changes_.arrived.push_back(pod.spec);
+    }
+  }
+  LiveWorkload& workload = workloads_[pod.workload];
+  workload.progress = now_;
+  workload.least_available = std::min(workload.least_available, workload.available);
+  workload.peak = {std::max(workload.peak.pods, workload.footprint.pods),
+                   std::max(workload.peak.milli_cpu, workload.footprint.milli_cpu),
+                   std::max(workload.peak.memory, workload.footprint.memory)};
+  if (on_wait && waited != pod.is_waiting()) on_wait(index, !waited);
+}
+
+const schedule::Pod& ClusterState::spec_of(WorkloadIndex workload, std::uint32_t revision,
+                                           std::int64_t ordinal) {
+  const LiveWorkload& owner = workloads_[workload];
+  const bool has_node = owner.kind == WorkloadKind::kDaemonSet && ordinal >= 0;
+  const auto node = static_cast<NodeId>(ordinal);
+  auto& spec = specs_[{workload, revision, has_node ? cluster_.node(node).name : ordinal}];
+  if (spec == nullptr) {
+    schedule::Pod made = make_spec(owner, revision, ordinal, cluster_.volumes());
+    if (has_node) pin_to_node(made, std::string(cluster_.node_name(node)));
+    spec = std::make_shared<const schedule::Pod>(std::move(made));
+  }
+  return *spec;
+}
+
+PodIndex ClusterState::create_pod(WorkloadIndex workload, std::uint32_t revision,
+                                  std::int64_t ordinal) {
+  LiveWorkload& owner = workloads_[workload];
+  LivePod pod;
+  pod.source = &source_of(owner, revision, ordinal);
+  pod.spec = &spec_of(workload, revision, ordinal);
+  pod.workload = workload;
+  pod.revision = revision;
+  pod.ordinal = ordinal;
+  pod.created = now_;
+  const auto vacated = owner.kind == WorkloadKind::kStatefulSet ? owner.vacated.find(ordinal)
+                                                                : owner.vacated.begin();
+  if (vacated != owner.vacated.end()) {
+    pod.origin = vacated->second;
+    owner.vacated.erase(vacated);
+  }
+  const PodIndex index = insert(pod);
+  if (is_random()) {
+    // Pods that are created at once reach the scheduler mixed in some runs, and workload by
+    // workload in the others.
+    const std::uint64_t batch = schedule::mix(schedule::mix(0, timing_.seed), workload) << 32;
+    pods_[index].uid = timing_.seed % 2 == 0 ? random() : batch | random() >> 32;
+  }
+  admit(index);
+  return index;
+}
+
+void ClusterState::admit(PodIndex index) {
+  const LivePod& pod = pods_[index];
+  const SnapshotPod& source = *pod.source;
+  const WorkloadKind kind = workloads_[pod.workload].kind;
+  const bool is_pinned =
+      source.pinned && !source.node_name.empty() && kind != WorkloadKind::kDaemonSet;
+  std::optional<CreationRefusal> refusal;
+  if (kind == WorkloadKind::kBarePod && !is_to_be_created(source)) {
+    refusal = {"", "", "no controller creates it again", "Run it in a Deployment or Job."};
+  } else if ((refusal = creation_.create(source))) {
+    refusal->message.insert(0, "not created: ");
+  } else if (is_pinned) {
+    schedule::Pod asked = *pod.spec;
+    asked.node_name = source.node_name;
+    if (const std::string why = kubelet_refusal(cluster_, asked, semantics_); !why.empty()) {
+      creation_.remove(source);
+      refusal = {"Node", source.node_name, "it has spec.nodeName, and " + why, ""};
+    }
+  }
+  if (refusal) {
+    refusals_[index] = std::move(*refusal);
+    refusing_.insert(pod.workload);
+    if (pod.phase != Phase::kRefused) set_phase(index, Phase::kRefused);
+    return;
+  }
+  set_phase(index, Phase::kPending);
+  if (is_pinned) bind(index, cluster_.find_node(source.node_name).value_or(kNoNode), nullptr);
+}
+
+void ClusterState::retry_refused(WorkloadIndex workload) {
+  if (workloads_[workload].refused == 0) return;
+  const SnapshotPod* in_vain = nullptr;
+  for (const PodIndex index : workloads_[workload].pods) {
+    if (pods_[index].phase != Phase::kRefused || pods_[index].source == in_vain) continue;
+    admit(index);
+    if (pods_[index].phase == Phase::kRefused) in_vain = pods_[index].source;
+  }
+}
+
+void ClusterState::bind(PodIndex index, NodeId node, const schedule::Profile* profile,
+                        std::uint32_t ties) {
+  LivePod& pod = pods_[index];
+  if (profile != nullptr) schedule::reserve_volumes(cluster_, *profile, *pod.spec, node);
+  pod.id = cluster_.place_pod(*pod.spec, node);
+  pod.node = node;
+  pod.ties = ties;
+  if (pod.id >= indexes_.size()) indexes_.resize(pod.id + 1, kNoIndex);
+  indexes_[pod.id] = index;
+  const Millis wait = now_ - std::max<Millis>(0, pod.created);
+  ++counts_.bound;
+  counts_.waited += wait;
+  counts_.longest_wait = std::max(counts_.longest_wait, wait);
+  set_phase(index, Phase::kStarting);
+  changes_.moved.push_back(pod.spec);
+  set_timer(index);
+  note_volumes(pod);
+}
+
+// The scheduler holds a new claim to its node. Once the volume exists, only its zone matters.
+void ClusterState::note_volumes(const LivePod& pod) {
+  LiveWorkload& workload = workloads_[pod.workload];
+  const schedule::Volumes& volumes = cluster_.volumes();
+  bool is_new = false;
+  for (const schedule::PodClaim& each : pod.spec->claims) {
+    const auto* const claim = volumes.claim(pod.spec->namespace_name, each.name);
+    if (claim == nullptr || claim->bound || volumes.selected_node(*claim).empty()) continue;
+    is_new |= workload.volume_zones.emplace(each.name, zone_name(*nodes_[pod.node].source)).second;
+  }
+  if (!is_new) return;
+  for (std::uint32_t revision = 0; revision < workload.revisions.size(); ++revision) {
+    auto spec = specs_.extract({pod.workload, revision, pod.ordinal});
+    if (!spec.empty()) outdated_specs_.push_back(std::move(spec.mapped()));
+  }
+}
+
+void ClusterState::set_timer(PodIndex index) {
+  const LivePod& pod = pods_[index];
+  if (!is_reachable(pod.node)) return;  // no kubelet starts or stops it
+  const auto varied = [&](Millis mean) {
+    if (!is_random()) return mean;
+    return mean / 2 + static_cast<Millis>(random() % static_cast<std::uint64_t>(mean + 1));
+  };
+  Millis delay = 0;
+  if (pod.phase == Phase::kStarting) {
+    delay = varied(timing_.start);
+  } else if (pod.phase == Phase::kTerminating) {
+    const std::int64_t grace = std::clamp<std::int64_t>(pod.source->grace_seconds, 0, 1'000'000);
+    delay = std::min(varied(timing_.stop), grace * kSecond);
+  } else if (timing_.start + timing_.stop > 0) {
+    delay = workloads_[pod.workload].strategy->min_ready_seconds * kSecond;
+  }
+  timers_.push({now_ + delay, pod.serial, index, pod.phase});
+}
+
+std::optional<Millis> ClusterState::next_timer() const {
+  return timers_.empty() ? std::nullopt : std::optional(timers_.top().time);
+}
+
+void ClusterState::advance(Millis time) {
+  now_ = time;
+  while (!timers_.empty() && timers_.top().time <= now_) {
+    const Timer timer = timers_.top();
+    timers_.pop();
+    LivePod& pod = pods_[timer.pod];
+    if (pod.serial != timer.serial || pod.phase != timer.from) continue;
+    if (pod.phase == Phase::kTerminating) {
+      erase(timer.pod);
+    } else if (pod.phase == Phase::kStarting) {
+      pod.ready_since = now_;
+      set_phase(timer.pod, Phase::kReady);
+      set_timer(timer.pod);
+    } else {
+      set_phase(timer.pod, Phase::kAvailable);
+      mark_dirty(pod.workload);
+    }
+  }
+}
+
+// In a rollout with a surge the replacement exists before the pod goes.
+void ClusterState::hand_over_origin(PodIndex index) {
+  const LivePod& pod = pods_[index];
+  if (pod.origin == kNoIndex || !pod.is_active()) return;
+  LiveWorkload& workload = workloads_[pod.workload];
+  if (workload.kind == WorkloadKind::kStatefulSet) {
+    workload.vacated[pod.ordinal] = pod.origin;
+    return;
+  }
+  if (workload.rolling && pod.revision != workload.current) {
+    for (const PodIndex other : workload.pods) {
+      LivePod& next = pods_[other];
+      if (next.revision != workload.current || next.origin != kNoIndex || !next.is_active()) {
+        continue;
+      }
+      count(other, -1);
+      next.origin = pod.origin;
+      count(other, 1);
+      return;
+    }
+  }
+  workload.vacated[pod.origin] = pod.origin;
+}
+
+void ClusterState::delete_pod(PodIndex index) {
+  const LivePod& pod = pods_[index];
+  if (pod.is_waiting()) return erase(index);
+  if (!pod.is_active()) return;
+  hand_over_origin(index);
+  set_phase(index, Phase::kTerminating);
+  cluster_.set_terminating(pod.id);
+  changes_.moved.push_back(pod.spec);
+  set_timer(index);
+  mark_dirty(pod.workload);
+}
+
+void ClusterState::evict(PodIndex pod) {
+  ++counts_.evicted;
+  delete_pod(pod);
+}
+
+void ClusterState::preempt(PodIndex victim, PodIndex by) {
+  if (pods_[victim].is_active()) {
+    ++counts_.preempted;
+    if (on_preemption) on_preemption(pods_[victim], pods_[by]);
+  }
+  erase(victim);
+}
+
+void ClusterState::take_off_node(PodIndex index) {
+  LivePod& pod = pods_[index];
+  cluster_.remove_pod(pod.id);
+  indexes_[pod.id] = kNoIndex;
+  changes_.freed.push_back(std::exchange(pod.node, kNoNode));
+  changes_.moved.push_back(pod.spec);
+}
+
+void ClusterState::unbind(PodIndex index) {
+  LivePod& pod = pods_[index];
+  set_phase(index, Phase::kGone);
+  take_off_node(index);
+  pod.spec = &spec_of(pod.workload, pod.revision, pod.ordinal);
+  pod.in_input = false;
+  set_phase(index, Phase::kPending);
+}
+
+void ClusterState::erase(PodIndex index) {
+  LivePod& pod = pods_[index];
+  const bool existed = pod.phase != Phase::kRefused;
+  changes_.dropped |= pod.phase == Phase::kPending;
+  hand_over_origin(index);
+  set_phase(index, Phase::kGone);
+  if (pod.node != kNoNode) take_off_node(index);
+  std::vector<PodIndex>& siblings = workloads_[pod.workload].pods;
+  pods_[siblings.back()].position = pod.position;
+  siblings[pod.position] = siblings.back();
+  siblings.pop_back();
+  unused_.push_back(index);
+  mark_dirty(pod.workload);
+  if (!existed) return;
+  creation_.remove(*pod.source);
+  // Its quota, or its room for a pod with a nodeName, is free now.
+  std::erase_if(refusing_, [&](WorkloadIndex other) { return workloads_[other].refused == 0; });
+  for (const WorkloadIndex other : refusing_) {
+    const LiveWorkload& refused = workloads_[other];
+    if (refused.facts->namespace_name == pod.source->namespace_name ||
+        refused.revisions[refused.current].source->pinned) {
+      mark_dirty(other);
+    }
+  }
+}
+
+void ClusterState::set_replicas(WorkloadIndex index, std::int64_t replicas) {
+  LiveWorkload& workload = workloads_[index];
+  counts_.lost -= lost_pods(workload);
+  workload.replicas = replicas;
+  counts_.lost += lost_pods(workload);
+  mark_dirty(index);
+}
+
+schedule::Node ClusterState::node_object(NodeId node) const {
+  const LiveNode& live = nodes_[node];
+  if (live.shape == nullptr) return static_cast<const schedule::Node&>(*live.source);
+  return node_like(*live.shape, std::string(cluster_.node_name(node)));
+}
+
+NodeId ClusterState::add_node(const NodeShape& shape) {
+  // Names are reused, because the cluster remembers every text that it has seen.
+  std::set<std::uint32_t>& numbers = numbers_[shape.group];
+  auto number = static_cast<std::uint32_t>(numbers.size() + 1);
+  const auto name = [&] { return fmt::format("new-{}-{}", shape.group, number); };
+  if (!numbers.empty() && *numbers.rbegin() > numbers.size()) number = 1;
+  while (numbers.contains(number) || cluster_.find_node(name())) ++number;
+  numbers.insert(number);
+  const NodeId id = add_node_like(cluster_, shape, name());
+  if (id >= nodes_.size()) nodes_.resize(id + 1);
+  nodes_[id] = {&shape.node, &shape, number, shape.price.value_or(0), 0, ++versions_};
+  changes_.freed.push_back(id);
+  changes_.nodes = true;
+  return id;
+}
+
+void ClusterState::remove_node(NodeId node) {
+  while (!cluster_.node(node).pods.empty()) erase(indexes_[cluster_.node(node).pods.back()]);
+  cluster_.remove_node(node);
+  LiveNode& live = nodes_[node];
+  if (live.shape != nullptr) numbers_[live.shape->group].erase(live.number);
+  counts_.nodes_used -= live.tenants > 0 ? 1 : 0;
+  live = {.version = ++versions_};
+  changes_.nodes = true;
+}
+
+void ClusterState::set_taint(NodeId node, const std::optional<schedule::Taint>& taint) {
+  schedule::Node object = node_object(node);
+  if (taint) object.taints.push_back(*taint);
+  cluster_.set_node(object);
+  if (!taint) changes_.freed.push_back(node);
+}
+
+void ClusterState::mark_dirty(WorkloadIndex workload) {
+  if (!std::exchange(workloads_[workload].dirty, true)) dirty_.push_back(workload);
+}
+
+std::vector<WorkloadIndex> ClusterState::take_dirty() {
+  for (const WorkloadIndex workload : dirty_) workloads_[workload].dirty = false;
+  return std::exchange(dirty_, {});
+}
+
+const std::string& ClusterState::origin_node(std::uint32_t origin) const {
+  return scene_->node(origins_[origin]).name;
+}
+
+}  // namespace tightfit::loop

@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <optional>
+
+#include "schedule/run/place.hpp"
+#include "simulate/loop/cluster_state.hpp"
+#include "simulate/loop/scheduling_queue.hpp"
+#include "simulate/simulation.hpp"
+
+namespace tightfit::loop {
+
+// A controller that looks at the cluster at fixed intervals.
+class PeriodicController {
+ public:
+  virtual ~PeriodicController() = default;
+  virtual Millis next_scan() const = 0;
+  virtual void scan(ClusterState& state, schedule::Schedulers& schedulers) = 0;
+};
+
+// Lets the controllers and the scheduler act on a cluster while time passes. Callers change the
+// state between calls, as a user of kubectl would. Not thread-safe.
+class EventLoop {
+ public:
+  // The state must have been started. The configuration must outlive this.
+  EventLoop(ClusterState state, const Configuration& configuration, std::uint64_t seed);
+  // Another future of the same past, without the periodic controller and the callbacks. It only
+  // reads `other`.
+  EventLoop(const EventLoop& other);
+  EventLoop& operator=(const EventLoop&) = delete;
+
+  ClusterState& state() { return state_; }
+  const ClusterState& state() const { return state_; }
+  const Configuration& configuration() const { return configuration_; }
+  // It must outlive its use; null: none.
+  void set_periodic(PeriodicController* controller) { periodic_ = controller; }
+
+  // Does all that takes no time.
+  void react();
+  // Goes to the next moment at which a pod changes. Returns false if there is none.
+  bool step();
+  // Until no pod changes any more. The periodic controller has no say in this.
+  void settle();
+  void run_until(Millis time);
+
+  // Why a waiting pod has no node, in one line.
+  std::string why_waiting(PodIndex index);
+
+ private:
+  const Configuration& configuration_;
+  ClusterState state_;
+  std::uint64_t seed_;
+  schedule::Schedulers schedulers_;
+  SchedulingQueue queue_;
+  PeriodicController* periodic_ = nullptr;
+};
+
+}  // namespace tightfit::loop

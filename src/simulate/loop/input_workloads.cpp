@@ -1,0 +1,333 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "simulate/loop/input_workloads.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <charconv>
+#include <deque>
+#include <limits>
+#include <unordered_map>
+
+#include "base/text.hpp"
+#include "explain/find_pods.hpp"
+#include "explain/protection.hpp"
+#include "kube/object_kinds.hpp"
+#include "simulate/eviction.hpp"
+#include "simulate/loop/pod_specs.hpp"
+
+namespace tightfit::loop {
+namespace {
+
+const UpdateStrategy& default_strategy() {
+  static const UpdateStrategy kDefaults;
+  return kDefaults;
+}
+
+std::string title_of(std::string_view name_space, std::string_view kind, std::string_view name) {
+  return fmt::format("{}/{}/{}", name_space, lower_case(kind), name);
+}
+
+WorkloadKind kind_named(std::string_view kind) {
+  if (kind == "Deployment") return WorkloadKind::kDeployment;
+  if (kind == "ReplicaSet" || kind == "ReplicationController") return WorkloadKind::kReplicaSet;
+  if (kind == "StatefulSet") return WorkloadKind::kStatefulSet;
+  return kind == "DaemonSet" ? WorkloadKind::kDaemonSet : WorkloadKind::kOther;
+}
+
+std::optional<std::int64_t> ordinal_in(std::string_view name) {
+  name.remove_prefix(name.rfind('-') + 1);
+  std::int32_t ordinal = 0;
+  const auto [end, error] = std::from_chars(name.data(), name.data() + name.size(), ordinal);
+  if (error != std::errc() || end != name.data() + name.size()) return std::nullopt;
+  return ordinal;
+}
+
+struct InputPod {
+  LivePod pod;
+  std::optional<schedule::PodId> id;
+};
+
+// A workload while its pods are collected.
+struct Draft {
+  LiveWorkload workload;
+  WorkloadFacts facts;
+  std::vector<InputPod*> pods;
+  const SnapshotPod* stored = nullptr;  // its template in the input
+  std::optional<std::int64_t> replicas;
+};
+
+class Loader {
+ public:
+  Loader(const Scene& scene, const SceneOptions& options, LoadedCluster& loaded)
+      : scene_(scene), snapshot_(scene.snapshot()), options_(options), loaded_(loaded) {}
+
+  void load() {
+    for (const SnapshotPod& pod : snapshot_.pods) {
+      if (pod.state == PodState::kTemplate) templates_.emplace(template_title(pod));
+    }
+    collect_pods();
+    for (const UpdateStrategy& update : snapshot_.updates) {
+      strategies_[title_of(update.namespace_name, update.kind, update.name)].push_back(&update);
+    }
+    collect_templates();
+    for (Draft& draft : drafts_) {
+      complete(draft);
+      draft.workload.facts = std::make_shared<const WorkloadFacts>(std::move(draft.facts));
+      loaded_.state.add_workload(std::move(draft.workload));
+    }
+    adopt_pods();
+  }
+
+ private:
+  static std::string template_title(const SnapshotPod& pod) {
+    return title_of(pod.namespace_name, pod.workload_kind, pod.name);
+  }
+
+  WorkloadIndex draft_of(const std::string& title, const SnapshotPod& pod, std::string_view name,
+                         WorkloadKind kind) {
+    const auto index = static_cast<WorkloadIndex>(drafts_.size());
+    if (kind != WorkloadKind::kBarePod) {
+      const auto [known, is_new] = loaded_.names.emplace(title, index);
+      if (!is_new) return known->second;
+      loaded_.names.emplace(fmt::format("{}/{}", pod.namespace_name, name), index);
+    }
+    Draft& draft = drafts_.emplace_back();
+    draft.workload.kind = kind;
+    draft.workload.strategy = &default_strategy();
+    draft.facts.title = title;
+    draft.facts.namespace_name = pod.namespace_name;
+    draft.facts.name = name;
+    return index;
+  }
+
+  WorkloadIndex owner_of(const SnapshotPod& pod) {
+    const std::string& space = pod.namespace_name;
+    if (!pod.controller) return draft_of(space + "/" + pod.name, pod, "", WorkloadKind::kBarePod);
+    if (is_static(pod)) {
+      std::string name = pod.name;
+      if (name.ends_with("-" + pod.node_name)) name.resize(name.size() - pod.node_name.size() - 1);
+      return draft_of(title_of(space, "pod", name), pod, name, WorkloadKind::kDaemonSet);
+    }
+    const auto& [version, kind, name] = *pod.controller;
+    const std::string own = title_of(space, kind, name);
+    if (const auto known = loaded_.names.find(own); known != loaded_.names.end()) {
+      return known->second;
+    }
+    const std::string stem = name.substr(0, name.rfind('-'));
+    for (const std::string_view above : {"Deployment", "CronJob"}) {
+      const std::string title = title_of(space, above, stem);
+      const bool has_hash =
+          above == "Deployment" && kind == "ReplicaSet" && stem != name &&
+          value_at(pod.labels, kTemplateHash) == std::string_view(name).substr(stem.size() + 1);
+      if (templates_.contains(own) || (!has_hash && !is_of_workload(pod, title))) continue;
+      const WorkloadIndex index = draft_of(title, pod, stem, kind_named(above));
+      loaded_.names.emplace(own, index);
+      loaded_.names.emplace(space + "/" + name, index);
+      return index;
+    }
+    const bool is_known = is_built_in(*pod.controller) || kind == "DaemonSet";
+    return draft_of(own, pod, name, is_known ? kind_named(kind) : WorkloadKind::kOther);
+  }
+
+  void collect_pods() {
+    schedule::PodId next = 0;  // the scene's cluster has the bound pods in this order
+    for (const SnapshotPod& pod : snapshot_.pods) {
+      loaded_.taken = std::max({loaded_.taken, pod.creation_time, pod.start_time,
+                                pod.pod.status.ready_since.value_or(0) / 1000});
+      std::optional<schedule::PodId> id;
+      if (pod.state == PodState::kBound) {
+        id = next++;
+        if (scene_.cluster().pods()[*id].node == schedule::kNoNode) continue;
+      } else if (pod.state != PodState::kPending || pod.terminating) {
+        continue;
+      } else if (is_to_be_created(pod)) {
+        const WorkloadIndex index =
+            draft_of(pod.namespace_name + "/" + pod.name, pod, "", WorkloadKind::kBarePod);
+        drafts_[index].stored = &pod;
+        const bool is_manifest = is_from_manifests(pod, options_.manifests);
+        loaded_.manifests.push_back({index, &pod, &default_strategy(),
+                                     is_manifest ? options_.replicas.value_or(1) : 1, false});
+        continue;
+      }
+      InputPod& input = pods_.emplace_back(InputPod{{&pod, &pod}, id});
+      input.pod.workload = owner_of(pod);
+      drafts_[input.pod.workload].pods.push_back(&input);
+    }
+    for (const SnapshotNode& node : snapshot_.nodes) {
+      loaded_.taken = std::max(loaded_.taken, node.heartbeat_time);
+    }
+  }
+
+  void collect_templates() {
+    for (const SnapshotPod& pod : snapshot_.pods) {
+      if (pod.state != PodState::kTemplate) continue;
+      const bool is_manifest = is_from_manifests(pod, options_.manifests);
+      std::string title = template_title(pod);
+      const auto strategies = strategies_.find(title);
+      const UpdateStrategy* const last =
+          strategies != strategies_.end() ? strategies->second.back() : nullptr;
+      // Otherwise the copies come on top of what runs.
+      if (is_manifest && !replaces_pods(pod, options_) && loaded_.names.contains(title)) {
+        title += " (copies)";
+      }
+      const bool is_known = !pod.controller || is_built_in(*pod.controller);
+      const WorkloadIndex index = draft_of(
+          title, pod, pod.name, is_known ? kind_named(pod.workload_kind) : WorkloadKind::kOther);
+      Draft& draft = drafts_[index];
+      if (!is_manifest || draft.pods.empty()) draft.stored = &pod;
+      if (!is_manifest) continue;
+      Manifest manifest{index, &pod, last != nullptr ? last : &default_strategy(),
+                        options_.replicas.value_or(pod.replicas), !draft.pods.empty()};
+      // An autoscaled workload has no replicas in its manifest, and keeps those that it has.
+      if (manifest.is_update && last != nullptr && !last->replicas) manifest.replicas.reset();
+      loaded_.manifests.push_back(manifest);
+    }
+    for (const auto& [title, strategies] : strategies_) {
+      const auto known = loaded_.names.find(title);
+      if (known == loaded_.names.end()) continue;
+      Draft& draft = drafts_[known->second];
+      draft.workload.strategy = strategies.back();
+      draft.facts.has_strategy = true;
+      if (strategies.front()->created) draft.replicas = strategies.front()->replicas;
+    }
+  }
+
+  // A ReplicaSet for each of a Deployment's, and one for each kind of pod of other controllers.
+  static void find_revisions(Draft& draft) {
+    std::vector<Revision>& revisions = draft.workload.revisions;
+    const WorkloadKind kind = draft.workload.kind;
+    for (InputPod* input : draft.pods) {
+      const SnapshotPod& pod = *input->pod.source;
+      auto own = revisions.empty() ? revisions.end() : revisions.end() - 1;
+      if (kind == WorkloadKind::kDeployment) {
+        own = std::find_if(revisions.begin(), revisions.end(), [&](const Revision& each) {
+          return each.source->controller == pod.controller;
+        });
+      } else if (kind == WorkloadKind::kOther && own != revisions.end() &&
+                 !are_replicas(*own->source, pod)) {
+        own = revisions.end();
+      }
+      const auto born = static_cast<std::uint64_t>(
+          std::max<std::int64_t>(0, pod.creation_time != 0 ? pod.creation_time : pod.start_time));
+      if (own == revisions.end()) own = revisions.insert(own, {.source = &pod, .age = born});
+      own->age = std::min(own->age, born);
+      if (!pod.terminating) ++own->replicas;
+      input->pod.revision = static_cast<std::uint32_t>(own - revisions.begin());
+    }
+    if (revisions.empty()) revisions.push_back({.source = draft.stored});
+    const auto rank = [&](const Revision& each) {
+      const bool is_stored =
+          draft.stored != nullptr && draft.stored->controller == each.source->controller;
+      return std::tuple(is_stored, each.replicas > 0, each.age);
+    };
+    draft.workload.current = static_cast<std::uint32_t>(
+        std::max_element(revisions.begin(), revisions.end(),
+                         [&](const Revision& a, const Revision& b) { return rank(a) < rank(b); }) -
+        revisions.begin());
+  }
+
+  static void find_ordinals(Draft& draft) {
+    if (draft.pods.empty()) return;
+    auto& members = draft.facts.members;
+    for (InputPod* input : draft.pods) {
+      const auto ordinal = ordinal_in(input->pod.source->name);
+      if (ordinal) members.emplace(input->pod.ordinal = *ordinal, input->pod.source);
+    }
+    const auto count = std::ssize(draft.pods);
+    const auto span = [&] { return members.rbegin()->first - members.begin()->first + 1; };
+    if (std::ssize(members) != count || span() > 2 * count + draft.replicas.value_or(0)) {
+      members.clear();  // the names do not tell
+      for (InputPod* input : draft.pods) {
+        input->pod.ordinal = std::ssize(members);
+        members.emplace(input->pod.ordinal, input->pod.source);
+      }
+    }
+    // spec.ordinals.start shows in the names.
+    if (!draft.replicas || members.rbegin()->first >= *draft.replicas) {
+      draft.facts.first_ordinal = members.begin()->first;
+    }
+    draft.workload.replicas = draft.replicas.value_or(span());
+  }
+
+  void find_nodes(Draft& draft) const {
+    LiveWorkload& workload = draft.workload;
+    workload.nodes.resize(scene_.node_count());
+    for (InputPod* input : draft.pods) {
+      const SnapshotPod& pod = *input->pod.source;
+      const auto node = scene_.cluster().find_node(input->id ? pod.node_name : pinned_node(pod));
+      input->pod.ordinal = node ? std::int64_t{*node} : -1;
+      if (!node) continue;
+      workload.nodes[*node] = true;
+      draft.facts.members.emplace(*node, &pod);
+    }
+    workload.replicas = std::ssize(draft.facts.members);
+  }
+
+  void complete(Draft& draft) const {
+    find_revisions(draft);
+    LiveWorkload& workload = draft.workload;
+    for (const Revision& revision : workload.revisions) workload.replicas += revision.replicas;
+    // In the middle of a rollout there are more pods than replicas, or fewer.
+    if (workload.kind == WorkloadKind::kDeployment && workload.revisions.size() > 1) {
+      workload.replicas = draft.replicas.value_or(workload.replicas);
+    }
+    if (workload.kind == WorkloadKind::kStatefulSet) find_ordinals(draft);
+    if (workload.kind == WorkloadKind::kDaemonSet) find_nodes(draft);
+    const SnapshotPod* model = nullptr;
+    for (InputPod* input : draft.pods) {
+      const SnapshotPod& pod = *input->pod.source;
+      if (input->id) {
+        draft.facts.running += pod.terminating ? 0 : 1;
+      } else if (model != nullptr && are_replicas(*model, pod) && model->labels == pod.labels &&
+                 model->priority == pod.priority && model->gated == pod.gated &&
+                 pod.nominated_node_name.empty()) {
+        input->pod.spec = model;  // so that one try answers for both
+      } else {
+        model = &pod;
+      }
+    }
+  }
+
+  void adopt_pods() {
+    std::vector<const InputPod*> order;
+    order.reserve(pods_.size());
+    for (const InputPod& input : pods_) order.push_back(&input);
+    const auto started = [](const InputPod* input) {
+      const std::int64_t time = input->pod.source->start_time;
+      return time == 0 ? std::numeric_limits<std::int64_t>::max() : time;
+    };
+    std::stable_sort(order.begin(), order.end(),
+                     [&](const InputPod* a, const InputPod* b) { return started(a) < started(b); });
+    for (const InputPod* input : order) loaded_.state.adopt(input->pod, input->id, loaded_.taken);
+  }
+
+  const Scene& scene_;
+  const Snapshot& snapshot_;
+  const SceneOptions& options_;
+  LoadedCluster& loaded_;
+  std::set<std::string> templates_;  // by title
+  std::map<std::string, std::vector<const UpdateStrategy*>> strategies_;
+  std::deque<Draft> drafts_;
+  std::deque<InputPod> pods_;
+};
+
+}  // namespace
+
+LoadedCluster::LoadedCluster(const Scene& scene, const SceneOptions& options, const Prices& prices,
+                             Semantics semantics)
+    : state(scene, prices, semantics) {
+  Loader(scene, options, *this).load();
+}
+
+std::optional<WorkloadIndex> LoadedCluster::find(std::string_view name) const {
+  std::string key(name);
+  const std::size_t first = key.find('/');
+  for (std::size_t i = first; first != key.npos && i < key.rfind('/'); ++i) {
+    key[i] = lower_case(key[i]);
+  }
+  const auto found = names.find(key);
+  return found != names.end() ? std::optional(found->second) : std::nullopt;
+}
+
+}  // namespace tightfit::loop

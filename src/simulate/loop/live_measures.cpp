@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "simulate/loop/live_measures.hpp"
+
+#include <algorithm>
+
+namespace tightfit::loop {
+
+std::vector<std::int64_t> LiveMeasurer::measure(const ClusterState& state) {
+  const schedule::Cluster& cluster = state.cluster();
+  versions_.resize(state.nodes().size());
+  nodes_.resize(state.nodes().size());
+  std::int64_t largest_cpu = 0;
+  for (schedule::NodeId id = 0; id < nodes_.size(); ++id) {
+    const LiveNode& node = state.nodes()[id];
+    if (std::exchange(versions_[id], node.version) != node.version) {
+      all_.add(nodes_[id], -1);
+      nodes_[id] = {};
+      if (node.source != nullptr) {
+        NodeLoad load{node.shape != nullptr ? node.shape->like : id, node.tenants > 0,
+                      node.price * kHoursAMonth, cluster.room(id).pods};
+        for (const schedule::ResourceId resource : measurer_.resources()) {
+          load.allocatable.push_back(cluster.allocatable(id, resource));
+          load.requested.push_back(schedule::saturated(cluster.requested(id, resource)));
+        }
+        nodes_[id] = measurer_.capacity_of(load);
+      }
+      all_.add(nodes_[id], 1);
+    }
+    largest_cpu = std::max(largest_cpu, nodes_[id].largest_cpu);
+  }
+  all_.largest_cpu = largest_cpu;
+
+  std::vector<std::int64_t> values(measurer_.measures().size());
+  const Counts& counts = state.counts();
+  values[measurer_.place("podsPlaced")] = counts.added;
+  values[measurer_.place("podsWaiting")] = counts.waiting;
+  values[measurer_.place("podsLost")] = counts.lost;
+  values[measurer_.place("podsMoved")] = counts.moved;
+  measurer_.set_capacity(all_, values);
+  return values;
+}
+
+std::vector<NodeFill> live_fill(const ClusterState& state) {
+  std::vector<NodeFill> all;
+  for (schedule::NodeId id = 0; id < state.nodes().size(); ++id) {
+    if (state.nodes()[id].source == nullptr) continue;
+    NodeFill& fill = all.emplace_back();
+    fill.used = state.nodes()[id].tenants > 0;
+    for (const schedule::ResourceId resource : {schedule::kMilliCpu, schedule::kMemory}) {
+      const std::int64_t capacity = state.cluster().allocatable(id, resource);
+      if (capacity <= 0) continue;
+      fill.percent[resource] =
+          schedule::saturated(state.cluster().requested(id, resource) * 100 / capacity);
+    }
+  }
+  return all;
+}
+
+}  // namespace tightfit::loop

@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "simulate/loop/node_fit.hpp"
+
+#include <algorithm>
+
+namespace tightfit::loop {
+namespace {
+
+schedule::Cycle cycle_of(schedule::Cluster& cluster, const schedule::Profile* profile,
+                         const schedule::Pod& pod) {
+  static const schedule::Profile kWithoutPlugins;
+  schedule::PodFacts& facts = cluster.facts();
+  return {cluster, profile != nullptr ? *profile : kWithoutPlugins, pod,
+          facts.labels(facts.labels_of(pod))};
+}
+
+}  // namespace
+
+bool has_room(const schedule::NodeRoom& room, const schedule::Pod& pod) {
+  const auto fits = [&](schedule::ResourceId resource, std::int64_t amount) {
+    return amount <= 0 || amount <= room.free[resource];
+  };
+  const schedule::Resources& request = pod.filter_request;
+  return room.pods > 0 && fits(schedule::kMilliCpu, request.milli_cpu) &&
+         fits(schedule::kMemory, request.memory) &&
+         fits(schedule::kEphemeralStorage, request.ephemeral_storage);
+}
+
+bool has_hard_spread(const schedule::Profile& profile, const schedule::Pod& pod) {
+  return std::ranges::any_of(
+      pod.spread_constraints.empty() ? profile.spread.constraints : pod.spread_constraints,
+      &schedule::TopologySpreadConstraint::do_not_schedule);
+}
+
+NodeRules::NodeRules(schedule::Cluster& cluster, const schedule::Profile* profile,
+                     const schedule::Pod& pod)
+    : cycle_(cycle_of(cluster, profile, pod)) {
+  using schedule::Plugin;
+  for (const Plugin plugin :
+       {Plugin::kNodeUnschedulable, Plugin::kTaintToleration, Plugin::kNodeAffinity}) {
+    if (profile != nullptr && !schedule::has_filter(*profile, plugin)) continue;
+    schedule::FilterPlan plan = schedule::prepare_filter(plugin, cycle_);
+    refuses_all_ = refuses_all_ || !plan.verdict.ok();
+    if (plan.filter != nullptr) filters_.push_back(std::move(plan.filter));
+  }
+}
+
+bool NodeRules::allow(schedule::NodeId node) const {
+  return !refuses_all_ &&
+         std::ranges::all_of(filters_, [&](const auto& each) { return each->filter(node).ok(); });
+}
+
+PodFitter::PodFitter(schedule::Cluster& cluster, const schedule::Profile& profile,
+                     const schedule::Pod& pod)
+    : cycle_(cycle_of(cluster, &profile, pod)) {}
+
+bool PodFitter::fits(schedule::NodeId node) {
+  if (!has_room(cycle_.cluster.room(node), cycle_.pod)) return false;
+  if (!filters_) filters_.emplace(cycle_);
+  return !filters_->refused_pod() && !filters_->refuse(node);
+}
+
+void PodFitter::put(schedule::NodeId node) {
+  const schedule::PodId id = cycle_.cluster.place_pod(cycle_.pod, node);
+  // These filters follow changes on one node only, as preemption makes them.
+  if (has_hard_spread(cycle_.profile, cycle_.pod) || !cycle_.pod.claims.empty()) forget();
+  if (filters_) filters_->count_pod(id, 1);
+}
+
+}  // namespace tightfit::loop

@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+// Asks about one pod and single nodes, where a whole scheduling cycle would cost too much. The
+// arguments of constructors must outlive the objects, and nodes must not change meanwhile.
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <vector>
+
+#include "schedule/cycle/decide.hpp"
+
+namespace tightfit::loop {
+
+// Whether cpu, memory, ephemeral storage and the number of pods allow the pod.
+bool has_room(const schedule::NodeRoom& room, const schedule::Pod& pod);
+
+bool has_hard_spread(const schedule::Profile& profile, const schedule::Pod& pod);
+
+// The filters that do not depend on other pods: cordons, taints, selectors and node affinity.
+class NodeRules {
+ public:
+  // `profile`: it may lack some of them; null: all apply.
+  NodeRules(schedule::Cluster& cluster, const schedule::Profile* profile, const schedule::Pod& pod);
+  NodeRules(const NodeRules&) = delete;
+  NodeRules& operator=(const NodeRules&) = delete;
+
+  bool allow(schedule::NodeId node) const;
+
+ private:
+  schedule::Cycle cycle_;
+  std::vector<std::unique_ptr<schedule::NodeFilter>> filters_;
+  bool refuses_all_ = false;
+};
+
+// All filters, for copies of a pod that are put on nodes one after another, as cluster-autoscaler
+// tries them. Preparing the filters looks at every pod, so it is put off until a node has room.
+class PodFitter {
+ public:
+  PodFitter(schedule::Cluster& cluster, const schedule::Profile& profile, const schedule::Pod& pod);
+  PodFitter(const PodFitter&) = delete;
+  PodFitter& operator=(const PodFitter&) = delete;
+
+  bool fits(schedule::NodeId node);
+  void put(schedule::NodeId node);
+  // Call it after any other change of the cluster.
+  void forget() { filters_.reset(); }
+
+ private:
+  schedule::Cycle cycle_;
+  std::optional<schedule::NodeFilters> filters_;
+};
+
+}  // namespace tightfit::loop

@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <deque>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "simulate/loop/live_objects.hpp"
+#include "simulate/scene.hpp"
+
+namespace tightfit::loop {
+
+// The node groups of a cluster, and what their new nodes look like. A group is named by the label
+// of EKS, GKE, AKS, kops or Karpenter. Nodes without one are grouped by their instance type or
+// size, their taints, and the labels that pods select. The control plane is in no group.
+// Many threads can read it.
+class NodeGroups {
+ public:
+  // `manifests`: Nodes that define further groups, by such a label or else by their name. They
+  // replace the shapes of a group that has the same name.
+  NodeGroups(const Scene& scene, const Prices& prices, const std::deque<SnapshotNode>& manifests);
+  NodeGroups(const NodeGroups&) = delete;
+  NodeGroups& operator=(const NodeGroups&) = delete;
+
+  // By group and zone. If a group mixes instance types, it is the most common one.
+  const std::vector<NodeShape>& shapes() const { return shapes_; }
+  // Those of "GROUP" or "GROUP/ZONE"; none if there is no such group.
+  std::vector<const NodeShape*> find(std::string_view name) const;
+  std::vector<std::string> names() const;
+  // "" if the node is in no group.
+  const std::string& group_of(schedule::NodeId id, const LiveNode& node) const {
+    return node.shape != nullptr ? node.shape->group : groups_[id];
+  }
+
+ private:
+  std::vector<NodeShape> shapes_;
+  std::vector<std::string> groups_;  // by node of the scene
+};
+
+// "GROUP/ZONE", or "GROUP" without a zone.
+std::string shape_name(const NodeShape& shape);
+
+}  // namespace tightfit::loop

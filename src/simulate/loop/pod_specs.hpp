@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+// What the pods look like that a controller creates. All functions only read.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+#include "schedule/state/objects.hpp"
+#include "simulate/loop/live_objects.hpp"
+
+namespace tightfit::loop {
+
+// What the new pod is a copy of. A running pod is a better model than a template of the input,
+// because it has what webhooks add.
+const SnapshotPod& source_of(const LiveWorkload& workload, std::uint32_t revision,
+                             std::int64_t ordinal);
+
+// The new pod, without a node. That of a DaemonSet is not yet pinned to one.
+schedule::Pod make_spec(const LiveWorkload& workload, std::uint32_t revision, std::int64_t ordinal,
+                        const schedule::Volumes& volumes);
+
+// Source: ReplaceDaemonSetPodNodeNameNodeAffinity of pkg/controller/daemon/util.
+void pin_to_node(schedule::Pod& pod, const std::string& node);
+// The node that this has pinned the pod to; "" if none.
+std::string_view pinned_node(const schedule::Pod& pod);
+
+// "" if the node has none.
+std::string_view zone_name(const schedule::Node& node);
+
+}  // namespace tightfit::loop
