@@ -174,6 +174,10 @@ constexpr Field kRule[] = {
 constexpr Type kRuleType = struct_of(kRule);
 constexpr Type kRuleListType = list_of(kRuleType);
 
+constexpr Field kDeviceClass[] = {{"name", &kStringType}, {"resource", &kStringType}};
+constexpr Type kDeviceClassType = struct_of(kDeviceClass);
+constexpr Type kDeviceClassListType = list_of(kDeviceClassType);
+
 constexpr Field kTightFitFields[] = {
     {"kind", &kStringType},
     {"apiVersion", &kStringType},
@@ -182,6 +186,7 @@ constexpr Field kTightFitFields[] = {
     {"scoringStrategy", &kOwnStrategyType},
     {"scarceResources", &kResourceSpecListType},
     {"rules", &kRuleListType},
+    {"deviceClasses", &kDeviceClassListType},
 };
 
 constexpr Field kBalanced[] = {

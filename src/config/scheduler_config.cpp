@@ -39,6 +39,7 @@ void set_scoring(schedule::Profile& profile, const Value* args, const Findings& 
   TightFitScoring scoring = read_tightfit_args(*args, profile.semantics, findings);
   profile.fit = std::move(scoring.policy);
   profile.fit_rules = std::move(scoring.rules);
+  profile.device_classes = std::move(scoring.device_classes);
 }
 
 // Makes a schedule::Profile from a decoded profile.

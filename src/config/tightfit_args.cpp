@@ -2,10 +2,12 @@
 #include <algorithm>
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <variant>
 
+#include "base/names.hpp"
 #include "base/text.hpp"
 #include "config/fit_args.hpp"
 #include "core/policy.hpp"
@@ -157,7 +159,39 @@ class Validator {
     }
   }
 
+  void validate_device_classes(const Value& args, const FieldPath& path) {
+    const FieldPath list = path.child("deviceClasses");
+    const auto& items = list_field(&args, "deviceClasses", findings_);
+    std::set<std::string_view> seen;
+    for (std::size_t i = 0; i < items.size(); ++i) {
+      if (findings_.is_bad(items[i])) continue;
+      const FieldPath at = list.index(i);
+      const auto name = validate_name(*items[i], "name", is_dns_subdomain,
+                                      "the name of a DeviceClass, such as gpu.nvidia.com", at);
+      if (name && !seen.insert(*name).second) {
+        findings_.add(field_offset(*items[i], "name"), at.child("name"), Stage::kPluginInit,
+                      Kind::kDuplicate,
+                      "a class counts as one resource, got " + quoted(*name) + " again");
+      }
+      validate_name(*items[i], "resource", is_extended_resource_name,
+                    "the name of an extended resource, such as nvidia.com/gpu", at);
+    }
+  }
+
  private:
+  // Returns the value of a required field if it is valid.
+  std::optional<std::string_view> validate_name(const Value& item, std::string_view key,
+                                                bool (*is_valid)(std::string_view),
+                                                std::string_view expected, const FieldPath& path) {
+    const auto name = string_field(&item, key, "", findings_);
+    if (!name || is_valid(*name)) return name;
+    findings_.add(field_offset(item, key), path.child(key), Stage::kPluginInit,
+                  name->empty() ? Kind::kRequired : Kind::kInvalid,
+                  "must be " + std::string(expected) + ", got " +
+                      (name->empty() ? std::string("nothing") : quoted(*name)));
+    return std::nullopt;
+  }
+
   // An empty list stands for cpu and memory, which have no settings of their own.
   void validate_defaults(const Value& strategy, std::optional<ScoringStrategyType> type,
                          const FieldPath& path) {
@@ -223,6 +257,11 @@ TightFitScoring read_tightfit_args(const Value& args, Semantics semantics,
         {{text("requests"), text("annotation"), text("namespace")},
          read_policy(field(rule, "scoringStrategy", findings), args, semantics, findings)});
   }
+  for (const Value* item : list_field(&args, "deviceClasses", findings)) {
+    scoring.device_classes.push_back(
+        {std::string(string_field(item, "name", "", findings).value_or("")),
+         std::string(string_field(item, "resource", "", findings).value_or(""))});
+  }
   return scoring;
 }
 
@@ -236,6 +275,7 @@ void validate_scoring_args(const Value& args, const FieldPath& path, Semantics s
     validator.validate_strategy(*strategy, strategy_path);
   }
   validator.validate_scarce(args, path);
+  validator.validate_device_classes(args, path);
   const FieldPath list = path.child("rules");
   const auto& rules = list_field(&args, "rules", findings);
   for (std::size_t i = 0; i < rules.size(); ++i) {

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <gtest/gtest.h>
 
+#include <fstream>
 #include <string>
+#include <vector>
 
 #include "capi/json_text.hpp"
 #include "config/fit_args.hpp"
 #include "config/scheduler_config.hpp"
+#include "support/repository.hpp"
 #include "unit/config/loader_support.hpp"
 
 namespace tightfit::tightfit_args_test {
@@ -84,6 +87,41 @@ rules:
   EXPECT_EQ(&fit_policy(profile, pod), &profile.fit);
   pod.strategy = "calm";
   EXPECT_EQ(&fit_policy(profile, pod), &profile.fit_rules[0].policy);
+}
+
+TEST(TightFitArgs, CountDeviceClassesAsResources) {
+  const schedule::Profile profile = read(kHead + R"(
+deviceClasses:
+- {name: mig.nvidia.com, resource: nvidia.com/gpu}
+- {name: gpu.nvidia.com, resource: nvidia.com/gpu}
+)");
+  EXPECT_EQ(profile.device_classes,
+            (std::vector<schedule::DeviceClassResource>{{"mig.nvidia.com", "nvidia.com/gpu"},
+                                                        {"gpu.nvidia.com", "nvidia.com/gpu"}}));
+  EXPECT_EQ(findings_on(kHead + "deviceClasses:\n- {name: a, resource: cpu}\n- {name: a}\n"),
+            (Lines{"4:23 plugin-init Invalid deviceClasses[0].resource",
+                   "5:3 plugin-init Required deviceClasses[1].resource",
+                   "5:10 plugin-init Duplicate deviceClasses[1].name"}));
+  EXPECT_EQ(findings_on("kind: NodeResourcesFitArgs\ndeviceClasses: []\n"),
+            Lines{"2:1 strict Unknown deviceClasses"});
+}
+
+TEST(TightFitArgs, AreJudgedAsByThePlugin) {
+  std::ifstream rows(testing::repository() / "tests/unit/config/tightfit_args_cases.tsv");
+  int count = 0;
+  for (std::string row; std::getline(rows, row);) {
+    if (row.starts_with('#')) continue;
+    ++count;
+    const std::string refused = row.substr(0, row.find('\t'));
+    const SchedulerConfig loaded =
+        load_scheduler_config(R"({"apiVersion":"tightfit.dev/v1alpha1","kind":"TightFitArgs",)" +
+                              row.substr(refused.size() + 1) + "}");
+    EXPECT_EQ(loaded.findings.empty(), refused == "-") << row;
+    for (const Finding& finding : loaded.findings) {
+      EXPECT_TRUE(finding.field.starts_with(refused)) << row << ": " << to_string(finding);
+    }
+  }
+  EXPECT_GT(count, 30);
 }
 
 TEST(TightFitArgs, AreRefusedAtTheirPlaces) {
