@@ -27,6 +27,9 @@ type Spread struct {
 	// system means that pods without constraints get the built-in ones, which also spread pods on nodes without a
 	// zone.
 	system bool
+	// hints is another in-tree plugin, which sees all Services: the queue asks it about other pods during a cycle.
+	hints       fwk.EnqueueExtensions
+	podServices podServices // guarded by pods.mu
 }
 
 // NewSpread is its factory, for app.WithPlugin(otherpods.SpreadName, otherpods.NewSpread). Its arguments are
@@ -40,11 +43,18 @@ func newSpread(ctx context.Context, object runtime.Object, handle fwk.Handle, fe
 	if err != nil {
 		return nil, err
 	}
+	hints, err := podtopologyspread.New(ctx, args, handle, features)
+	if err != nil {
+		return nil, err
+	}
 	return inPlace(SpreadName, handle, func(handle fwk.Handle) (fwk.Plugin, error) {
 		return podtopologyspread.New(ctx, args, handle, features)
 	}, func(inTree fwk.Plugin, pods *pods) plugin {
-		made := &Spread{inTree.(*podtopologyspread.PodTopologySpread), pods, args.DefaultingType == config.SystemDefaulting}
+		made := &Spread{inTree.(*podtopologyspread.PodTopologySpread), pods, args.DefaultingType == config.SystemDefaulting, hints.(fwk.EnqueueExtensions), podServices{}}
 		made.checkState(ctx, made.PodTopologySpread)
+		if pods.off == "" {
+			made.podServices = podServicesOf(inTree, handle)
+		}
 		return made
 	})
 }
@@ -55,18 +65,25 @@ func (p *Spread) Name() string { return SpreadName }
 // Close frees the index when the scheduler stops.
 func (p *Spread) Close() error { return p.pods.Close() }
 
+// EventsToRegister are PodTopologySpread's.
+func (p *Spread) EventsToRegister(ctx context.Context) ([]fwk.ClusterEventWithHint, error) {
+	return p.hints.EventsToRegister(ctx)
+}
+
 // PreFilter counts the pods for the constraints that a node must keep.
 func (p *Spread) PreFilter(ctx context.Context, state fwk.CycleState, pod *v1.Pod, nodes []fwk.NodeInfo) (*fwk.PreFilterResult, *fwk.Status) {
 	if p.pods.bypassed(SpreadName) {
 		return p.PodTopologySpread.PreFilter(ctx, state, pod, nodes)
 	}
+	p.pods.mu.Lock()
+	defer p.pods.mu.Unlock()
+	p.podServices.show(pod)
+	defer p.podServices.show(nil)
 	// Without nodes, the in-tree plugin only finds out what the constraints are.
 	result, status := p.PodTopologySpread.PreFilter(ctx, state, pod, nil)
 	if !status.IsSuccess() {
 		return result, status
 	}
-	p.pods.mu.Lock()
-	defer p.pods.mu.Unlock()
 	counts := p.countsFor(state, hardCounts)
 	if counts == nil {
 		return p.PodTopologySpread.PreFilter(ctx, state, pod, nodes)
@@ -84,6 +101,8 @@ func (p *Spread) PreFilter(ctx context.Context, state fwk.CycleState, pod *v1.Po
 func (p *Spread) PreScore(ctx context.Context, state fwk.CycleState, pod *v1.Pod, nodes []fwk.NodeInfo) *fwk.Status {
 	p.pods.mu.Lock()
 	defer p.pods.mu.Unlock()
+	p.podServices.show(pod)
+	defer p.podServices.show(nil)
 	preScore := func(shown []fwk.NodeInfo) *fwk.Status {
 		p.pods.shown = shown
 		defer func() { p.pods.shown = nil }()
