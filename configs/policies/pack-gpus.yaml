@@ -34,3 +34,7 @@ profiles:
           scarceResources:
             - name: nvidia.com/gpu
               weight: 6
+          # GPUs from a DRA driver count like those of a device plugin. Without this class nothing changes.
+          deviceClasses:
+            - name: gpu.nvidia.com
+              resource: nvidia.com/gpu

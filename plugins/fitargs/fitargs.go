@@ -26,6 +26,8 @@ var kind = configv1.SchemeGroupVersion.WithKind("NodeResourcesFitArgs")
 type Loaded struct {
 	Strategy        // for pods that match no rule
 	Rules    []Rule // the first one that matches a pod counts
+	// DeviceClasses count as resources, for all strategies and rules.
+	DeviceClasses []DeviceClass
 	// PolicyJSON is Policy as text: equal for equal policies. It is nil when Policy is.
 	PolicyJSON []byte
 }
@@ -48,6 +50,8 @@ type Resource struct {
 	Name    v1.ResourceName
 	Pattern bool // Name ends in * and stands for all matching scalar resources without a longer matching name here
 	Scarce  bool // names of scarce resources compete among themselves
+	// Unrequested means that it changes the scores of pods that do not request it, even if it is an extended resource.
+	Unrequested bool
 }
 
 // Rule is a strategy for some pods.

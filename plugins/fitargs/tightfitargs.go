@@ -41,6 +41,7 @@ type TightFitArgs struct {
 	ScoringStrategy       *ScoringStrategy        `json:"scoringStrategy,omitempty"`
 	ScarceResources       []configv1.ResourceSpec `json:"scarceResources,omitempty"`
 	Rules                 []RuleArgs              `json:"rules,omitempty"`
+	DeviceClasses         []DeviceClass           `json:"deviceClasses,omitempty"`
 }
 
 // ScoringStrategy is upstream's, with more types and more settings for a resource.
@@ -115,7 +116,7 @@ var ownStrategies = map[string]capi.Strategy{
 
 // strategies are the resources of each rule, then those of scoringStrategy.
 func (a *TightFitArgs) strategies(path *field.Path) ([][]capi.ScoredResource, field.ErrorList) {
-	problems := a.ignoredProblems(path)
+	problems := append(a.ignoredProblems(path), deviceClassProblems(a.DeviceClasses, path.Child("deviceClasses"))...)
 	scarce := make([]capi.ScoredResource, len(a.ScarceResources))
 	for i, r := range a.ScarceResources {
 		scarce[i] = capi.ScoredResource{Strategy: capi.Scarce,
@@ -261,7 +262,7 @@ func loadOwn(text []byte) (*Loaded, error) {
 	if len(problems) > 0 {
 		return nil, problems.ToAggregate()
 	}
-	loaded := &Loaded{}
+	loaded := &Loaded{DeviceClasses: args.DeviceClasses}
 	for i, resources := range strategies {
 		strategy, err := ownStrategy(resources)
 		if err != nil {
@@ -288,8 +289,9 @@ func ownStrategy(resources []capi.ScoredResource) (*Strategy, error) {
 		return nil, err
 	}
 	for _, r := range resources {
-		strategy.Resources = append(strategy.Resources,
-			Resource{Name: v1.ResourceName(r.Name), Pattern: strings.HasSuffix(r.Name, "*"), Scarce: r.Strategy == capi.Scarce})
+		scarce := r.Strategy == capi.Scarce
+		strategy.Resources = append(strategy.Resources, Resource{Name: v1.ResourceName(r.Name), Pattern: strings.HasSuffix(r.Name, "*"),
+			Scarce: scarce, Unrequested: scarce || r.Strategy == capi.BestFit || r.Strategy == capi.Pairing})
 	}
 	if strategy.Policy.ResourceCount() > len(resources) { // what Pairing compares devices with
 		strategy.Resources = append(strategy.Resources, Resource{Name: v1.ResourceCPU}, Resource{Name: v1.ResourceMemory})

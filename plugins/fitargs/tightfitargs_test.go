@@ -4,6 +4,7 @@ package fitargs
 
 import (
 	"math"
+	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -46,7 +47,8 @@ func TestOwnArguments(t *testing.T) {
 	}
 	defer loaded.Rules[0].Policy.Close()
 	rule := loaded.Rules[0]
-	want := []Resource{{Name: "cpu"}, {Name: "nvidia.com/*", Pattern: true}, {Name: "nvidia.com/gpu", Scarce: true}, {Name: "cpu"}, {Name: "memory"}}
+	want := []Resource{{Name: "cpu", Unrequested: true}, {Name: "nvidia.com/*", Pattern: true, Unrequested: true},
+		{Name: "nvidia.com/gpu", Scarce: true, Unrequested: true}, {Name: "cpu"}, {Name: "memory"}}
 	if !slices.Equal(rule.Resources, want) || rule.Upstreams || rule.Policy.ResourceCount() != len(want) {
 		t.Errorf("got %+v, want %+v", rule, want)
 	}
@@ -59,26 +61,26 @@ func TestOwnArguments(t *testing.T) {
 	}
 }
 
+// The C++ loader is tested with the same table.
 func TestOwnArgumentsAreRefusedByField(t *testing.T) {
-	for text, want := range map[string]string{
-		`"scoringStrategy":{"type":"Tightest"}`:                                                                     "scoringStrategy.type: ",
-		`"scoringStrategy":{"type":"BestFit"}`:                                                                      "scoringStrategy.resources[0].largestNode: ",
-		`"scoringStrategy":{"type":"MostAllocated","resources":[{"name":"cpu","weight":-1}]}`:                       "scoringStrategy.resources[0].weight: ",
-		`"scoringStrategy":{"type":"MostAllocated","requestedToCapacityRatio":{}}`:                                  "scoringStrategy.requestedToCapacityRatio: ",
-		`"scoringStrategy":{"type":"RequestedToCapacityRatio","requestedToCapacityRatio":{"shape":[{"score":11}]}}`: "scoringStrategy.requestedToCapacityRatio.shape[0].score: ",
-		`"scarceResources":[{"name":"memory"}]`:                                                                     "scarceResources[0].name: ",
-		`"rules":[{"scoringStrategy":{"type":"MostAllocated"}}]`:                                                    "rules[0]: ",
-		`"rules":[null]`:             "rules[0]: ",
-		`"ignoredResources":["a b"]`: "ignoredResources[0]: ",
-		`"scoringStrategy":{"type":"RequestedToCapacityRatio","requestedToCapacityRatio":{"shape":[{"score":11}]},"resources":[{"name":"cpu","shape":[{"score":1}]}]}`: "scoringStrategy.requestedToCapacityRatio.shape[0].score: ",
-		`"rules":[{"requests":"a.b/c"}]`: "rules[0].scoringStrategy: ",
-		`"scarce":[]`:                    `unknown field "scarce"`,
-		`"kind":"TightFitArgs"`:          `duplicate field "kind"`,
-	} {
-		_, err := load(t, raw("{"+own+","+text+"}"))
-		if err == nil || !strings.Contains(err.Error(), want) {
-			t.Errorf("%s: got %v, want %s", text, err, want)
+	table, err := os.ReadFile("../../tests/unit/config/tightfit_args_cases.tsv")
+	if err != nil {
+		t.Fatal(err)
+	}
+	count := 0
+	for row := range strings.Lines(string(table)) {
+		if strings.HasPrefix(row, "#") {
+			continue
 		}
+		count++
+		refused, members, _ := strings.Cut(row, "\t")
+		_, err := load(t, raw("{"+own+","+members+"}"))
+		if (err == nil) != (refused == "-") || err != nil && !strings.Contains(err.Error(), refused) {
+			t.Errorf("%s: got %v, want %s", members, err, refused)
+		}
+	}
+	if count < 30 {
+		t.Errorf("only %d cases", count)
 	}
 	if _, err := load(t, raw(`{"kind":"TightFitArgs"}`)); err == nil {
 		t.Error("accepted without a version")

@@ -20,6 +20,7 @@ const rowsPerCall = 512
 // of the cycle, so other goroutines that call Score meanwhile help.
 type copying struct {
 	resources resources
+	devices   deviceCounts
 	table     *capi.Table
 	buffers   *sync.Pool            // of *rowValues
 	nodes     []*framework.NodeInfo // by slot
@@ -37,7 +38,7 @@ type copying struct {
 type rowValues struct{ allocatable, allocated []int64 }
 
 func newCopying(m *mirror, slots []uint32) *copying {
-	c := &copying{resources: m.resources, table: m.table, buffers: &m.buffers, nodes: m.index.nodes, slots: slots}
+	c := &copying{resources: m.resources, devices: m.devices, table: m.table, buffers: &m.buffers, nodes: m.index.nodes, slots: slots}
 	c.ongoing.Add((len(slots) + rowsPerCall - 1) / rowsPerCall)
 	return c
 }
@@ -59,6 +60,7 @@ func (c *copying) help() {
 		for i, slot := range slots {
 			at := i * len(c.resources)
 			c.resources.read(c.nodes[slot], buffer.allocatable[at:], buffer.allocated[at:])
+			c.devices.add(c.nodes[slot], buffer.allocatable[at:], buffer.allocated[at:])
 		}
 		values := len(slots) * len(c.resources)
 		c.set(slots, buffer.allocatable[:values], buffer.allocated[:values])

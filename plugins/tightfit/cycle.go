@@ -24,6 +24,9 @@ type cycle struct {
 	fallback   string
 	by         *strategy
 	podRequest []int64
+	devices    deviceCounts
+	// upstreams means that NodeResourcesFit gives this pod the same scores.
+	upstreams bool
 	// alone means that there is no batch, because there are few nodes, or because the cycle belongs to a pod
 	// group: then the snapshot's nodes change in place without a new generation.
 	alone bool

@@ -3,37 +3,150 @@
 package tightfit
 
 import (
+	"context"
+	"slices"
+	"strings"
+
 	v1 "k8s.io/api/core/v1"
 	fwk "k8s.io/kube-scheduler/framework"
 	schedutil "k8s.io/kubernetes/pkg/scheduler/util"
+
+	"tightfit.dev/plugins/fitargs"
+	"tightfit.dev/plugins/internal/devices"
 )
 
-// draResources are the scored resources that a DeviceClass may provide. If one does, the capacity of nodes
-// may come from ResourceSlices, which only NodeResourcesFit can count.
-type draResources struct {
-	names   []v1.ResourceName
-	classes fwk.SharedDRAManager
+// dra is what a profile knows of dynamic resource allocation.
+type dra struct {
+	manager fwk.SharedDRAManager // nil: the scheduler has no DRA, or the profile scores no extended resource
+	counter *devices.Counter     // nil without deviceClasses
+	// extended means that a DeviceClass may provide an extended resource.
+	extended bool
 }
 
-func draResourcesOf(scored resources, classes fwk.SharedDRAManager) draResources {
-	found := draResources{classes: classes}
-	for _, resource := range scored {
-		if schedutil.IsDRAExtendedResourceName(resource.Name) {
-			found.names = append(found.names, resource.Name)
-		}
+func newDRA(loaded *fitargs.Loaded, handle fwk.Handle, extended bool) dra {
+	named := len(loaded.DeviceClasses) > 0 || slices.ContainsFunc(loaded.Resources, mayBeDevices) ||
+		slices.ContainsFunc(loaded.Rules, func(rule fitargs.Rule) bool {
+			return mayBeDevices(fitargs.Resource{Name: v1.ResourceName(rule.Requests), Pattern: strings.HasSuffix(rule.Requests, "*")}) ||
+				slices.ContainsFunc(rule.Resources, mayBeDevices)
+		})
+	if !named || handle == nil || handle.SharedDRAManager() == nil {
+		return dra{}
 	}
-	return found
+	manager := handle.SharedDRAManager()
+	return dra{manager: manager, counter: devices.Open(manager, loaded.DeviceClasses), extended: extended}
 }
 
-// inUse reports whether a DeviceClass currently provides one of them.
-func (d draResources) inUse() bool {
-	if d.classes == nil {
+func mayBeDevices(resource fitargs.Resource) bool {
+	return resource.Pattern || schedutil.IsDRAExtendedResourceName(resource.Name)
+}
+
+// requests is what a pod requests for scoring, with the devices that count as resources, and all that it claims.
+func (d dra) requests(pod *v1.Pod) (requests v1.ResourceList, claimed []devices.Request) {
+	requests = PodRequests(pod)
+	if d.manager != nil {
+		claimed = devices.Claimed(d.manager, d.counter, pod)
+	}
+	if d.counter != nil {
+		d.counter.Add(requests, claimed)
+	}
+	return requests, claimed
+}
+
+// onlyUpstreamCounts reports whether the pod requests a scored resource that a DeviceClass provides, and
+// NodeResourcesFit has to score it: then it takes the capacity of nodes from ResourceSlices.
+func (d dra) onlyUpstreamCounts(s *strategy, podRequest []int64) bool {
+	if !d.extended || d.counter != nil || !s.upstreams {
 		return false
 	}
-	for _, name := range d.names {
-		if d.classes.DeviceClassResolver().GetDeviceClass(name) != nil {
+	for i, resource := range s.resources {
+		if podRequest[i] != 0 && mayBeDevices(resource.Resource) && d.manager.DeviceClassResolver().GetDeviceClass(resource.Name) != nil {
 			return true
 		}
 	}
 	return false
+}
+
+// counts returns the devices of all nodes, or nil. They are not brought up to date for a pod whose scores do not depend
+// on them.
+func (d dra) counts(ctx context.Context, s *strategy, pod *v1.Pod, requests v1.ResourceList) *devices.Counts {
+	if d.counter == nil {
+		return nil
+	}
+	allocates := len(pod.Spec.ResourceClaims) > 0 || d.counter.Requested(requests)
+	if allocates || slices.ContainsFunc(s.devices, func(c deviceColumn) bool { return s.resources[c.column].Unrequested }) {
+		return d.counter.Counts(ctx, allocates)
+	}
+	return d.counter.Last()
+}
+
+// reportUncounted counts a pod whose scores lack the devices of a class that is not listed.
+func (d dra) reportUncounted(ctx context.Context, c *cycle, claimed []devices.Request) {
+	for _, request := range claimed {
+		if !d.counter.Lists(request.Class) {
+			devices.Uncounted(ctx, devices.ReasonClaim, request.Class)
+			break
+		}
+	}
+	if c.fallback != "" || !d.extended || c.by.upstreams && d.counter == nil {
+		return
+	}
+	classes, err := d.manager.DeviceClasses().List()
+	if err != nil {
+		return
+	}
+	for _, class := range classes {
+		name := class.Spec.ExtendedResourceName
+		if name == nil || d.counter.Lists(class.Name) {
+			continue
+		}
+		for i, resource := range c.by.resources {
+			if (resource.Unrequested || c.podRequest[i] != 0) && c.by.resources.includes(i, v1.ResourceName(*name)) {
+				devices.Uncounted(ctx, devices.ReasonExtendedResource, class.Name, "resource", *name)
+				return
+			}
+		}
+	}
+}
+
+// deviceColumn says that the devices that count as a resource are part of a scored one.
+type deviceColumn struct {
+	column  int // in the strategy's resources
+	counted int // in the counter's
+	name    v1.ResourceName
+}
+
+func deviceColumnsOf(scored resources, counter *devices.Counter) (columns []deviceColumn) {
+	for counted, name := range counter.Resources() {
+		for column := range scored {
+			if scored.includes(column, name) {
+				columns = append(columns, deviceColumn{column, counted, name})
+			}
+		}
+	}
+	return columns
+}
+
+// deviceCounts are the devices by which one pod is scored. The zero value has none.
+type deviceCounts struct {
+	columns []deviceColumn
+	counts  *devices.Counts
+}
+
+// add completes the amounts that were read from a node, for resources that its allocatable lacks.
+func (d deviceCounts) add(node fwk.NodeInfo, allocatable, allocated []int64) {
+	if d.counts == nil || node.Node() == nil {
+		return
+	}
+	amounts := d.counts.Of(node.Node().Name)
+	if amounts == nil {
+		return
+	}
+	has, requested := node.GetAllocatable().GetScalarResources(), node.GetRequested().GetScalarResources()
+	for _, c := range d.columns {
+		if amount := amounts[c.counted]; amount.Total > 0 && has[c.name] == 0 {
+			allocatable[c.column] = saturatingAdd(allocatable[c.column], amount.Total)
+			// Pods that request the extended resource on this node have got devices for it, so they would count twice.
+			allocated[c.column] = saturatingAdd(allocated[c.column]-requested[c.name], amount.Used)
+		}
+	}
 }

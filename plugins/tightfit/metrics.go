@@ -15,6 +15,7 @@ import (
 	library "tightfit.dev"
 	"tightfit.dev/plugins/fitargs"
 	"tightfit.dev/plugins/internal/capi"
+	"tightfit.dev/plugins/internal/devices"
 )
 
 // The reasons why NodeResourcesFit scored instead of the library. The first three are counted once per cycle,
@@ -57,12 +58,12 @@ func counter(name, help string) *metrics.Counter {
 // registerMetrics adds the metrics to /metrics, once for all profiles.
 var registerMetrics = sync.OnceFunc(func() {
 	legacyregistry.MustRegister(batches, nodesScored, nodesRefreshed, singleScores, librarySeconds,
-		fallbacks, buildInfo, configInfo)
+		fallbacks, devices.UncountedTotal, buildInfo, configInfo)
 	buildInfo.WithLabelValues(capi.Version(), capi.ABIVersion(), capi.Kernel(), library.SourceDigest()).Set(1)
 })
 
 // recordPolicy records and logs the policies of a profile, and their pods.
-func recordPolicy(handle fwk.Handle, strategies []*strategy) error {
+func recordPolicy(handle fwk.Handle, strategies []*strategy, classes []fitargs.DeviceClass) error {
 	var text []byte
 	for _, s := range strategies {
 		policy, err := s.scorer.policy.JSON()
@@ -73,6 +74,9 @@ func recordPolicy(handle fwk.Handle, strategies []*strategy) error {
 		if s.pods != (fitargs.PodChoice{}) {
 			text = fmt.Appendf(text, "%q", s.pods)
 		}
+	}
+	if len(classes) > 0 {
+		text = fmt.Appendf(text, "%q", classes)
 	}
 	profile := ""
 	if named, ok := handle.(interface{ ProfileName() string }); ok {

@@ -44,9 +44,10 @@ type mirror struct {
 	mu          sync.Mutex
 	policy      *capi.Policy // the scorer's; nil once closed
 	table       *capi.Table
-	index       nodeIndex // shared with published batches: replaced, not changed
-	generations []int64   // by slot
-	nodeCount   int       // nodes in the snapshot at the last batch
+	index       nodeIndex    // shared with published batches: replaced, not changed
+	generations []int64      // by slot
+	nodeCount   int          // nodes in the snapshot at the last batch
+	devices     deviceCounts // those that the rows have
 
 	// Buffers for one batch: the rows to score, and those that must be copied before.
 	rows, changed []uint32
@@ -65,7 +66,7 @@ type batchCost struct {
 
 // score scores the nodes in one call. nodeCount is the number of nodes in the snapshot. If it has decreased,
 // the mirror drops all nodes and starts again with these.
-func (m *mirror) score(podRequest []int64, nodes []fwk.NodeInfo, nodeCount int) (*batch, batchCost, error) {
+func (m *mirror) score(podRequest []int64, devices deviceCounts, nodes []fwk.NodeInfo, nodeCount int) (*batch, batchCost, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if m.policy == nil {
@@ -75,6 +76,7 @@ func (m *mirror) score(podRequest []int64, nodes []fwk.NodeInfo, nodeCount int) 
 		m.forget()
 	}
 	m.nodeCount = nodeCount
+	m.setDevices(devices)
 	m.findSlots(nodes)
 	if len(m.index.nodes) > max(nodeCount, len(nodes)) {
 		m.forget()
@@ -87,6 +89,18 @@ func (m *mirror) score(podRequest []int64, nodes []fwk.NodeInfo, nodeCount int) 
 		m.forget() // the generations may belong to rows that have not been written
 	}
 	return result, m.cost, err
+}
+
+// setDevices outdates the rows of nodes whose devices have changed, which does not change their generation.
+func (m *mirror) setDevices(now deviceCounts) {
+	if now.counts != m.devices.counts {
+		for slot, info := range m.index.nodes {
+			if node := info.Node(); node != nil && now.counts.Differ(m.devices.counts, node.Name) {
+				m.generations[slot] = 0
+			}
+		}
+	}
+	m.devices = now
 }
 
 func (m *mirror) forget() {

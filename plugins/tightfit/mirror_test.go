@@ -193,7 +193,7 @@ func TestPublishedBatchesDoNotChange(t *testing.T) {
 	b := newBench(t, args(config.MostAllocated, "cpu", "memory"), nil, nodes(100))
 	all := b.nodes()
 	batch := func(nodes []fwk.NodeInfo, request ...int64) *batch {
-		result, _, err := b.ours.strategies[0].scorer.mirror.score(request, nodes, len(all))
+		result, _, err := b.ours.strategies[0].scorer.mirror.score(request, deviceCounts{}, nodes, len(all))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -384,7 +384,7 @@ func TestMirrorOf5000NodesTakesLessThan4MB(t *testing.T) {
 		return stats.HeapAlloc
 	}
 	before := heap()
-	result, _, err := b.ours.strategies[0].scorer.mirror.score(request, all, len(all))
+	result, _, err := b.ours.strategies[0].scorer.mirror.score(request, deviceCounts{}, all, len(all))
 	if err != nil {
 		t.Fatal(err)
 	}

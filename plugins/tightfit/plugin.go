@@ -10,6 +10,8 @@ package tightfit
 
 import (
 	"context"
+	"slices"
+	"sync"
 	"sync/atomic"
 
 	v1 "k8s.io/api/core/v1"
@@ -20,6 +22,7 @@ import (
 	"k8s.io/kubernetes/pkg/scheduler/framework"
 	plfeature "k8s.io/kubernetes/pkg/scheduler/framework/plugins/feature"
 
+	"tightfit.dev/plugins/fitargs"
 	"tightfit.dev/plugins/internal/release"
 	"tightfit.dev/plugins/internal/shadow"
 )
@@ -32,6 +35,8 @@ type Plugin struct {
 	strategies []*strategy   // of the rules, in their order, then that of all other pods
 	shadow     *shadow.Check // nil when off
 	handle     fwk.Handle
+	dra        dra
+	closed     sync.Once
 	current    atomic.Pointer[cycle] // the latest one, so that Score need not look it up in the state
 	failed     atomic.Bool           // a failure of the library has been logged
 	untested   bool                  // the linked minor of Kubernetes may have other rules than the library
@@ -51,16 +56,25 @@ func New(ctx context.Context, args runtime.Object, handle fwk.Handle) (fwk.Plugi
 
 // NewWithFeatures is New for callers that set the feature gates themselves.
 func NewWithFeatures(ctx context.Context, args runtime.Object, handle fwk.Handle, features plfeature.Features) (fwk.Plugin, error) {
-	strategies, err := newStrategies(ctx, args, handle, features)
+	loaded, err := fitargs.Load(args)
 	if err != nil {
+		return nil, err
+	}
+	strategies, err := newStrategies(ctx, loaded, handle, features)
+	if err != nil {
+		loaded.Close()
 		return nil, err
 	}
 	registerMetrics()
 	release.Report()
 	p := &Plugin{strategies: strategies, handle: handle, untested: !release.Tested()}
+	p.dra = newDRA(loaded, handle, features.EnableDRAExtendedResource)
+	for _, s := range strategies {
+		s.devices = deviceColumnsOf(s.resources, p.dra.counter)
+	}
 	if strategies[0].scorer != nil {
 		p.shadow = shadow.New(Name)
-		if err := recordPolicy(handle, strategies); err != nil {
+		if err := recordPolicy(handle, strategies, loaded.DeviceClasses); err != nil {
 			p.Close()
 			return nil, err
 		}
@@ -74,7 +88,7 @@ func (p *Plugin) Name() string { return Name }
 // PreScore stores the pod and the nodes. Its time does not depend on the number of nodes, because the
 // scheduler may need the score of only one of them.
 func (p *Plugin) PreScore(ctx context.Context, state fwk.CycleState, pod *v1.Pod, nodes []fwk.NodeInfo) *fwk.Status {
-	c := p.newCycle(state, pod, nodes)
+	c := p.newCycle(ctx, state, pod, nodes)
 	c.key, _ = state.(*framework.CycleState)
 	if c.fallback != "" {
 		fallbacks.WithLabelValues(c.fallback).Inc()
@@ -95,20 +109,24 @@ func (p *Plugin) PreScore(ctx context.Context, state fwk.CycleState, pod *v1.Pod
 	return nil
 }
 
-func (p *Plugin) newCycle(state fwk.CycleState, pod *v1.Pod, nodes []fwk.NodeInfo) *cycle {
-	requests := PodRequests(pod)
+func (p *Plugin) newCycle(ctx context.Context, state fwk.CycleState, pod *v1.Pod, nodes []fwk.NodeInfo) *cycle {
+	requests, claimed := p.dra.requests(pod)
 	c := &cycle{by: p.strategies[p.choose(pod, requests)]}
+	c.podRequest = c.by.resources.amounts(requests)
+	c.upstreams = c.by.upstreams && !slices.ContainsFunc(c.by.devices, func(d deviceColumn) bool { return c.podRequest[d.column] != 0 })
+	if counts := p.dra.counts(ctx, c.by, pod, requests); len(c.by.devices) > 0 {
+		c.devices = deviceCounts{c.by.devices, counts}
+	}
 	switch {
 	case c.by.scorer == nil:
 		c.fallback = fallbackNoResources
-	case p.untested && c.by.upstreams:
+	case p.untested && c.upstreams:
 		// Its scores may depend on what other plugins have stored, as those of 1.38 do on DynamicResources.
 		c.fallback, c.upstream.state, c.upstream.nodes = fallbackUntested, state.Clone(), nodes
-	case c.by.dra.inUse():
+	case p.dra.onlyUpstreamCounts(c.by, c.podRequest):
 		c.fallback = fallbackDRA
-	default:
-		c.podRequest = c.by.resources.amounts(requests)
 	}
+	p.dra.reportUncounted(ctx, c, claimed)
 	return c
 }
 
@@ -124,7 +142,7 @@ func (p *Plugin) Score(ctx context.Context, state fwk.CycleState, pod *v1.Pod, n
 	}
 	c := p.cycleOf(state)
 	if c == nil {
-		c = p.newCycle(state, pod, []fwk.NodeInfo{node})
+		c = p.newCycle(ctx, state, pod, []fwk.NodeInfo{node})
 		c.alone = true
 		if c.fallback != "" {
 			fallbacks.WithLabelValues(c.fallback).Inc()
@@ -172,7 +190,7 @@ func (p *Plugin) score(ctx context.Context, c *cycle, node fwk.NodeInfo) (uint8,
 		return score, nil
 	}
 	singleScores.Inc()
-	return c.by.scorer.node(node, c.podRequest)
+	return c.by.scorer.node(node, c.podRequest, c.devices)
 }
 
 // batch is the scores of all nodes of the cycle. The second call computes it, because the scheduler asks for
@@ -193,7 +211,7 @@ func (p *Plugin) batch(ctx context.Context, c *cycle) *batch {
 	}
 	c.making.Lock()
 	defer c.making.Unlock()
-	result, cost, err := c.by.scorer.mirror.score(c.podRequest, c.nodes, p.nodeCount())
+	result, cost, err := c.by.scorer.mirror.score(c.podRequest, c.devices, c.nodes, p.nodeCount())
 	c.nodes = nil
 	if err != nil {
 		p.countFailure(ctx, err)
@@ -235,17 +253,22 @@ func (p *Plugin) ScoreExtensions() fwk.ScoreExtensions { return nil }
 // SignPod is NodeResourcesFit's signature plus the rule for the pod, because the scores depend on the same
 // properties. Without it, the scheduler would not reuse rankings of equal pods in this profile.
 func (p *Plugin) SignPod(ctx context.Context, pod *v1.Pod) ([]fwk.SignFragment, *fwk.Status) {
+	if p.dra.counter != nil && len(pod.Spec.ResourceClaims) > 0 {
+		return nil, fwk.NewStatus(fwk.Unschedulable, "scores depend on the pod's resource claims")
+	}
 	fragments, status := p.strategies[0].fit.SignPod(ctx, pod)
 	if len(p.strategies) == 1 || !status.IsSuccess() {
 		return fragments, status
 	}
-	return append(fragments, fwk.SignFragment{Key: Name + ".rule", Value: p.choose(pod, PodRequests(pod))}), status
+	requests, _ := p.dra.requests(pod)
+	return append(fragments, fwk.SignFragment{Key: Name + ".rule", Value: p.choose(pod, requests)}), status
 }
 
 // Close frees the library's objects. The scheduler calls it when it stops; a cycle that still runs
 // is scored by NodeResourcesFit from then on.
 func (p *Plugin) Close() error {
 	p.current.Store(nil)
+	p.closed.Do(p.dra.counter.Close)
 	for _, s := range p.strategies {
 		if s.scorer != nil {
 			s.scorer.close()

@@ -151,6 +151,9 @@ func TestResourceOfADeviceClassGoesToUpstream(t *testing.T) {
 	if differ != 1 {
 		t.Errorf("%d scores differ from those without the class, want that of node-3 alone", differ)
 	}
+	if got := b.counted(func() { b.cycle(pod("other", "1", "1Gi", "0"), b.nodes()) }); got.batches != 1 {
+		t.Errorf("the library did not score a pod that does not request the resource: %+v", got)
+	}
 }
 
 // If the library fails, upstream's code scores, so no pod is lost.

@@ -61,6 +61,11 @@ func (r resources) standsFor(i int, name v1.ResourceName) bool {
 	})
 }
 
+// includes reports whether the i-th resource is the scalar resource with this name, or stands for it.
+func (r resources) includes(i int, name v1.ResourceName) bool {
+	return r[i].Name == name || r[i].Pattern && r.standsFor(i, name)
+}
+
 // sum adds up the amounts of the resources that a pattern stands for.
 func (r resources) sum(i int, amounts map[v1.ResourceName]int64) int64 {
 	sum := int64(0)

@@ -31,7 +31,7 @@ func newScorer(policy *capi.Policy, r resources) *scorer {
 }
 
 // node scores one node as it is now.
-func (s *scorer) node(node fwk.NodeInfo, podRequest []int64) (uint8, error) {
+func (s *scorer) node(node fwk.NodeInfo, podRequest []int64, devices deviceCounts) (uint8, error) {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
 	if s.closed {
@@ -45,6 +45,7 @@ func (s *scorer) node(node fwk.NodeInfo, podRequest []int64) (uint8, error) {
 		allocatable, allocated = make([]int64, n), make([]int64, n)
 	}
 	s.resources.readAny(node, allocatable, allocated)
+	devices.add(node, allocatable, allocated)
 	return s.policy.ScoreNode(allocatable, allocated, podRequest)
 }
 

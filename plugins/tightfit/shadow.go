@@ -47,16 +47,17 @@ func (p *Plugin) compare(ctx context.Context, c *cycle, pod *v1.Pod, node fwk.No
 // expected is NodeResourcesFit's score. If NodeResourcesFit does not have the strategy, it is the library's
 // integer score for the single node.
 func (p *Plugin) expected(ctx context.Context, c *cycle, pod *v1.Pod, node fwk.NodeInfo) (int64, *fwk.Status) {
-	if c.by.upstreams {
+	if c.upstreams {
 		return c.upstream.score(ctx, c.by.fit, pod, node)
 	}
-	score, err := c.by.scorer.node(node, c.podRequest)
+	score, err := c.by.scorer.node(node, c.podRequest, c.devices)
 	return int64(score), fwk.AsStatus(err)
 }
 
 func (p *Plugin) logMismatch(ctx context.Context, c *cycle, pod *v1.Pod, node fwk.NodeInfo, ours, theirs int64, status *fwk.Status) {
 	allocatable, allocated := make([]int64, len(c.by.resources)), make([]int64, len(c.by.resources))
 	c.by.resources.readAny(node, allocatable, allocated)
+	c.devices.add(node, allocatable, allocated)
 	explanation, err := c.by.scorer.explain(allocatable, allocated, c.podRequest)
 	if err != nil {
 		explanation = err.Error()

@@ -6,7 +6,6 @@ import (
 	"context"
 
 	v1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/runtime"
 	fwk "k8s.io/kube-scheduler/framework"
 	plfeature "k8s.io/kubernetes/pkg/scheduler/framework/plugins/feature"
 	"k8s.io/kubernetes/pkg/scheduler/framework/plugins/noderesources"
@@ -22,7 +21,7 @@ type strategy struct {
 	upstreams bool
 	scorer    *scorer // nil when there is no resource to score
 	resources resources
-	dra       draResources
+	devices   []deviceColumn
 }
 
 func newStrategy(ctx context.Context, from fitargs.Strategy, handle fwk.Handle, features plfeature.Features) (*strategy, error) {
@@ -36,23 +35,15 @@ func newStrategy(ctx context.Context, from fitargs.Strategy, handle fwk.Handle, 
 	}
 	s.resources = resourcesOf(from.Resources)
 	s.scorer = newScorer(from.Policy, s.resources)
-	if features.EnableDRAExtendedResource && s.upstreams {
-		s.dra = draResourcesOf(s.resources, handle.SharedDRAManager())
-	}
 	return s, nil
 }
 
 // newStrategies are the strategies of the rules, in their order, then that of all other pods.
-func newStrategies(ctx context.Context, args runtime.Object, handle fwk.Handle, features plfeature.Features) ([]*strategy, error) {
-	loaded, err := fitargs.Load(args)
-	if err != nil {
-		return nil, err
-	}
+func newStrategies(ctx context.Context, loaded *fitargs.Loaded, handle fwk.Handle, features plfeature.Features) ([]*strategy, error) {
 	var all []*strategy
 	for _, rule := range append(loaded.Rules, fitargs.Rule{Strategy: loaded.Strategy}) {
 		s, err := newStrategy(ctx, rule.Strategy, handle, features)
 		if err != nil {
-			loaded.Close()
 			return nil, err
 		}
 		s.pods = rule.PodChoice

@@ -6,7 +6,7 @@
 // bench/gates.json is missed, 2 on wrong arguments. bench/scheduler.sh builds and runs it.
 //
 // With --clock it asks what the batch, which one goroutine makes, costs on many
-// processors.
+// processors. With --devices it compares clusters whose GPUs come from DRA.
 package main
 
 import (
@@ -84,6 +84,7 @@ func main() {
 	rounds := flag.Int("rounds", 7, "interleaved rounds per case")
 	largest := flag.Int("nodes", 100000, "number of nodes of the largest cluster")
 	clock := flag.Bool("clock", false, "time by the clock with GOMAXPROCS 1 and 2 instead")
+	devices := flag.Bool("devices", false, "time 1,000 nodes with 8 DRA devices each instead")
 	gatesFile := flag.String("gates", "", "file with the gates; none: nothing is missed")
 	flag.Parse()
 	if flag.NArg() > 0 || *rounds < 1 {
@@ -107,6 +108,9 @@ func main() {
 	if *clock {
 		clockTable(sizes, *rounds)
 		return
+	}
+	if *devices {
+		os.Exit(min(deviceTable(min(*largest, 1000), *rounds), 1))
 	}
 	fmt.Println(header)
 	missed := 0

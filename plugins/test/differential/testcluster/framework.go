@@ -4,10 +4,13 @@ package testcluster
 
 import (
 	"context"
+	"maps"
+	"slices"
 	"testing"
 
 	v1 "k8s.io/api/core/v1"
 	resourceapi "k8s.io/api/resource/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/runtime"
 	utilfeature "k8s.io/apiserver/pkg/util/feature"
 	"k8s.io/dynamic-resource-allocation/structured"
@@ -34,14 +37,33 @@ type DRA struct {
 
 func (d *DRA) ResourceClaims() fwk.ResourceClaimTracker     { return noClaims{} }
 func (d *DRA) ResourceSlices() fwk.ResourceSliceLister      { return d }
-func (d *DRA) DeviceClasses() fwk.DeviceClassLister         { return nil }
+func (d *DRA) DeviceClasses() fwk.DeviceClassLister         { return classLister{d} }
 func (d *DRA) DeviceClassResolver() fwk.DeviceClassResolver { return d }
 
 func (d *DRA) GetDeviceClass(name v1.ResourceName) *resourceapi.DeviceClass { return d.Classes[name] }
 
 func (d *DRA) ListWithDeviceTaintRules() ([]*resourceapi.ResourceSlice, error) { return d.Slices, nil }
 
+type classLister struct{ *DRA }
+
+func (l classLister) List() ([]*resourceapi.DeviceClass, error) {
+	return slices.Collect(maps.Values(l.Classes)), nil
+}
+
+func (l classLister) Get(name string) (*resourceapi.DeviceClass, error) {
+	for _, class := range l.Classes {
+		if class.Name == name {
+			return class, nil
+		}
+	}
+	return nil, apierrors.NewNotFound(resourceapi.Resource("deviceclasses"), name)
+}
+
 type noClaims struct{ fwk.ResourceClaimTracker }
+
+func (noClaims) Get(_, name string) (*resourceapi.ResourceClaim, error) {
+	return nil, apierrors.NewNotFound(resourceapi.Resource("resourceclaims"), name)
+}
 
 func (noClaims) GatherAllocatedState() (*structured.AllocatedState, error) {
 	return &structured.AllocatedState{}, nil

@@ -1,0 +1,197 @@
+// SPDX-License-Identifier: Apache-2.0
+
+// Package devices counts the devices of DeviceClasses (DRA) as extended resources, for deviceClasses of
+// TightFitArgs: how many a node has, how many of them are in use, and how many a pod claims.
+package devices
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"sync"
+	"time"
+
+	v1 "k8s.io/api/core/v1"
+	"k8s.io/dynamic-resource-allocation/structured"
+	"k8s.io/klog/v2"
+	fwk "k8s.io/kube-scheduler/framework"
+	"k8s.io/utils/clock"
+
+	"tightfit.dev/plugins/fitargs"
+)
+
+// maxAge is how long pods without devices reuse the counts. kube-scheduler reuses a ranking of nodes for as long.
+const maxAge = 500 * time.Millisecond
+
+// Counter counts the devices of some classes. It is safe for concurrent use.
+type Counter struct {
+	manager   fwk.SharedDRAManager
+	resources []v1.ResourceName
+	classes   map[string]int // the index in resources, by the name of the class
+	clock     clock.PassiveClock
+	key       counterKey
+	users     int // guarded by counters.mu
+
+	mu        sync.Mutex
+	inventory *inventory
+	counts    *Counts
+	expires   time.Time
+}
+
+type counterKey struct {
+	manager fwk.SharedDRAManager
+	classes string
+}
+
+// counters are shared, so that the plugin and the native cycle of a profile score by the same counts.
+var counters = struct {
+	mu sync.Mutex
+	of map[counterKey]*Counter
+}{of: map[counterKey]*Counter{}}
+
+// Open returns a scheduler's counter for valid classes; the caller closes it. It is nil without classes or without
+// DRA.
+func Open(manager fwk.SharedDRAManager, classes []fitargs.DeviceClass) *Counter {
+	if manager == nil || len(classes) == 0 {
+		return nil
+	}
+	key := counterKey{manager, fmt.Sprint(classes)}
+	counters.mu.Lock()
+	defer counters.mu.Unlock()
+	c := counters.of[key]
+	if c == nil {
+		c = &Counter{manager: manager, classes: map[string]int{}, clock: clock.RealClock{}, key: key}
+		for _, class := range classes {
+			if !slices.Contains(c.resources, class.Resource) {
+				c.resources = append(c.resources, class.Resource)
+			}
+			c.classes[class.Name] = slices.Index(c.resources, class.Resource)
+		}
+		c.inventory = newInventory(classes, c.classes, len(c.resources))
+		counters.of[key] = c
+	}
+	c.users++
+	return c
+}
+
+// Close ends one use of the counter, which may be nil. Calls that are still running are not disturbed.
+func (c *Counter) Close() {
+	if c == nil {
+		return
+	}
+	counters.mu.Lock()
+	defer counters.mu.Unlock()
+	if c.users--; c.users == 0 {
+		delete(counters.of, c.key)
+	}
+}
+
+// Resources are those that the classes count as, in the order of Counts.Of. The counter may be nil.
+func (c *Counter) Resources() []v1.ResourceName {
+	if c == nil {
+		return nil
+	}
+	return c.resources
+}
+
+// Lists reports whether the class counts. The counter may be nil.
+func (c *Counter) Lists(class string) bool {
+	if c == nil {
+		return false
+	}
+	_, listed := c.classes[class]
+	return listed
+}
+
+// Last returns the counts that were returned last, however old they are.
+func (c *Counter) Last() *Counts {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.counts
+}
+
+// Counts returns the counts for scoring a pod; as long as nothing changes, it is the same pointer. They are taken
+// anew for a pod that allocates devices and for the pod after it. Otherwise they are up to 500 ms old. If they cannot be
+// taken, that is logged and the last ones are returned.
+func (c *Counter) Counts(ctx context.Context, allocates bool) *Counts {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	now := c.clock.Now()
+	if !allocates && now.Before(c.expires) {
+		return c.counts
+	}
+	c.expires = now
+	counts, err := c.count(ctx)
+	if err != nil {
+		Uncounted(ctx, ReasonError, "", "err", err)
+		return c.counts
+	}
+	if !counts.equal(c.counts) {
+		c.counts = counts
+	}
+	if !allocates {
+		c.expires = now.Add(maxAge)
+	}
+	return c.counts
+}
+
+func (c *Counter) count(ctx context.Context) (*Counts, error) {
+	if err := c.inventory.update(ctx, c.manager); err != nil || len(c.inventory.devices) == 0 {
+		return nil, err
+	}
+	allocated, err := c.allocated(ctx)
+	if err != nil {
+		return nil, err
+	}
+	return c.inventory.count(allocated), nil
+}
+
+// allocated includes the devices of pods that are being bound. Gathering fails if a claim changes meanwhile.
+func (c *Counter) allocated(ctx context.Context) (state *structured.AllocatedState, err error) {
+	for range 5 {
+		if state, err = c.manager.ResourceClaims().GatherAllocatedState(); err == nil {
+			return state, nil
+		}
+		klog.FromContext(ctx).V(5).Info("Gathering the allocated devices failed", "err", err)
+	}
+	return nil, fmt.Errorf("allocated devices: %w", err)
+}
+
+// Amount is the devices of one node that count as one resource.
+type Amount struct {
+	Total int64
+	Used  int64 // allocated, or tainted so that they cannot be
+}
+
+// Counts are the amounts of all nodes at one time. They never change. Nil means that no node has devices.
+type Counts struct {
+	layout  *layout
+	amounts []Amount
+}
+
+// layout says where the amounts of a node begin.
+type layout struct {
+	offsets   map[string]int
+	resources int
+}
+
+// Of returns the node's amount of each of Counter.Resources, or nil if it has no devices.
+func (c *Counts) Of(node string) []Amount {
+	if c == nil {
+		return nil
+	}
+	offset, found := c.layout.offsets[node]
+	if !found {
+		return nil
+	}
+	return c.amounts[offset : offset+c.layout.resources]
+}
+
+// Differ reports whether the node has other amounts in the other counts.
+func (c *Counts) Differ(other *Counts, node string) bool {
+	return !slices.Equal(c.Of(node), other.Of(node))
+}
+
+func (c *Counts) equal(other *Counts) bool {
+	return c == other || c != nil && other != nil && c.layout == other.layout && slices.Equal(c.amounts, other.amounts)
+}

@@ -1,0 +1,190 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package devices
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	resourceapi "k8s.io/api/resource/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"k8s.io/dynamic-resource-allocation/structured"
+	fwk "k8s.io/kube-scheduler/framework"
+	"k8s.io/utils/ptr"
+
+	"tightfit.dev/plugins/fitargs"
+)
+
+// inventory is the devices that count, whether they are allocated or not. Informers replace an object that changes, so
+// selectors run only on slices with a new address.
+type inventory struct {
+	listed     []fitargs.DeviceClass
+	resourceOf map[string]int // by class
+	resources  int
+	selectors  selectors
+
+	classes []*resourceapi.DeviceClass // of listed; nil: it does not exist
+	members map[*resourceapi.ResourceSlice][]member
+
+	layout  *layout
+	devices map[structured.DeviceID]member
+	idle    []Amount // while nothing is allocated
+}
+
+// member is a device of a node that matches at least one class.
+type member struct {
+	id        structured.DeviceID
+	node      string
+	resources []int
+	tainted   bool
+	offset    int // of the node in the layout
+}
+
+func newInventory(listed []fitargs.DeviceClass, resourceOf map[string]int, resources int) *inventory {
+	return &inventory{listed: listed, resourceOf: resourceOf, resources: resources, classes: make([]*resourceapi.DeviceClass, len(listed))}
+}
+
+// update follows the classes and slices.
+func (v *inventory) update(ctx context.Context, manager fwk.SharedDRAManager) error {
+	exists := false
+	for i, listed := range v.listed {
+		class, err := manager.DeviceClasses().Get(listed.Name)
+		if apierrors.IsNotFound(err) {
+			class = nil
+		} else if err != nil {
+			return fmt.Errorf("DeviceClass %s: %w", listed.Name, err)
+		}
+		if class != v.classes[i] {
+			v.classes[i], v.members, v.devices = class, nil, nil
+		}
+		exists = exists || class != nil
+	}
+	if !exists {
+		return nil
+	}
+	list, err := manager.ResourceSlices().ListWithDeviceTaintRules()
+	if err != nil {
+		return fmt.Errorf("ResourceSlices: %w", err)
+	}
+	all, ok := any(list).([]*resourceapi.ResourceSlice) // 1.38 lists another type
+	if !ok {
+		return fmt.Errorf("this release of Kubernetes lists ResourceSlices as %T", list)
+	}
+	isNew := func(slice *resourceapi.ResourceSlice) bool { _, known := v.members[slice]; return !known }
+	if len(all) == len(v.members) && !slices.ContainsFunc(all, isNew) {
+		return nil
+	}
+	members := make(map[*resourceapi.ResourceSlice][]member, len(all))
+	for _, slice := range all {
+		if isNew(slice) {
+			members[slice] = v.membersOf(ctx, slice)
+		} else {
+			members[slice] = v.members[slice]
+		}
+	}
+	v.members = members
+	v.arrange(usable(all))
+	return nil
+}
+
+func (v *inventory) membersOf(ctx context.Context, slice *resourceapi.ResourceSlice) (members []member) {
+	for i := range slice.Spec.Devices {
+		device := &slice.Spec.Devices[i]
+		found := member{node: ptr.Deref(device.NodeName, ptr.Deref(slice.Spec.NodeName, "")), tainted: slices.ContainsFunc(device.Taints, blocks)}
+		for _, class := range v.classes {
+			if class == nil || !v.selectors.match(ctx, class, slice.Spec.Driver, device) {
+				continue
+			}
+			if found.node == "" {
+				logOnce(ctx, "Devices that belong to no single node are not counted", class.Name)
+				continue
+			}
+			if ptr.Deref(device.AllowMultipleAllocations, false) || len(device.ConsumesCounters) > 0 {
+				logOnce(ctx, "Shared devices and partitions count as whole devices, so their scores are rough", class.Name)
+			}
+			if resource := v.resourceOf[class.Name]; !slices.Contains(found.resources, resource) {
+				found.resources = append(found.resources, resource)
+			}
+		}
+		if len(found.resources) > 0 {
+			found.id = structured.MakeDeviceID(slice.Spec.Driver, slice.Spec.Pool.Name, device.Name)
+			members = append(members, found)
+		}
+	}
+	return members
+}
+
+func blocks(taint resourceapi.DeviceTaint) bool {
+	return taint.Effect == resourceapi.DeviceTaintEffectNoSchedule || taint.Effect == resourceapi.DeviceTaintEffectNoExecute
+}
+
+// usable returns the slices that devices are allocated from: the newest generation of each pool, if it is complete.
+func usable(all []*resourceapi.ResourceSlice) (found []*resourceapi.ResourceSlice) {
+	pools := map[[2]string][]*resourceapi.ResourceSlice{}
+	for _, slice := range all {
+		key := [2]string{slice.Spec.Driver, slice.Spec.Pool.Name}
+		switch pool := pools[key]; {
+		case len(pool) == 0 || slice.Spec.Pool.Generation > pool[0].Spec.Pool.Generation:
+			pools[key] = append(pool[:0], slice)
+		case slice.Spec.Pool.Generation == pool[0].Spec.Pool.Generation:
+			pools[key] = append(pool, slice)
+		}
+	}
+	for _, pool := range pools {
+		if int64(len(pool)) == pool[0].Spec.Pool.ResourceSliceCount {
+			found = append(found, pool...)
+		}
+	}
+	return found
+}
+
+// arrange adds up the devices of these slices by node.
+func (v *inventory) arrange(from []*resourceapi.ResourceSlice) {
+	v.layout = &layout{offsets: map[string]int{}, resources: v.resources}
+	v.devices, v.idle = make(map[structured.DeviceID]member, len(v.devices)), nil
+	for _, slice := range from {
+		for _, device := range v.members[slice] {
+			if _, twice := v.devices[device.id]; twice {
+				continue
+			}
+			var known bool
+			if device.offset, known = v.layout.offsets[device.node]; !known {
+				device.offset = len(v.idle)
+				v.layout.offsets[device.node] = device.offset
+				v.idle = append(v.idle, make([]Amount, v.resources)...)
+			}
+			v.devices[device.id] = device
+			for _, resource := range device.resources {
+				v.idle[device.offset+resource].Total++
+				if device.tainted {
+					v.idle[device.offset+resource].Used++
+				}
+			}
+		}
+	}
+}
+
+// count returns the amounts with these allocations. A device of which any share is allocated counts as used.
+func (v *inventory) count(allocated *structured.AllocatedState) *Counts {
+	amounts := slices.Clone(v.idle)
+	use := func(id structured.DeviceID) {
+		if device := v.devices[id]; !device.tainted {
+			for _, resource := range device.resources {
+				amounts[device.offset+resource].Used++
+			}
+		}
+	}
+	for id := range allocated.AllocatedDevices {
+		use(id)
+	}
+	shared := sets.New[structured.DeviceID]()
+	for share := range allocated.AllocatedSharedDeviceIDs {
+		shared.Insert(structured.DeviceID{Driver: share.Driver, Pool: share.Pool, Device: share.Device})
+	}
+	for id := range shared.Difference(allocated.AllocatedDevices) {
+		use(id)
+	}
+	return &Counts{layout: v.layout, amounts: amounts}
+}
