@@ -9,6 +9,7 @@ package cycle
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	v1 "k8s.io/api/core/v1"
@@ -125,7 +126,7 @@ func (p *native) choose(ctx context.Context, state fwk.CycleState, pod *v1.Pod, 
 // confirm runs the filters on the winner, with the pods that are nominated for it, as kube-scheduler will do
 // right after PreFilter. If they refuse it here, the same cycle can still go on with all nodes.
 func (p *native) confirm(ctx context.Context, state fwk.CycleState, pod *v1.Pod, node fwk.NodeInfo) *fwk.Status {
-	state.SetSkipFilterPlugins(withoutFilter(state)) // the scheduler does so when PreFilter has ended
+	state.SetSkipFilterPlugins(withoutFilter(state, pod)) // the scheduler does so when PreFilter has ended
 	return p.handle.RunFilterPluginsWithNominatedPods(ctx, state, pod, node)
 }
 
@@ -133,14 +134,19 @@ func (p *native) confirm(ctx context.Context, state fwk.CycleState, pod *v1.Pod,
 // not even be able to run. It keeps their list to itself until PreFilter has ended.
 var (
 	// withState store a state for their filter exactly if it has something to do.
-	withState = []string{names.InterPodAffinity, names.NodeDeclaredFeatures, names.NodePorts, names.PodTopologySpread}
-	// forVolumes have nothing to do here: the engine leaves pods with volumes and claims to kube-scheduler.
-	forVolumes = []string{names.DynamicResources, names.NodeVolumeLimits, names.VolumeBinding, names.VolumeRestrictions, names.VolumeZone}
+	withState = []string{names.InterPodAffinity, names.NodeDeclaredFeatures, names.NodePorts, names.PodTopologySpread,
+		names.VolumeRestrictions, names.VolumeZone}
+	// forClaims have something to do exactly if the pod has a PersistentVolumeClaim: the engine leaves pods with other
+	// volumes that they look at to kube-scheduler.
+	forClaims = []string{names.NodeVolumeLimits, names.VolumeBinding}
 )
 
 // withoutFilter returns the plugins whose filter has nothing to do.
-func withoutFilter(state fwk.CycleState) sets.Set[string] {
-	idle := sets.New(forVolumes...)
+func withoutFilter(state fwk.CycleState, pod *v1.Pod) sets.Set[string] {
+	idle := sets.New(names.DynamicResources) // the engine takes no pod that needs devices by DRA
+	if !slices.ContainsFunc(pod.Spec.Volumes, func(v v1.Volume) bool { return v.PersistentVolumeClaim != nil || v.Ephemeral != nil }) {
+		idle.Insert(forClaims...)
+	}
 	for _, name := range withState {
 		if !stored(state, "PreFilter"+name) {
 			idle.Insert(name, otherpods.InPlaceOf[name]) // "" does no harm

@@ -293,7 +293,7 @@ func TestFiltersToConfirm(t *testing.T) {
 		} {
 			state := framework.NewCycleState()
 			profile.RunPreFilterPlugins(ctx, state, pod)
-			theirs, idle := state.GetSkipFilterPlugins(), withoutFilter(state)
+			theirs, idle := state.GetSkipFilterPlugins(), withoutFilter(state, pod)
 			for _, filter := range profile.ListPlugins().Filter.Enabled {
 				if idle.Has(filter.Name) && !theirs.Has(filter.Name) {
 					t.Errorf("%s: %s would not run", name, filter.Name)

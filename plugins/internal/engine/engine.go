@@ -34,6 +34,7 @@ static void share_heap(void) {
 import "C"
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"math"
@@ -44,6 +45,7 @@ import (
 	fwk "k8s.io/kube-scheduler/framework"
 	"k8s.io/kubernetes/pkg/scheduler/apis/config"
 
+	"tightfit.dev/plugins/internal/devices"
 	"tightfit.dev/plugins/internal/release"
 	_ "tightfit.dev/plugins/internal/schedule" // the C++ side
 )
@@ -62,9 +64,13 @@ type Engine struct {
 	objects  *objects
 	changes  flat // that have not been sent yet
 	asking   flat
-	nodes    []*v1.Node // by number, as they were sent
-	reserved []reserved // as it was sent
-	failure  error      // of changes that were sent early
+	nodes    []*v1.Node       // by number, as they were sent
+	reserved []reserved       // as it was sent
+	failure  error            // of changes that were sent early
+	counter  *devices.Counter // nil without deviceClasses
+	counts   *devices.Counts  // as they were sent
+	volumes  *volumes         // nil: pods with claims are not modelled
+	limits   attachLimits     // used only with volumes
 }
 
 // Decision is where a pod should go.
@@ -115,6 +121,13 @@ func New(c Config) (*Engine, error) {
 		e.Close()
 		return nil, err
 	}
+	e.counter = devices.Open(e.objects.devices, args.fit.DeviceClasses)
+	if e.volumes = newVolumes(c); e.volumes != nil {
+		if err := e.limits.start(c.Handle); err != nil {
+			e.Close()
+			return nil, err
+		}
+	}
 	return e, nil
 }
 
@@ -129,6 +142,9 @@ func (e *Engine) Close() {
 	if e.objects != nil {
 		e.objects.close()
 	}
+	e.counter.Close()
+	e.limits.close()
+	e.counter = nil
 }
 
 // The kinds of changes, as in src/capi/cycle/mirror.cpp.
@@ -166,10 +182,40 @@ func (e *Engine) SetNode(node uint32, object *v1.Node) {
 	}
 	before := e.nodes[node]
 	e.nodes[node] = object
+	if before == nil {
+		e.limits.addNode(node, object.Name)
+	}
 	if before == nil || !isSameNode(before, object) {
-		e.change(setNode)
-		e.changes.number(node)
-		e.changes.node(object)
+		e.sendNode(node)
+	}
+}
+
+func (e *Engine) sendNode(node uint32) {
+	e.change(setNode)
+	e.changes.number(node)
+	e.changes.node(e.nodes[node])
+	amounts := e.counts.Of(e.nodes[node].Name)
+	e.changes.length(len(amounts))
+	for i, amount := range amounts {
+		e.changes.text(string(e.counter.Resources()[i]))
+		e.changes.amount(amount.Total)
+		e.changes.amount(amount.Used)
+	}
+}
+
+// followDevices sends the nodes whose devices have changed. The counts are those by which TightFit would score the pod.
+func (e *Engine) followDevices(pod *v1.Pod) {
+	if e.counter == nil {
+		return
+	}
+	before := e.counts
+	if e.counts = e.counter.Counts(context.Background(), e.counter.Requested(requestsOf(pod))); e.counts == before {
+		return
+	}
+	for number, node := range e.nodes {
+		if node != nil && e.counts.Differ(before, node.Name) {
+			e.sendNode(uint32(number))
+		}
 	}
 }
 
@@ -177,6 +223,7 @@ func (e *Engine) SetNode(node uint32, object *v1.Node) {
 func (e *Engine) RemoveNode(node uint32) {
 	e.change(removeNode)
 	e.changes.number(node)
+	e.limits.removeNode(node)
 	e.nodes[node] = nil
 }
 
@@ -187,12 +234,14 @@ func (e *Engine) AddPod(pod, node uint32, info fwk.PodInfo) {
 	e.changes.number(pod)
 	e.changes.number(node)
 	e.changes.placedPod(info.GetPod(), info.CalculateResource())
+	e.limits.addPod(pod, node, info.GetPod())
 }
 
 // RemovePod takes a pod off its node.
 func (e *Engine) RemovePod(pod uint32) {
 	e.change(removePod)
 	e.changes.number(pod)
+	e.limits.removePod(pod)
 }
 
 // Decide chooses the best of all nodes.
@@ -234,8 +283,9 @@ func (e *Engine) ask(pod *v1.Pod) error {
 	}
 	e.meet(pod.Namespace)
 	e.keepRoom(pod)
+	e.followDevices(pod)
 	e.asking = e.asking[:0]
-	e.asking.askingPod(pod, e.objects.features(pod), e.objects.defaultSelector(pod))
+	e.asking.askingPod(pod, e.objects.features(pod), e.objects.defaultSelector(pod), e.volumeNodes(pod))
 	return nil
 }
 
@@ -243,6 +293,7 @@ func (e *Engine) ask(pod *v1.Pod) error {
 func (e *Engine) reset(err error) error {
 	e.changes, e.nodes, e.reserved, e.failure = e.changes[:0], nil, nil, nil
 	clear(e.objects.namespaces)
+	e.limits.reset()
 	return fmt.Errorf("%w: %w", ErrStale, err)
 }
 

@@ -78,8 +78,9 @@ func (f *flat) placedPod(pod *v1.Pod, amounts fwk.PodResource) {
 	}
 }
 
-// askingPod is all that counts for placing a pod. The selector is that of the default constraints, or nil.
-func (f *flat) askingPod(pod *v1.Pod, features []string, selector labels.Selector) {
+// askingPod is all that counts for placing a pod. The selector is that of the default constraints, or nil. A node must
+// match a term of each of volumeNodes.
+func (f *flat) askingPod(pod *v1.Pod, features []string, selector labels.Selector, volumeNodes []nodeSelector) {
 	spec := &pod.Spec
 	requests := framework.NewResource(requestsOf(pod))
 	onNode := fwk.PodResource{Resource: requests} // its other amounts count only for pods on nodes
@@ -133,6 +134,7 @@ func (f *flat) askingPod(pod *v1.Pod, features []string, selector labels.Selecto
 	f.texts(volumes)
 	f.texts(features)
 	f.text(pod.Annotations[fitargs.StrategyAnnotation])
+	list(f, volumeNodes, func(terms *nodeSelector) { list(f, *terms, f.nodeTerm) })
 }
 
 // requestsOf is what the spec of a pod requests. Adding up takes long, and most pods have one container.

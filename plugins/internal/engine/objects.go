@@ -23,6 +23,8 @@ import (
 	"k8s.io/kubernetes/pkg/scheduler/apis/config"
 	"k8s.io/kubernetes/pkg/scheduler/framework/plugins/helper"
 	schedutil "k8s.io/kubernetes/pkg/scheduler/util"
+
+	"tightfit.dev/plugins/internal/services"
 )
 
 // objects has what the engine must know besides nodes and pods.
@@ -34,7 +36,7 @@ type objects struct {
 	stop            func()
 
 	hasDefaults  bool // pods without constraints of their own may get some
-	services     corelisters.ServiceLister
+	services     *services.Index
 	controllers  corelisters.ReplicationControllerLister
 	replicaSets  appslisters.ReplicaSetLister
 	statefulSets appslisters.StatefulSetLister
@@ -42,7 +44,6 @@ type objects struct {
 	nominated nominated
 
 	devices fwk.SharedDRAManager
-	scored  []v1.ResourceName // that a DeviceClass may provide
 	version *versionutil.Version
 }
 
@@ -54,24 +55,13 @@ func newObjects(handle fwk.Handle, args profileArgs) (*objects, error) {
 	}
 	o.devices = handle.SharedDRAManager()
 	o.nominated.nominator = handle
-	for _, resource := range args.fit.Resources {
-		o.addScored(resource.Name)
-	}
-	for _, rule := range args.fit.Rules {
-		for _, resource := range rule.Resources {
-			o.addScored(resource.Name)
-		}
-	}
-	for _, resource := range args.balanced.Resources {
-		o.addScored(v1.ResourceName(resource.Name))
-	}
 	factory := handle.SharedInformerFactory()
 	if factory == nil {
 		return o, nil
 	}
 	core, apps := factory.Core().V1(), factory.Apps().V1()
 	o.hasDefaults = args.spread.DefaultingType == config.SystemDefaulting || len(args.spread.DefaultConstraints) > 0
-	o.services, o.controllers = core.Services().Lister(), core.ReplicationControllers().Lister()
+	o.services, o.controllers = services.NewIndex(core.Services()), core.ReplicationControllers().Lister()
 	o.replicaSets, o.statefulSets = apps.ReplicaSets().Lister(), apps.StatefulSets().Lister()
 	o.namespaceLister = core.Namespaces().Lister()
 	informer := core.Namespaces().Informer()
@@ -95,12 +85,6 @@ func newObjects(handle fwk.Handle, args profileArgs) (*objects, error) {
 		_ = pods.RemoveEventHandler(nominations)
 	}
 	return o, nil
-}
-
-func (o *objects) addScored(name v1.ResourceName) {
-	if schedutil.IsDRAExtendedResourceName(name) {
-		o.scored = append(o.scored, name)
-	}
 }
 
 func (o *objects) close() { o.stop() }
@@ -143,7 +127,7 @@ func (o *objects) defaultSelector(pod *v1.Pod) labels.Selector {
 	if !o.hasDefaults || len(pod.Spec.TopologySpreadConstraints) > 0 {
 		return nil
 	}
-	return helper.DefaultSelector(pod, o.services, o.controllers, o.replicaSets, o.statefulSets)
+	return helper.DefaultSelector(pod, o.services.For(pod), o.controllers, o.replicaSets, o.statefulSets)
 }
 
 // features are those that a node must declare to run the pod.

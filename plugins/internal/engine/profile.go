@@ -165,4 +165,8 @@ func (f *flat) profile(plugins *config.Plugins, args profileArgs) {
 	f.constraints(args.spread.DefaultConstraints, nil)
 	f.int32(args.pods.HardPodAffinityWeight)
 	f.flag(args.pods.IgnorePreferredTermsOfExistingPods)
+	list(f, args.fit.DeviceClasses, func(class *fitargs.DeviceClass) {
+		f.text(class.Name)
+		f.text(string(class.Resource))
+	})
 }

@@ -4,8 +4,10 @@ package engine
 
 import (
 	"slices"
+	"strings"
 
 	v1 "k8s.io/api/core/v1"
+	resourceapi "k8s.io/api/resource/v1"
 
 	"tightfit.dev/plugins/internal/release"
 )
@@ -20,9 +22,9 @@ func (e *Engine) Unmodelled(pod *v1.Pod) string {
 		return "pod_group"
 	case pod.Status.NominatedNodeName != "":
 		return "nominated"
-	case len(spec.ResourceClaims) > 0 || e.requestsDevices(spec):
+	case len(spec.ResourceClaims) > 0 || e.requestsDevices(pod):
 		return "resource_claims"
-	case slices.ContainsFunc(spec.Volumes, restrictsNodes):
+	case slices.ContainsFunc(spec.Volumes, restrictsNodes) && !e.knowsVolumes(pod):
 		return "volumes"
 	case spec.Affinity != nil && (dependsOnPatch(spec.Affinity.PodAffinity) || dependsOnPatch((*v1.PodAffinity)(spec.Affinity.PodAntiAffinity))):
 		return "namespace_selector"
@@ -47,18 +49,12 @@ func restrictsNodes(volume v1.Volume) bool {
 		source.DownwardAPI == nil && source.HostPath == nil && source.Image == nil && source.NFS == nil && source.CSI == nil
 }
 
-// requestsDevices reports whether a DeviceClass provides a resource that the pod requests or that scores its nodes.
-func (e *Engine) requestsDevices(spec *v1.PodSpec) bool {
-	if slices.ContainsFunc(e.objects.scored, e.objects.isProvided) {
-		return true
-	}
-	for _, containers := range [][]v1.Container{spec.InitContainers, spec.Containers} {
-		for i := range containers {
-			for name := range containers[i].Resources.Requests {
-				if e.objects.isProvided(name) {
-					return true
-				}
-			}
+// requestsDevices reports whether the pod requests a resource that a DeviceClass provides. Other pods need no filter
+// for devices, and their scores ignore such a resource unless deviceClasses counts it.
+func (e *Engine) requestsDevices(pod *v1.Pod) bool {
+	for name := range requestsOf(pod) {
+		if e.objects.isProvided(name) || strings.HasPrefix(string(name), resourceapi.ResourceDeviceClassPrefix) {
+			return true
 		}
 	}
 	return false

@@ -151,6 +151,12 @@ schedule::Profile read_profile(FlatReader& reader) {
   profile.spread.constraints = read_constraints(reader);
   profile.hard_pod_affinity_weight = reader.int32();
   profile.ignore_preferred_terms_of_existing_pods = reader.flag();
+  profile.device_classes = reader.list([&] {
+    schedule::DeviceClassResource entry;
+    entry.name = reader.text();
+    entry.resource = reader.text();
+    return entry;
+  });
   return profile;
 }
 
@@ -175,6 +181,13 @@ schedule::Node read_node(FlatReader& reader) {
     return image;
   });
   node.declared_features = reader.texts();
+  node.device_amounts = reader.list([&] {
+    schedule::DeviceAmount amount;
+    amount.resource = reader.text();
+    amount.count.total = read_amount(reader);
+    amount.count.in_use = read_amount(reader);
+    return amount;
+  });
   return node;
 }
 
@@ -234,6 +247,8 @@ schedule::Pod read_asking_pod(FlatReader& reader) {
   pod.volume_images = reader.texts();
   pod.required_features = reader.texts();
   pod.strategy = reader.text();
+  pod.volume_node_selectors =
+      reader.list([&] { return reader.list([&] { return read_node_term(reader); }); });
   return pod;
 }
 

@@ -23,7 +23,11 @@ class NodeAffinityFilter : public NodeFilter {
   explicit NodeAffinityFilter(const Cycle& cycle)
       : cycle_(cycle),
         added_({}, cycle.profile.added_affinity, cycle.cluster.facts().texts()),
-        own_(cycle.pod.node_selector, cycle.pod.node_affinity, cycle.cluster.facts().texts()) {}
+        own_(cycle.pod.node_selector, cycle.pod.node_affinity, cycle.cluster.facts().texts()) {
+    for (const std::vector<NodeSelectorTerm>& terms : cycle.pod.volume_node_selectors) {
+      volumes_.emplace_back(Labels(), NodeAffinity{terms, {}}, cycle.cluster.facts().texts());
+    }
+  }
 
   Verdict filter(NodeId node) const override {
     const NodeState& state = cycle_.cluster.node(node);
@@ -31,6 +35,10 @@ class NodeAffinityFilter : public NodeFilter {
       return {Code::kUnresolvable, Reason::kAddedNodeAffinity};
     }
     if (!own_.matches(state, cycle_.texts())) return {Code::kUnresolvable, Reason::kNodeAffinity};
+    for (const RequiredNodeAffinity& volume : volumes_) {
+      if (!volume.matches(state, cycle_.texts()))
+        return {Code::kUnresolvable, Reason::kNodeAffinity};
+    }
     return {};
   }
 
@@ -38,6 +46,8 @@ class NodeAffinityFilter : public NodeFilter {
   const Cycle& cycle_;
   RequiredNodeAffinity added_;
   RequiredNodeAffinity own_;
+  // Kept apart from the pod's own affinity, by which PodTopologySpread chooses its domains.
+  std::vector<RequiredNodeAffinity> volumes_;
 };
 
 struct WeightedNodeTerm {
@@ -143,7 +153,8 @@ bool names_its_nodes(const NodeAffinity& affinity) {
 
 FilterPlan filter_node_affinity(const Cycle& cycle) {
   const auto& required = cycle.pod.node_affinity.required;
-  if (!required && cycle.pod.node_selector.empty() && !cycle.profile.added_affinity.required) {
+  if (!required && cycle.pod.node_selector.empty() && !cycle.profile.added_affinity.required &&
+      cycle.pod.volume_node_selectors.empty()) {
     return {};
   }
   FilterPlan plan{{}, std::make_unique<NodeAffinityFilter>(cycle), {}};

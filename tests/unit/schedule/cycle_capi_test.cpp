@@ -59,7 +59,7 @@ Flat set_node(std::uint32_t node, std::string_view name, std::int64_t milli_cpu,
   flat.byte(0).number(node).text(name);
   flat.texts({}).number(1).text("spot").text("").byte(2);  // a label less, a taint
   flat.byte(0).add(resources(milli_cpu)).int64(110);
-  return flat.number(1).texts({image}).int64(1 << 30).texts({});
+  return flat.number(1).texts({image}).int64(1 << 30).texts({}).number(0);
 }
 
 Flat no_affinity() { return Flat().number(0).number(0); }
@@ -81,7 +81,7 @@ Flat asking_pod() {
   flat.number(1).text("spot").byte(1).text("").byte(0);
   flat.number(0).byte(0).number(0);  // no selector of nodes and no affinity to them
   flat.number(0).byte(1).number(0).number(1).text("app").byte(0).texts({"web"});
-  return flat.texts({"web:v1"}).texts({}).texts({}).text("");
+  return flat.texts({"web:v1"}).texts({}).texts({}).text("").number(0);
 }
 
 Flat profile() {
@@ -94,7 +94,7 @@ Flat profile() {
   flat.number(0).texts(filters).texts(filters).texts(scorers).texts(scorers);
   for (std::size_t i = 0; i < scorers.size(); ++i) flat.int64(1);
   flat.texts({}).texts({}).number(0).texts({"cpu", "memory"});
-  return flat.byte(0).number(0).byte(1).number(0).number(1).byte(0);
+  return flat.byte(0).number(0).byte(1).number(0).number(1).byte(0).number(0);
 }
 
 struct Policy {

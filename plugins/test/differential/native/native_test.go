@@ -9,6 +9,7 @@ import (
 	"flag"
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"testing"
 	"time"
 
@@ -39,7 +40,8 @@ func TestScoresEqualUpstream(t *testing.T) {
 		}
 	}
 	t.Logf("%d decisions and %d scores of nodes compared, 0 differences\n%s", seen["decisions"], seen["scores"], seen)
-	for _, kind := range []string{"several best nodes", "no feasible node", "change of a node", "volumes", "nominated"} {
+	for _, kind := range []string{"several best nodes", "no feasible node", "change of a node", "volumes", "nominated", "bound claims",
+		"bound claims, a node refused by VolumeBinding", "bound claims, a node refused by VolumeZone", "bound claims, a node refused by NodeVolumeLimits"} {
 		if seen[kind] == 0 && *budget >= 3_000 {
 			t.Errorf("never: %s", kind)
 		}
@@ -90,13 +92,13 @@ func compareProfile(live *upstream.Live, profile upstream.LiveProfile, nodes []*
 		if pod.Spec.SchedulerName != profile.ProfileName() {
 			continue
 		}
-		if reason := e.Unmodelled(pod); reason != "" {
-			seen[reason]++
-			continue
-		}
 		snapshot, err := live.Nodes()
 		if err != nil {
 			return err
+		}
+		if reason := e.Unmodelled(pod); reason != "" {
+			seen[reason]++
+			continue
 		}
 		want, wantErr := live.Scores(profile, pod)
 		scores, err := e.Scores(pod)
@@ -122,6 +124,12 @@ func compareProfile(live *upstream.Live, profile upstream.LiveProfile, nodes []*
 		}
 		seen["decisions"]++
 		seen["scores"] += len(snapshot)
+		if slices.ContainsFunc(pod.Spec.Volumes, func(v v1.Volume) bool { return v.PersistentVolumeClaim != nil || v.Ephemeral != nil }) {
+			seen["bound claims"]++
+			for plugin := range live.Refusing(profile, pod) {
+				seen["bound claims, a node refused by "+plugin]++
+			}
+		}
 		if !decision.Found {
 			seen["no feasible node"]++
 		} else {
