@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Command cyclebench places pods with upstream's framework, and with the native cycle in the same profile, in turns.
-// It prints the CPU time of a scheduling cycle, and the memory that a process with the cluster has.
+// It prints the CPU time of a scheduling cycle: on the cluster in a file, or on uniform clusters, and then also the
+// memory that a process with the cluster has.
 // bench/cycle.sh builds and runs it.
 package main
 
 import (
 	"bytes"
+	"errors"
 	"flag"
 	"fmt"
 	"os"
@@ -52,8 +54,8 @@ func (s scheduler) place(cluster *scene.Scene) (*upstream.Placed, error) {
 
 // options are the cluster.
 type options struct {
-	nodes, templates, more, rounds int
-	services                       bool
+	nodes, templates, more, queue, rounds int
+	services                              bool
 }
 
 func (o options) cluster(pods int) *scene.Scene {
@@ -119,12 +121,20 @@ func run() error {
 	flag.IntVar(&o.templates, "templates", 10, "kinds of pods, each behind a Service of its own")
 	flag.IntVar(&o.more, "more", 100, "pods to place")
 	flag.IntVar(&o.rounds, "rounds", 3, "rounds of all schedulers")
+	file := flag.String("cluster", "", "a file of bench/make_cluster.py, instead of uniform clusters")
+	flag.IntVar(&o.queue, "queue", 1000, "with -cluster: pods to place")
 	list := flag.String("pods", "10000,50000,150000", "pods that already run")
 	flag.BoolVar(&o.services, "services", true, "with -one: there are Services")
 	one := flag.String("one", "", "print the memory in bytes with this scheduler alone")
 	flag.Parse()
 	if err := upstream.Quiet(); err != nil {
 		return err
+	}
+	if o.rounds < 1 || o.queue < 2 {
+		return errors.New("-rounds must be at least 1, and -queue at least 2")
+	}
+	if *file != "" {
+		return o.realistic(*file)
 	}
 	var counts []int
 	for text := range strings.SplitSeq(*list, ",") {
