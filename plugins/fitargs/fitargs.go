@@ -28,6 +28,8 @@ type Loaded struct {
 	Rules    []Rule // the first one that matches a pod counts
 	// DeviceClasses count as resources, for all strategies and rules.
 	DeviceClasses []DeviceClass
+	// ScarceNodeLabels are keys of labels. Scores are lower on the nodes that pods require by them.
+	ScarceNodeLabels []string
 	// PolicyJSON is Policy as text: equal for equal policies. It is nil when Policy is.
 	PolicyJSON []byte
 }

@@ -42,6 +42,7 @@ type TightFitArgs struct {
 	ScarceResources       []configv1.ResourceSpec `json:"scarceResources,omitempty"`
 	Rules                 []RuleArgs              `json:"rules,omitempty"`
 	DeviceClasses         []DeviceClass           `json:"deviceClasses,omitempty"`
+	ScarceNodeLabels      []string                `json:"scarceNodeLabels,omitempty"`
 }
 
 // ScoringStrategy is upstream's, with more types and more settings for a resource.
@@ -117,6 +118,7 @@ var ownStrategies = map[string]capi.Strategy{
 // strategies are the resources of each rule, then those of scoringStrategy.
 func (a *TightFitArgs) strategies(path *field.Path) ([][]capi.ScoredResource, field.ErrorList) {
 	problems := append(a.ignoredProblems(path), deviceClassProblems(a.DeviceClasses, path.Child("deviceClasses"))...)
+	problems = append(problems, nodeLabelProblems(a.ScarceNodeLabels, path.Child("scarceNodeLabels"))...)
 	scarce := make([]capi.ScoredResource, len(a.ScarceResources))
 	for i, r := range a.ScarceResources {
 		scarce[i] = capi.ScoredResource{Strategy: capi.Scarce,
@@ -262,7 +264,7 @@ func loadOwn(text []byte) (*Loaded, error) {
 	if len(problems) > 0 {
 		return nil, problems.ToAggregate()
 	}
-	loaded := &Loaded{DeviceClasses: args.DeviceClasses}
+	loaded := &Loaded{DeviceClasses: args.DeviceClasses, ScarceNodeLabels: args.ScarceNodeLabels}
 	for i, resources := range strategies {
 		strategy, err := ownStrategy(resources)
 		if err != nil {

@@ -8,6 +8,8 @@ import (
 
 	fwk "k8s.io/kube-scheduler/framework"
 	"k8s.io/kubernetes/pkg/scheduler/framework"
+
+	"tightfit.dev/plugins/internal/pressure"
 )
 
 // stateKey is the key under which PreScore stores the cycle.
@@ -25,6 +27,7 @@ type cycle struct {
 	by         *strategy
 	podRequest []int64
 	devices    deviceCounts
+	pressures  *pressure.Table // nil without scarceNodeLabels
 	// upstreams means that NodeResourcesFit gives this pod the same scores.
 	upstreams bool
 	// alone means that there is no batch, because there are few nodes, or because the cycle belongs to a pod

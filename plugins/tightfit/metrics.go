@@ -63,7 +63,7 @@ var registerMetrics = sync.OnceFunc(func() {
 })
 
 // recordPolicy records and logs the policies of a profile, and their pods.
-func recordPolicy(handle fwk.Handle, strategies []*strategy, classes []fitargs.DeviceClass) error {
+func recordPolicy(handle fwk.Handle, strategies []*strategy, classes []fitargs.DeviceClass, labels []string) error {
 	var text []byte
 	for _, s := range strategies {
 		policy, err := s.scorer.policy.JSON()
@@ -77,6 +77,9 @@ func recordPolicy(handle fwk.Handle, strategies []*strategy, classes []fitargs.D
 	}
 	if len(classes) > 0 {
 		text = fmt.Appendf(text, "%q", classes)
+	}
+	if len(labels) > 0 {
+		text = fmt.Appendf(text, "%q", labels)
 	}
 	profile := ""
 	if named, ok := handle.(interface{ ProfileName() string }); ok {

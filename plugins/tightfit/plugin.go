@@ -23,6 +23,7 @@ import (
 	plfeature "k8s.io/kubernetes/pkg/scheduler/framework/plugins/feature"
 
 	"tightfit.dev/plugins/fitargs"
+	"tightfit.dev/plugins/internal/pressure"
 	"tightfit.dev/plugins/internal/release"
 	"tightfit.dev/plugins/internal/shadow"
 )
@@ -36,6 +37,7 @@ type Plugin struct {
 	shadow     *shadow.Check // nil when off
 	handle     fwk.Handle
 	dra        dra
+	tracker    *pressure.Tracker // nil without scarceNodeLabels
 	closed     sync.Once
 	current    atomic.Pointer[cycle] // the latest one, so that Score need not look it up in the state
 	failed     atomic.Bool           // a failure of the library has been logged
@@ -67,14 +69,14 @@ func NewWithFeatures(ctx context.Context, args runtime.Object, handle fwk.Handle
 	}
 	registerMetrics()
 	release.Report()
-	p := &Plugin{strategies: strategies, handle: handle, untested: !release.Tested()}
+	p := &Plugin{strategies: strategies, handle: handle, tracker: newTracker(loaded), untested: !release.Tested()}
 	p.dra = newDRA(loaded, handle, features.EnableDRAExtendedResource)
 	for _, s := range strategies {
 		s.devices = deviceColumnsOf(s.resources, p.dra.counter)
 	}
 	if strategies[0].scorer != nil {
 		p.shadow = shadow.New(Name)
-		if err := recordPolicy(handle, strategies, loaded.DeviceClasses); err != nil {
+		if err := recordPolicy(handle, strategies, loaded.DeviceClasses, loaded.ScarceNodeLabels); err != nil {
 			p.Close()
 			return nil, err
 		}
@@ -85,8 +87,8 @@ func NewWithFeatures(ctx context.Context, args runtime.Object, handle fwk.Handle
 // Name is TightFit.
 func (p *Plugin) Name() string { return Name }
 
-// PreScore stores the pod and the nodes. Its time does not depend on the number of nodes, because the
-// scheduler may need the score of only one of them.
+// PreScore stores the pod and the nodes. Without scarceNodeLabels its time does not depend on the number of
+// nodes, because the scheduler may need the score of only one of them.
 func (p *Plugin) PreScore(ctx context.Context, state fwk.CycleState, pod *v1.Pod, nodes []fwk.NodeInfo) *fwk.Status {
 	c := p.newCycle(ctx, state, pod, nodes)
 	c.key, _ = state.(*framework.CycleState)
@@ -111,7 +113,7 @@ func (p *Plugin) PreScore(ctx context.Context, state fwk.CycleState, pod *v1.Pod
 
 func (p *Plugin) newCycle(ctx context.Context, state fwk.CycleState, pod *v1.Pod, nodes []fwk.NodeInfo) *cycle {
 	requests, claimed := p.dra.requests(pod)
-	c := &cycle{by: p.strategies[p.choose(pod, requests)]}
+	c := &cycle{by: p.strategies[p.choose(pod, requests)], pressures: p.pressures(state)}
 	c.podRequest = c.by.resources.amounts(requests)
 	c.upstreams = c.by.upstreams && !slices.ContainsFunc(c.by.devices, func(d deviceColumn) bool { return c.podRequest[d.column] != 0 })
 	if counts := p.dra.counts(ctx, c.by, pod, requests); len(c.by.devices) > 0 {
@@ -135,7 +137,7 @@ func (p *Plugin) newCycle(ctx context.Context, state fwk.CycleState, pod *v1.Pod
 func (p *Plugin) Score(ctx context.Context, state fwk.CycleState, pod *v1.Pod, node fwk.NodeInfo) (int64, *fwk.Status) {
 	// Nearly all calls end here. In a large cluster, these instructions for each node are a large part of the
 	// plugin's total time.
-	if c := p.latest(state); c != nil && p.shadow == nil {
+	if c := p.latest(state); c != nil && p.shadow == nil && c.pressures == nil {
 		if score, ok := c.result.Load().score(node); ok {
 			return int64(score), nil
 		}
@@ -148,6 +150,15 @@ func (p *Plugin) Score(ctx context.Context, state fwk.CycleState, pod *v1.Pod, n
 			fallbacks.WithLabelValues(c.fallback).Inc()
 		}
 	}
+	score, status := p.resourceScore(ctx, c, pod, node)
+	if c.pressures != nil && status.IsSuccess() {
+		score = c.pressures.Lower(score, node.Node())
+	}
+	return score, status
+}
+
+// resourceScore is the score by the node's own amounts.
+func (p *Plugin) resourceScore(ctx context.Context, c *cycle, pod *v1.Pod, node fwk.NodeInfo) (int64, *fwk.Status) {
 	if c.fallback != "" {
 		return c.upstream.score(ctx, c.by.fit, pod, node)
 	}
@@ -255,6 +266,9 @@ func (p *Plugin) ScoreExtensions() fwk.ScoreExtensions { return nil }
 func (p *Plugin) SignPod(ctx context.Context, pod *v1.Pod) ([]fwk.SignFragment, *fwk.Status) {
 	if p.dra.counter != nil && len(pod.Spec.ResourceClaims) > 0 {
 		return nil, fwk.NewStatus(fwk.Unschedulable, "scores depend on the pod's resource claims")
+	}
+	if p.tracker != nil {
+		return nil, fwk.NewStatus(fwk.Unschedulable, "with scarceNodeLabels, a pod changes the scores of other nodes")
 	}
 	fragments, status := p.strategies[0].fit.SignPod(ctx, pod)
 	if len(p.strategies) == 1 || !status.IsSuccess() {

@@ -187,6 +187,7 @@ constexpr Field kTightFitFields[] = {
     {"scarceResources", &kResourceSpecListType},
     {"rules", &kRuleListType},
     {"deviceClasses", &kDeviceClassListType},
+    {"scarceNodeLabels", &kStringListType},
 };
 
 constexpr Field kBalanced[] = {

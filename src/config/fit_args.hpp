@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -42,6 +43,7 @@ struct TightFitScoring {
   Policy policy;
   std::vector<schedule::FitRule> rules;
   std::vector<schedule::DeviceClassResource> device_classes;
+  std::vector<std::string> scarce_node_labels;
 };
 
 // `args` must be TightFitArgs without findings.

@@ -40,6 +40,7 @@ void set_scoring(schedule::Profile& profile, const Value* args, const Findings& 
   profile.fit = std::move(scoring.policy);
   profile.fit_rules = std::move(scoring.rules);
   profile.device_classes = std::move(scoring.device_classes);
+  profile.scarce_node_labels = std::move(scoring.scarce_node_labels);
 }
 
 // Makes a schedule::Profile from a decoded profile.

@@ -178,6 +178,31 @@ class Validator {
     }
   }
 
+  void validate_node_labels(const Value& args, const FieldPath& path) {
+    constexpr std::size_t kMostLabels = 16;  // each takes time for every pod
+    const FieldPath list = path.child("scarceNodeLabels");
+    const auto& items = list_field(&args, "scarceNodeLabels", findings_);
+    if (items.size() > kMostLabels) {
+      findings_.add(*items[kMostLabels], list, Stage::kPluginInit, Kind::kInvalid,
+                    "must have at most 16 keys, got " + std::to_string(items.size()));
+      return;
+    }
+    std::set<std::string_view> seen;
+    for (std::size_t i = 0; i < items.size(); ++i) {
+      if (findings_.is_bad(items[i])) continue;
+      const std::string_view key =
+          items[i]->kind == ValueKind::kString ? std::string_view(items[i]->text) : "";
+      if (!qualified_name_problem(key).empty()) {
+        findings_.add(
+            *items[i], list.index(i), Stage::kPluginInit, Kind::kInvalid,
+            "must be the key of a label, such as nvidia.com/gpu.product, got " + quoted(key));
+      } else if (!seen.insert(key).second) {
+        findings_.add(*items[i], list.index(i), Stage::kPluginInit, Kind::kDuplicate,
+                      "a label counts once, got " + quoted(key) + " again");
+      }
+    }
+  }
+
  private:
   // Returns the value of a required field if it is valid.
   std::optional<std::string_view> validate_name(const Value& item, std::string_view key,
@@ -262,6 +287,9 @@ TightFitScoring read_tightfit_args(const Value& args, Semantics semantics,
         {std::string(string_field(item, "name", "", findings).value_or("")),
          std::string(string_field(item, "resource", "", findings).value_or(""))});
   }
+  for (const Value* key : list_field(&args, "scarceNodeLabels", findings)) {
+    scoring.scarce_node_labels.push_back(key->text);
+  }
   return scoring;
 }
 
@@ -276,6 +304,7 @@ void validate_scoring_args(const Value& args, const FieldPath& path, Semantics s
   }
   validator.validate_scarce(args, path);
   validator.validate_device_classes(args, path);
+  validator.validate_node_labels(args, path);
   const FieldPath list = path.child("rules");
   const auto& rules = list_field(&args, "rules", findings);
   for (std::size_t i = 0; i < rules.size(); ++i) {

@@ -46,6 +46,7 @@ import (
 	"k8s.io/kubernetes/pkg/scheduler/apis/config"
 
 	"tightfit.dev/plugins/internal/devices"
+	"tightfit.dev/plugins/internal/pressure"
 	"tightfit.dev/plugins/internal/release"
 	_ "tightfit.dev/plugins/internal/schedule" // the C++ side
 )
@@ -71,6 +72,7 @@ type Engine struct {
 	counts   *devices.Counts  // as they were sent
 	volumes  *volumes         // nil: pods with claims are not modelled
 	limits   attachLimits     // used only with volumes
+	labels   []string         // scarceNodeLabels
 }
 
 // Decision is where a pod should go.
@@ -111,7 +113,7 @@ func New(c Config) (*Engine, error) {
 	var profile flat
 	profile.int32(int32(linked))
 	profile.profile(c.Plugins, args)
-	e := &Engine{}
+	e := &Engine{labels: args.fit.ScarceNodeLabels}
 	var detail C.tightfit_error
 	C.share_heap()
 	if C.tightfit_cycle_new(profile.c(), &policies[0], C.size_t(len(policies)), &e.cycle, &detail) != C.TIGHTFIT_OK {
@@ -234,6 +236,9 @@ func (e *Engine) AddPod(pod, node uint32, info fwk.PodInfo) {
 	e.changes.number(pod)
 	e.changes.number(node)
 	e.changes.placedPod(info.GetPod(), info.CalculateResource())
+	for _, key := range e.labels {
+		e.changes.flag(pressure.Requires(info.GetPod(), key))
+	}
 	e.limits.addPod(pod, node, info.GetPod())
 }
 

@@ -169,4 +169,5 @@ func (f *flat) profile(plugins *config.Plugins, args profileArgs) {
 		f.text(class.Name)
 		f.text(string(class.Resource))
 	})
+	f.texts(args.fit.ScarceNodeLabels)
 }

@@ -157,6 +157,7 @@ schedule::Profile read_profile(FlatReader& reader) {
     entry.resource = reader.text();
     return entry;
   });
+  profile.scarce_node_labels = reader.texts();
   return profile;
 }
 

@@ -94,7 +94,11 @@ std::string_view Mirror::change(FlatReader& changes) {
       }
       case Change::kAddPod: {
         const std::uint32_t node = find(nodes_, changes.number());
-        const schedule::Pod pod = read_placed_pod(changes);
+        schedule::Pod pod = read_placed_pod(changes);
+        // Whether it requires each scarce label. Only the key counts for a pod that has its node.
+        for (const std::string& key : profile_.scarce_node_labels) {
+          if (changes.flag()) pod.node_selector.push_back({key, ""});
+        }
         if (!changes.ok()) return kBroken;
         if (node == kNone) return "a pod is on a node that does not exist";
         if (find(pods_, number) != kNone) return "two pods have the same number";

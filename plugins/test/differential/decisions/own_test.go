@@ -50,18 +50,28 @@ func TestPluginEqualsTheCommandLine(t *testing.T) {
 }
 
 func compareOwn(t *testing.T, random *testcluster.Random, opened *engine.Engine, kernels []string) (compared int) {
-	args, err := json.Marshal(randomArgs(random))
+	own := randomArgs(random)
+	own.ScarceNodeLabels = [][]string{nil, nil, {"disk"}, {"disk", "rack"}}[random.IntN(4)]
+	args, err := json.Marshal(own)
 	if err != nil {
 		t.Fatal(err)
 	}
 	running, nodes := random.Cluster(2 + random.IntN(200))
 	for _, pod := range running {
 		pod.Status = v1.PodStatus{} // a kubelet would not write the random one
+		requireLabels(random, pod)
+	}
+	for _, node := range nodes {
+		node.Labels = map[string]string{"disk": []string{"ssd", "hdd", ""}[random.IntN(3)]}
+		if random.IntN(2) == 0 {
+			node.Labels["rack"] = fmt.Sprint(random.IntN(4))
+		}
 	}
 	s := &scene.Scene{Nodes: nodes, Pods: running, Config: ownConfig(args)}
 	waiting := map[string]*v1.Pod{}
 	for range 10 {
 		pod := random.Pod("")
+		requireLabels(random, pod)
 		pod.Namespace = []string{"default", "ml-one"}[random.IntN(2)]
 		if random.IntN(4) == 0 { // no node has it, and no pod before
 			device := v1.ResourceList{v1.ResourceName("nvidia.com/" + pod.Name): resource.MustParse("3")}
@@ -124,6 +134,24 @@ func compareOwn(t *testing.T, random *testcluster.Random, opened *engine.Engine,
 		}
 	}
 	return compared
+}
+
+// requireLabels lets some pods require labels, in each way that counts for scarceNodeLabels and in some that do not.
+func requireLabels(random *testcluster.Random, pod *v1.Pod) {
+	if random.IntN(8) == 0 {
+		pod.Spec.NodeSelector = map[string]string{"disk": "ssd"}
+	}
+	if random.IntN(4) != 0 {
+		return
+	}
+	terms := make([]v1.NodeSelectorTerm, 1+random.IntN(2))
+	for i := range terms {
+		terms[i].MatchExpressions = []v1.NodeSelectorRequirement{{Key: []string{"disk", "rack"}[random.IntN(2)], Operator: v1.NodeSelectorOpExists}}
+		if random.IntN(5) == 0 {
+			terms[i].MatchFields = []v1.NodeSelectorRequirement{{Key: "metadata.name", Operator: v1.NodeSelectorOpNotIn, Values: []string{"other"}}}
+		}
+	}
+	pod.Spec.Affinity = &v1.Affinity{NodeAffinity: &v1.NodeAffinity{RequiredDuringSchedulingIgnoredDuringExecution: &v1.NodeSelector{NodeSelectorTerms: terms}}}
 }
 
 // ownConfig has no filter, so that every node is scored.
