@@ -4,6 +4,7 @@ package otherpods
 
 import (
 	"context"
+	"reflect"
 
 	v1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -24,6 +25,9 @@ const AffinityName = "TightFitInterPodAffinity"
 type Affinity struct {
 	*interpodaffinity.InterPodAffinity
 	pods *pods
+	// byHostname means that the in-tree plugin checks terms about the hostname in Filter, and decides by the number of
+	// nodes with such terms whether Filter runs. So it must see all of them.
+	byHostname bool
 }
 
 // NewAffinity is its factory, for app.WithPlugin(otherpods.AffinityName, otherpods.NewAffinity). Its arguments
@@ -40,7 +44,8 @@ func newAffinity(ctx context.Context, object runtime.Object, handle fwk.Handle, 
 	return inPlace(AffinityName, handle, func(handle fwk.Handle) (fwk.Plugin, error) {
 		return interpodaffinity.New(ctx, args, handle, features)
 	}, func(inTree fwk.Plugin, pods *pods) plugin {
-		return &Affinity{inTree.(*interpodaffinity.InterPodAffinity), pods}
+		fastPath := reflect.ValueOf(features).FieldByName("EnableInterPodAffinityHostnameFastPath") // from 1.37 on
+		return &Affinity{inTree.(*interpodaffinity.InterPodAffinity), pods, fastPath.IsValid() && fastPath.Bool()}
 	})
 }
 
@@ -50,13 +55,22 @@ func (p *Affinity) Name() string { return AffinityName }
 // Close frees the index when the scheduler stops.
 func (p *Affinity) Close() error { return p.pods.Close() }
 
-// PreFilter finds the pods that the pod's required terms name.
+// PreFilter finds the pods that the pod's required terms name, and those whose required anti-affinity may name the pod.
 func (p *Affinity) PreFilter(ctx context.Context, state fwk.CycleState, pod *v1.Pod, nodes []fwk.NodeInfo) (*fwk.PreFilterResult, *fwk.Status) {
 	p.pods.mu.Lock()
 	defer p.pods.mu.Unlock()
 	selectors := selectorsOf(requiredTerms(pod.Spec.Affinity))
-	if !p.pods.bypassed(AffinityName) && len(selectors) > 0 && p.pods.follow(state, AffinityName) {
+	others, _ := p.pods.HavePodsWithRequiredAntiAffinityList() // the in-tree plugin reports an error
+	narrows := len(others) > 0 && !p.byHostname
+	if p.pods.bypassed(AffinityName) || len(selectors) == 0 && !narrows || !p.pods.follow(state, AffinityName) {
+		return p.InterPodAffinity.PreFilter(ctx, state, pod, nodes)
+	}
+	if len(selectors) > 0 {
 		nodes = p.pods.group("required"+keyOf(selectors), func(other *v1.Pod) bool { return matchesAny(selectors, other) }).list
+	}
+	if narrows {
+		p.pods.shownAntiAffinity = p.pods.antiAffinity.against(pod)
+		defer func() { p.pods.shownAntiAffinity = nil }()
 	}
 	return p.InterPodAffinity.PreFilter(ctx, state, pod, nodes)
 }

@@ -24,16 +24,18 @@ type index struct {
 	labelled int64          // the time of the last change of the nodes or of their labels
 	topology map[string]topology
 	// nodeKinds are by the keys of the labels. They are valid as long as topology.
-	nodeKinds map[string]nodeKinds
-	kinds     map[string]*kind
-	question  int64
-	groups    groups
+	nodeKinds    map[string]nodeKinds
+	kinds        map[string]*kind
+	question     int64
+	groups       groups
+	antiAffinity antiAffinityNodes
 }
 
 type nodeState struct {
 	changed int64 // the time of the last change
 	node    *v1.Node
 	pods    []member
+	filed   []podLabel // in antiAffinity
 }
 
 type member struct {
@@ -78,6 +80,7 @@ func (x *index) follow(cycle fwk.CycleState, nodes []fwk.NodeInfo) {
 func (x *index) remove(node fwk.NodeInfo, state nodeState) {
 	x.release(state.pods)
 	x.groups.remove(node)
+	x.antiAffinity.remove(node, state.filed)
 	x.relabel()
 }
 
@@ -100,6 +103,11 @@ func (x *index) refresh(state *nodeState, node fwk.NodeInfo) {
 	}
 	x.release(state.pods)
 	state.changed, state.pods = x.time, pods
+	if x.antiAffinity == nil {
+		x.antiAffinity = antiAffinityNodes{}
+	}
+	x.antiAffinity.remove(node, state.filed)
+	state.filed = x.antiAffinity.add(node)
 }
 
 func (x *index) release(pods []member) {

@@ -27,8 +27,9 @@ type pods struct {
 	*sharedIndex
 	snapshot fwk.SharedLister
 	fwk.NodeInfoLister
-	shown []fwk.NodeInfo // nil: all
-	off   string         // if not empty, the reason why the index is never used
+	shown             []fwk.NodeInfo // nil: all
+	shownAntiAffinity []fwk.NodeInfo // likewise, of the nodes whose pods have required anti-affinity
+	off               string         // if not empty, the reason why the index is never used
 }
 
 // podsOf returns them, and a handle for the in-tree plugin.
@@ -93,6 +94,14 @@ func (p *pods) List() ([]fwk.NodeInfo, error) {
 		return p.shown, nil
 	}
 	return p.NodeInfoLister.List()
+}
+
+// HavePodsWithRequiredAntiAffinityList lists those that are shown.
+func (p *pods) HavePodsWithRequiredAntiAffinityList() ([]fwk.NodeInfo, error) {
+	if p.shownAntiAffinity != nil {
+		return p.shownAntiAffinity, nil
+	}
+	return p.NodeInfoLister.HavePodsWithRequiredAntiAffinityList()
 }
 
 // shownHandle gives the in-tree plugin these nodes.

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package otherpods
+
+import (
+	v1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/selection"
+	"k8s.io/apimachinery/pkg/util/sets"
+	fwk "k8s.io/kube-scheduler/framework"
+)
+
+// podLabel is a label that a pod must have to match a term. The zero value stands for terms that need none.
+type podLabel struct{ key, value string }
+
+// antiAffinityNodes has the nodes whose pods have required anti-affinity, by the labels that their terms need. The
+// in-tree plugin matches each new pod with all such terms of the cluster.
+type antiAffinityNodes map[podLabel]sets.Set[fwk.NodeInfo]
+
+// add files a node, and returns under which labels.
+func (all antiAffinityNodes) add(node fwk.NodeInfo) (filed []podLabel) {
+	for _, pod := range node.GetPodsWithRequiredAntiAffinity() {
+		for _, term := range pod.GetRequiredAntiAffinityTerms() {
+			filed = append(filed, neededLabels(term.Selector)...)
+		}
+	}
+	for _, label := range filed {
+		if all[label] == nil {
+			all[label] = sets.New[fwk.NodeInfo]()
+		}
+		all[label].Insert(node)
+	}
+	return filed
+}
+
+func (all antiAffinityNodes) remove(node fwk.NodeInfo, filed []podLabel) {
+	for _, label := range filed {
+		if delete(all[label], node); len(all[label]) == 0 {
+			delete(all, label)
+		}
+	}
+}
+
+// neededLabels returns labels of which a pod that matches has one.
+func neededLabels(selector labels.Selector) (needed []podLabel) {
+	requirements, _ := selector.Requirements()
+	for _, requirement := range requirements {
+		if operator := requirement.Operator(); operator == selection.Equals || operator == selection.In {
+			for _, value := range requirement.ValuesUnsorted() {
+				needed = append(needed, podLabel{requirement.Key(), value})
+			}
+			return needed
+		}
+	}
+	return []podLabel{{}}
+}
+
+// against returns the nodes with a term that may match the pod, each once. It is never nil.
+func (all antiAffinityNodes) against(pod *v1.Pod) []fwk.NodeInfo {
+	nodes := all[podLabel{}].Clone()
+	for key, value := range pod.Labels {
+		for node := range all[podLabel{key, value}] {
+			nodes.Insert(node)
+		}
+	}
+	return nodes.UnsortedList()
+}
