@@ -28,8 +28,8 @@ func raw(text string) runtime.Object { return &runtime.Unknown{Raw: []byte(text)
 func load(t *testing.T, object runtime.Object) (*Loaded, error) {
 	t.Helper()
 	loaded, err := Load(object)
-	if err == nil && loaded.Policy != nil {
-		t.Cleanup(func() { loaded.Policy.Close() })
+	if err == nil {
+		t.Cleanup(loaded.Close)
 	}
 	return loaded, err
 }

@@ -45,7 +45,6 @@ func TestOwnArguments(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer loaded.Rules[0].Policy.Close()
 	rule := loaded.Rules[0]
 	want := []Resource{{Name: "cpu", Unrequested: true}, {Name: "nvidia.com/*", Pattern: true, Unrequested: true},
 		{Name: "nvidia.com/gpu", Scarce: true, Unrequested: true}, {Name: "cpu"}, {Name: "memory"}}

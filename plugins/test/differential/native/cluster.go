@@ -8,7 +8,6 @@ import (
 	"strconv"
 
 	v1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/types"
 	fwk "k8s.io/kube-scheduler/framework"
 	"k8s.io/kubernetes/pkg/scheduler/framework"
 
@@ -88,7 +87,6 @@ func (c *cluster) add(pod *v1.Pod, node uint32) {
 func (c *cluster) place(pod *v1.Pod, node uint32) error {
 	bound := pod.DeepCopy()
 	bound.Spec.NodeName = c.byNode[node].object.Name
-	bound.UID = types.UID(string(bound.UID) + "-bound")
 	c.add(bound, node)
 	return c.live.Cache.AddPod(c.live.Logger, bound)
 }

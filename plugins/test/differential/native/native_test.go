@@ -14,6 +14,7 @@ import (
 	"time"
 
 	v1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"tightfit.dev/plugins/internal/engine"
 	"tightfit.dev/plugins/test/differential/counter"
@@ -54,6 +55,7 @@ func TestScoresEqualUpstream(t *testing.T) {
 // compare lets both decide about the pending pods of a scene, and changes the cluster after each.
 func compare(seed uint64, seen counter.Counter) error {
 	s := randomscene.New(seed, *nodes)
+	addZones(s.Volumes, rand.New(rand.NewPCG(seed, 0)))
 	for i, profiles := 0, 1; i < profiles; i++ {
 		live, err := upstream.Open(s)
 		if errors.Is(err, upstream.ErrRefused) {
@@ -71,6 +73,17 @@ func compare(seed uint64, seen counter.Counter) error {
 		}
 	}
 	return nil
+}
+
+// addZones labels a third of the volumes, because few random scenes have such labels.
+func addZones(volumes []*v1.PersistentVolume, random *rand.Rand) {
+	keys := []string{v1.LabelTopologyZone, v1.LabelFailureDomainBetaZone, v1.LabelTopologyRegion, v1.LabelFailureDomainBetaRegion}
+	values := []string{"zone-0", "zone-1__zone-2", "region-0", "zone-__zone-0", "zone-0____zone-1"}
+	for _, volume := range volumes {
+		if random.IntN(3) == 0 {
+			metav1.SetMetaDataLabel(&volume.ObjectMeta, keys[random.IntN(len(keys))], values[random.IntN(len(values))])
+		}
+	}
 }
 
 func compareProfile(live *upstream.Live, profile upstream.LiveProfile, nodes []*v1.Node, random *rand.Rand, seen counter.Counter) error {
