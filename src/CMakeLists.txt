@@ -170,6 +170,9 @@ if(DESK)
     kube/list_ledger.cpp kube/live_cluster.cpp kube/pseudonyms.cpp kube/redaction.cpp
     kube/stored_record.cpp kube/trace_table.cpp kube/well_known.cpp
     PROPERTIES UNITY_GROUP kube_input)
+  set_source_files_properties(kube/cel_evaluation.cpp kube/cel_parser.cpp kube/device_counts.cpp
+    kube/device_inventory.cpp kube/device_redaction.cpp kube/resolve_devices.cpp
+    kube/semantic_version.cpp PROPERTIES UNITY_GROUP kube_devices)
   if(NOT TIGHTFIT_HPA)
     set_target_properties(tightfit_hpa PROPERTIES EXCLUDE_FROM_ALL ON)
   endif()

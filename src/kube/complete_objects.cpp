@@ -54,7 +54,7 @@ bool is_same_template(const SnapshotPod& a, const SnapshotPod& b) {
          std::equal(a.claims.begin(), a.claims.end(), b.claims.begin(), b.claims.end(),
                     same_claim) &&
          a.scheduler_name == b.scheduler_name && a.unmodelled == b.unmodelled &&
-         all_alike(a.pod.containers, b.pod.containers) &&
+         a.resource_claims == b.resource_claims && all_alike(a.pod.containers, b.pod.containers) &&
          all_alike(a.pod.init_containers, b.pod.init_containers);
 }
 

@@ -24,6 +24,8 @@ struct InputRecord {
   std::vector<InputGap> gaps;
   // How many pods the API server has, if it was asked for all of them.
   std::optional<std::size_t> listed_pods;
+  // Whether the objects of resource.k8s.io could be listed, if the API server was asked for them.
+  std::optional<bool> listed_devices;
   std::string version;         // of Kubernetes, such as "1.34"; "": not known
   std::string version_source;  // "server", "kube-scheduler" or "kubelet"
 };

@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "kube/live_cluster.hpp"
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include <algorithm>
 #include <cstdio>
+#include <deque>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -57,6 +61,30 @@ void read_own_namespace(const SnapshotInputs& inputs, const KubectlErrors& error
   read_kubectl(inputs, words, reader, progress);
 }
 
+// Whether pods have claims, or request extended resources, which DeviceClasses may provide.
+bool may_use_devices(const std::deque<SnapshotPod>& pods) {
+  const auto is_extended = [](const ResourceList::Entry& entry) {
+    return entry.first.find('/') != std::string::npos;
+  };
+  const auto requests = [&](const Container& container) {
+    return std::any_of(container.requests.begin(), container.requests.end(), is_extended) ||
+           std::any_of(container.limits.begin(), container.limits.end(), is_extended);
+  };
+  return std::any_of(pods.begin(), pods.end(), [&](const SnapshotPod& pod) {
+    const std::vector<Container>& containers = pod.pod.containers;
+    return !pod.resource_claims.empty() ||
+           std::any_of(containers.begin(), containers.end(), requests);
+  });
+}
+
+// What is lost if a kind is forbidden that does not change where a pod goes; "" for other kinds.
+// Roles that were written for an earlier tightfit lack these.
+std::string_view optional_kind(std::string_view resource) {
+  if (resource == "resourcequotas") return "ResourceQuotas";
+  if (resource == "deployments.apps") return "update strategies of Deployments";
+  return resource == "daemonsets.apps" ? "update strategies of DaemonSets" : "";
+}
+
 }  // namespace
 
 std::string read_kubectl(const SnapshotInputs& inputs, const std::vector<std::string>& words,
@@ -79,9 +107,11 @@ void add_kubectl_failure(const std::string& failure, bool enough, Snapshot& snap
 bool read_live_cluster(const SnapshotInputs& inputs, ObjectReader& reader, Snapshot& snapshot,
                        Progress* progress) {
   KubectlErrors errors;
+  reader.set_live(true);
   const std::string failure =
       run_kubectl(inputs, {"get", std::string(kClusterKinds), "--all-namespaces", "--output=json"},
                   errors, progress, [&](ByteSource& source) { reader.read(source, "kubectl"); });
+  reader.set_live(false);
   if (!failure.empty() && !errors.only_forbidden()) {
     add_kubectl_failure(failure, !snapshot.nodes.empty(), snapshot);
     return false;
@@ -96,15 +126,50 @@ bool read_live_cluster(const SnapshotInputs& inputs, ObjectReader& reader, Snaps
       std::count_if(snapshot.pods.begin(), snapshot.pods.end(),
                     [](const SnapshotPod& pod) { return pod.state != PodState::kTemplate; });
   if (failure.empty()) return true;
-  // Quotas do not change where a pod goes, and roles that were written for tightfit may lack them.
-  if (errors.forbidden() == std::vector<std::string>{"resourcequotas"}) {
+  std::vector<std::string_view> lost(errors.forbidden().size());
+  std::transform(errors.forbidden().begin(), errors.forbidden().end(), lost.begin(), optional_kind);
+  if (std::count(lost.begin(), lost.end(), "") == 0) {
     snapshot.warnings.push_back(
-        {FilePosition{"kubectl", 0, 0}, failure + ": ResourceQuotas are not considered"});
+        {FilePosition{"kubectl", 0, 0},
+         fmt::format("{}: {} are not considered", failure, fmt::join(lost, ", "))});
     return true;
   }
   add_gap(snapshot.record,
           {GapReason::kForbiddenKinds, failure, "ask an administrator for access"});
   return false;
+}
+
+void read_live_devices(const SnapshotInputs& inputs, ObjectReader& reader, Snapshot& snapshot,
+                       Progress* progress) {
+  // For one kind that the API server lacks, kubectl prints none.
+  KubectlErrors errors;
+  std::string served;
+  std::string failure =
+      run_kubectl(inputs, {"get", "--raw", "/apis/resource.k8s.io/v1"}, errors, nullptr,
+                  [&](ByteSource& source) { served = TextWindow(source).text(); });
+  if (failure.find("(NotFound)") != std::string::npos) return;
+  if (failure.empty()) {
+    if (served.find("\"resourceslices\"") == std::string::npos) return;
+    const bool has_rules = served.find("\"devicetaintrules\"") != std::string::npos;
+    const std::string kinds = "deviceclasses,resourceslices,resourceclaims,resourceclaimtemplates";
+    failure = read_kubectl(inputs,
+                           {"get", kinds + (has_rules ? ",devicetaintrules" : ""),
+                            "--all-namespaces", "--output=json"},
+                           reader, progress);
+    if (failure.empty() && !snapshot.errors.empty()) failure = snapshot.errors.front().message;
+    // Before 1.37 they are in another version, if the cluster has enabled them.
+    if (failure.empty() && !has_rules) {
+      failure =
+          read_kubectl(inputs, {"get", "devicetaintrules", "--output=json"}, reader, progress);
+      if (failure.find("doesn't have a resource type") != std::string::npos) failure.clear();
+    }
+    snapshot.errors.clear();
+  }
+  snapshot.record.listed_devices = failure.empty();
+  if (!failure.empty() && may_use_devices(snapshot.pods)) {
+    snapshot.warnings.push_back(
+        {FilePosition{"kubectl", 0, 0}, failure + ": DRA devices are not considered"});
+  }
 }
 
 void read_server_release(const SnapshotInputs& inputs, InputRecord& record) {

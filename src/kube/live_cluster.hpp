@@ -14,6 +14,11 @@ namespace tightfit {
 bool read_live_cluster(const SnapshotInputs& inputs, ObjectReader& reader, Snapshot& snapshot,
                        Progress* progress);
 
+// Reads the kinds of resource.k8s.io/v1, if the API server has them, and notes in the record
+// whether that has worked. A failure is at most a warning. Call it after all pods are read.
+void read_live_devices(const SnapshotInputs& inputs, ObjectReader& reader, Snapshot& snapshot,
+                       Progress* progress);
+
 // Puts the API server's release into the record, if the server tells it.
 void read_server_release(const SnapshotInputs& inputs, InputRecord& record);
 

@@ -82,7 +82,14 @@ class ObjectFields {
     list.each_item([&](const Node& item) { f(item, path.index(index++)); });
   }
 
-  // The same for a list of which few items matter: f returns whether this one does. A snapshot
+  // f(key, value, path of the value), for a map whose keys are not field names.
+  template <typename F>
+  void entries(const Node& map, const FieldPath& path, F f) {
+    each_member(map, path,
+                [&](std::string_view key, const Node& value) { f(key, value, path.key(key)); });
+  }
+
+  // As items(), for a list of which few items matter: f returns whether this one does. A snapshot
   // keeps only those.
   template <typename F>
   void some_items(const Node& list, const FieldPath& path, F f) {

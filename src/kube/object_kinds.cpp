@@ -38,6 +38,10 @@ constexpr Known kKnown[] = {
     {"CSIStorageCapacity", "storage.k8s.io", ObjectKind::kStorageCapacity},
     {"VolumeAttachment", "storage.k8s.io", ObjectKind::kVolumeAttachment},
     {"DeviceClass", "resource.k8s.io", ObjectKind::kDeviceClass},
+    {"ResourceSlice", "resource.k8s.io", ObjectKind::kResourceSlice},
+    {"ResourceClaim", "resource.k8s.io", ObjectKind::kResourceClaim},
+    {"ResourceClaimTemplate", "resource.k8s.io", ObjectKind::kResourceClaimTemplate},
+    {"DeviceTaintRule", "resource.k8s.io", ObjectKind::kDeviceTaintRule},
     {"ResourceQuota", "", ObjectKind::kResourceQuota},
     {"NodePool", "karpenter.sh", ObjectKind::kNodePool},
 };
@@ -79,6 +83,8 @@ void put_in_namespace(const std::string& name, ReadObject& object) {
     *each = name;
   }
   for (schedule::PersistentVolumeClaim& claim : object.storage.claims) claim.namespace_name = name;
+  for (ClaimObject& claim : object.devices.claims) claim.namespace_name = name;
+  for (ClaimObject& claim : object.devices.templates) claim.namespace_name = name;
 }
 
 std::string no_objects(std::string_view message) {

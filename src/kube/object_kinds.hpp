@@ -7,6 +7,7 @@
 #include <string_view>
 
 #include "kube/admission.hpp"
+#include "kube/device_objects.hpp"
 #include "kube/snapshot.hpp"
 #include "schedule/model.hpp"
 
@@ -38,6 +39,10 @@ enum class ObjectKind : std::uint8_t {
   kStorageCapacity,
   kVolumeAttachment,
   kDeviceClass,
+  kResourceSlice,
+  kResourceClaim,
+  kResourceClaimTemplate,
+  kDeviceTaintRule,
   kResourceQuota,
   kNodePool,
 };
@@ -67,6 +72,7 @@ struct ReadObject {
   AdmissionFields admission;  // of the pod
   bool created = false;       // the API server has given the object a uid or a time of creation
   bool names_namespace = false;
+  bool has_template = false;
   // The object that controls this one.
   std::optional<schedule::ControllerReference> owner;
   schedule::Namespace name_space;
@@ -77,7 +83,7 @@ struct ReadObject {
   std::int64_t revision = 0;  // of a ReplicaSet, among those of its Deployment
   PriorityClass priority_class;
   RuntimeClass runtime_class;
-  DeviceClass device_class;
+  DeviceObjects devices;  // with the one object, if it is of resource.k8s.io
   LimitRange limit_range;
   ResourceQuota quota;
   NodePool node_pool;

@@ -112,7 +112,8 @@ class Writer {
 // Whether the API server would still change the object. What a List has comes from the API server.
 bool is_manifest(const TextObject& object, const Json& item) {
   const Json metadata = item.value("metadata", Json::object());
-  return (item["kind"] == "Pod" || item["kind"] == "PersistentVolumeClaim") &&
+  return (item["kind"] == "Pod" || item["kind"] == "PersistentVolumeClaim" ||
+          item["kind"] == "ResourceClaim") &&
          object.path.str().empty() && !metadata.contains("uid") &&
          !metadata.contains("creationTimestamp");
 }
@@ -127,6 +128,10 @@ void PartsReader::look_at(const TextObject& object) {
       SeenNode(ValueNode(&object.value, object.document.json), seen), object.path, object.kind);
   Json item = Writer(seen).write(object.value, "");
   if (!item.contains("kind")) item["kind"] = object.kind;
+  if (is_live() && (item["kind"] == "Deployment" || item["kind"] == "DaemonSet") &&
+      item.contains("spec") && item["spec"].is_object()) {
+    item["spec"].erase("template");
+  }
   std::vector<std::string>& lines = is_manifest(object, item) ? parts_.manifests : parts_.items;
   lines.push_back(item.dump(-1, ' ', false, Json::error_handler_t::replace));
 }

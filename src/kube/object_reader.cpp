@@ -14,6 +14,7 @@
 #include "kube/object_stream.hpp"
 #include "kube/pod.hpp"
 #include "kube/pod_request.hpp"
+#include "kube/resolve_devices.hpp"
 #include "kube/snapshot.hpp"
 
 namespace tightfit {
@@ -49,6 +50,12 @@ bool can_be_scaled(ObjectKind kind) {
 // API begins with a capital letter.
 bool is_for_people(std::string_view text) {
   return text.starts_with("Name: ") || text.starts_with("NAME ") || text.starts_with("NAMESPACE ");
+}
+
+template <typename Object>
+void move_all(std::vector<Object>& list, std::vector<Object>& added) {
+  list.insert(list.end(), std::make_move_iterator(added.begin()),
+              std::make_move_iterator(added.end()));
 }
 
 }  // namespace
@@ -115,6 +122,7 @@ void ObjectReader::finish(bool complete) {
   // If an input could not be read, objects are missing.
   if (!snapshot_.errors.empty()) return;
   drop_repeated(snapshot_);
+  resolve_devices(std::exchange(devices_, {}), semantics_, snapshot_);
 }
 
 void ObjectReader::warn_of_unreadable() {
@@ -195,9 +203,8 @@ bool ObjectReader::leave_out(const ReadObject& object, std::vector<Finding> find
     const std::string& own_kind = object.pod.workload_kind;
     left_out.kind = own_kind.empty() ? kind_name(*object.kind) : std::string_view(own_kind);
     left_out.namespace_name = object.pod.namespace_name;
-    for (const std::string* name :
-         {&object.node.name, &object.pod.name, &object.name_space.name, &object.priority_class.name,
-          &object.runtime_class.name, &object.device_class.name}) {
+    for (const std::string* name : {&object.node.name, &object.pod.name, &object.name_space.name,
+                                    &object.priority_class.name, &object.runtime_class.name}) {
       if (left_out.name.empty()) left_out.name = *name;
     }
   }
@@ -392,7 +399,11 @@ bool ObjectReader::add(ReadObject object, TextPosition position, bool listed) {
       admission_.add(std::move(object.runtime_class));
       break;
     case ObjectKind::kDeviceClass:
-      snapshot_.device_classes.push_back(std::move(object.device_class));
+    case ObjectKind::kResourceSlice:
+    case ObjectKind::kResourceClaim:
+    case ObjectKind::kResourceClaimTemplate:
+    case ObjectKind::kDeviceTaintRule:
+      add_devices(std::move(object), listed);
       break;
     case ObjectKind::kLimitRange:
       snapshot_.present.limit_ranges = true;
@@ -434,6 +445,12 @@ void ObjectReader::add_workload(ReadObject object, TextPosition position) {
     update.name = object.pod.name;
     update.created = object.created;
     update.replicas = object.workload.replicas;
+  }
+  // A snapshot of a live cluster has these without their templates.
+  const bool only_update = live_ || (object.created && !object.has_template && !reads_others());
+  if (only_update &&
+      (object.kind == ObjectKind::kDeployment || object.kind == ObjectKind::kDaemonSet)) {
+    return;
   }
   Workload* workload = nullptr;
   if (can_be_scaled(*object.kind)) {
@@ -483,10 +500,6 @@ void ObjectReader::add_controller(const ReadObject& object) {
 
 void ObjectReader::add_storage(ReadObject object, bool listed) {
   schedule::Storage& all = snapshot_.surroundings.storage;
-  const auto add = [](auto& list, auto& added) {
-    list.insert(list.end(), std::make_move_iterator(added.begin()),
-                std::make_move_iterator(added.end()));
-  };
   if (object.kind == ObjectKind::kVolumeClaim) {
     const schedule::PersistentVolumeClaim& claim = object.storage.claims.front();
     const bool created = object.created || listed || claim.bound || !claim.volume_name.empty();
@@ -495,13 +508,24 @@ void ObjectReader::add_storage(ReadObject object, bool listed) {
     }
   }
   if (object.is_default_class) default_class_ = object.pod.name;
-  add(all.claims, object.storage.claims);
-  add(all.volumes, object.storage.volumes);
-  add(all.classes, object.storage.classes);
-  add(all.csi_nodes, object.storage.csi_nodes);
-  add(all.csi_drivers, object.storage.csi_drivers);
-  add(all.capacities, object.storage.capacities);
-  add(all.attachments, object.storage.attachments);
+  move_all(all.claims, object.storage.claims);
+  move_all(all.volumes, object.storage.volumes);
+  move_all(all.classes, object.storage.classes);
+  move_all(all.csi_nodes, object.storage.csi_nodes);
+  move_all(all.csi_drivers, object.storage.csi_drivers);
+  move_all(all.capacities, object.storage.capacities);
+  move_all(all.attachments, object.storage.attachments);
+}
+
+void ObjectReader::add_devices(ReadObject object, bool listed) {
+  for (ClaimObject& claim : object.devices.claims) {
+    claim.created = object.created || listed || claim.allocated;
+  }
+  move_all(devices_.slices, object.devices.slices);
+  move_all(devices_.classes, object.devices.classes);
+  move_all(devices_.claims, object.devices.claims);
+  move_all(devices_.templates, object.devices.templates);
+  move_all(devices_.taint_rules, object.devices.taint_rules);
 }
 
 }  // namespace tightfit

@@ -64,6 +64,10 @@ class ObjectReader : public ObjectSink {
   // Lets finish() apply the rules of the cluster's release, if the input tells it.
   void use_own_release() { own_release_ = true; }
 
+  // While this is set, Deployments and DaemonSets give only their update strategies. The pods that
+  // they run tell more than their templates do.
+  void set_live(bool live) { live_ = live; }
+
   // Reads files, folders and "-", as for_each_input() finds them.
   void read_files(const std::vector<std::string>& names, bool recursive, Progress* progress);
   // The same for the workloads that a question is about, of which none may be left out.
@@ -113,6 +117,7 @@ class ObjectReader : public ObjectSink {
   FilePosition place_of(TextPosition position) const {
     return {name_, position.line, position.column};
   }
+  bool is_live() const { return live_; }
   Semantics semantics() const { return semantics_; }
   std::string default_namespace() const { return namespace_.empty() ? "default" : namespace_; }
 
@@ -155,6 +160,7 @@ class ObjectReader : public ObjectSink {
   bool add(ReadObject object, TextPosition position, bool listed);
   void add_controller(const ReadObject& object);
   void add_storage(ReadObject object, bool listed);
+  void add_devices(ReadObject object, bool listed);
   void complete_storage(bool complete);
   // As in the API server, a claim that names no class gets the default class.
   void complete_claims(bool complete);
@@ -187,6 +193,7 @@ class ObjectReader : public ObjectSink {
   bool damaged_ = false;     // this input is not valid JSON or YAML
   bool manifests_ = false;   // within read_manifests()
   bool own_release_ = false;
+  bool live_ = false;
   ListLedger lists_;
   Skipped skipped_;
   std::size_t left_out_files_ = 0;
@@ -197,6 +204,7 @@ class ObjectReader : public ObjectSink {
   std::vector<NewPod> new_pods_;
   std::map<std::pair<std::string, std::string>, std::vector<ReplicaSet>>
       replica_sets_;  // by Deployment
+  DeviceObjects devices_;
   std::vector<OpenClaim> open_claims_;
   std::string default_class_;  // the StorageClass for claims without one
 };

@@ -11,6 +11,7 @@
 
 #include "document/document.hpp"
 #include "kube/admission.hpp"
+#include "kube/device_schema.hpp"
 #include "kube/disruption_schema.hpp"
 #include "kube/limits_schema.hpp"
 #include "kube/object_fields.hpp"
@@ -94,7 +95,11 @@ class ObjectSchema {
         read_runtime_class(root, path, result);
         break;
       case ObjectKind::kDeviceClass:
-        read_device_class(spec, spec_path, result);
+      case ObjectKind::kResourceSlice:
+      case ObjectKind::kResourceClaim:
+      case ObjectKind::kResourceClaimTemplate:
+      case ObjectKind::kDeviceTaintRule:
+        read_device_object(spec, status, spec_path, status_path, result);
         break;
       case ObjectKind::kLimitRange:
         result.limit_range = limits_.limit_range(spec, spec_path);
@@ -231,6 +236,7 @@ class ObjectSchema {
       const Node mirror = disruption_.member(annotations, notes, "kubernetes.io/config.mirror");
       if (!object.owner && mirror.kind() != ValueKind::kNull) object.owner = {"v1", "Node", ""};
     }
+    if (object.kind == ObjectKind::kDeviceClass) pod.creation_time = disruption_.seconds(creation);
     if (object.kind != ObjectKind::kReplicaSet) return;
     constexpr std::string_view kRevision = "deployment.kubernetes.io/revision";
     const auto [revision] = fields_.template members<1>(annotations, notes, {kRevision});
@@ -264,6 +270,7 @@ class ObjectSchema {
     pods_.read_spec(spec, spec_path, pod, object.admission);
     if (pod.controller && pod.controller->kind == "Node") pod.controller->name = pod.node_name;
     const auto [nominated, start] = pods_.read_status(status, status_path, pod.pod.status);
+    pods_.read_claim_statuses(status, status_path, pod);
     for (const PodCondition& condition : pod.pod.status.conditions) {
       pod.preempted = pod.preempted || condition.type == kDisruptionTarget;
     }
@@ -385,10 +392,32 @@ class ObjectSchema {
     runtime.tolerations = scheduling_.tolerations(tolerations, within.child("tolerations"));
   }
 
-  void read_device_class(const Node& spec, const FieldPath& path, ReadObject& object) {
-    const auto [resource] = fields_.template members<1>(spec, path, {"extendedResourceName"});
-    object.device_class.name = object.pod.name;
-    object.device_class.resource = fields_.name(resource, path.child("extendedResourceName"));
+  void read_device_object(const Node& spec, const Node& status, const FieldPath& spec_path,
+                          const FieldPath& status_path, ReadObject& object) {
+    DeviceSchema<Node, Report> schema(fields_);
+    DeviceObjects& objects = object.devices;
+    const SnapshotPod& read = object.pod;
+    const auto add_claim = [&](std::vector<ClaimObject>& list, ClaimSpec claim_spec) {
+      list.push_back({read.namespace_name, read.name, std::move(claim_spec), read.terminating});
+    };
+    switch (*object.kind) {
+      case ObjectKind::kDeviceClass:
+        objects.classes.emplace_back(schema.device_class(spec, spec_path)).name = read.name;
+        objects.classes.back().creation_time = read.creation_time;
+        break;
+      case ObjectKind::kResourceSlice:
+        objects.slices.emplace_back(schema.slice(spec, spec_path)).slice.name = read.name;
+        break;
+      case ObjectKind::kResourceClaim:
+        add_claim(objects.claims, schema.claim_spec(spec, spec_path));
+        schema.read_claim_status(status, status_path, objects.claims.back());
+        break;
+      case ObjectKind::kResourceClaimTemplate:
+        add_claim(objects.templates, schema.template_spec(spec, spec_path));
+        break;
+      default:
+        objects.taint_rules.emplace_back(schema.taint_rule(spec, spec_path)).name = read.name;
+    }
   }
 
   void read_workload(ObjectKind kind, const Node& spec, const Node& status,
@@ -487,6 +516,7 @@ class ObjectSchema {
       pod.labels.insert(place, {std::string(kTemplateHash), std::string(kNewTemplate)});
     }
     pods_.read_spec(spec, path.child("spec"), pod, object.admission);
+    object.has_template = node.kind() != ValueKind::kNull;
     pod.pinned = !pod.node_name.empty();
     object.workload.template_node_name = pod.node_name;
     pod.terminating = false;

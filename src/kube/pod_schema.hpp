@@ -104,9 +104,14 @@ class PodSchema {
     read_volumes(volumes, path.child("volumes"), pod);
     admission.runtime_class = fields_.text(runtime_class, path.child("runtimeClassName"));
     fields_.items(claims, path.child("resourceClaims"), [&](const Node& item, const FieldPath& at) {
-      const auto [name] = fields_.template members<1>(item, at, {"name"});
-      add_unmodelled(pod, "DynamicResources", "resourceClaim",
-                     fields_.name(name, at.child("name")));
+      const auto [name, claim, claim_template] = fields_.template members<3>(
+          item, at, {"name", "resourceClaimName", "resourceClaimTemplateName"});
+      pod.resource_claims.push_back(
+          {std::string(fields_.name(name, at.child("name"))),
+           std::string(fields_.name(claim, at.child("resourceClaimName"))),
+           std::string(fields_.name(claim_template, at.child("resourceClaimTemplateName")))});
+      // Until resolve_devices() finds its objects.
+      add_unmodelled(pod, "DynamicResources", "resourceClaim", pod.resource_claims.back().name);
     });
     // Without gang scheduling the API server drops these fields; the second is that of 1.35
     // and 1.36.
@@ -150,6 +155,26 @@ class PodSchema {
     status.allocated_resources = fields_.amounts(allocated, path.child("allocatedResources"));
     status.resources = read_resource_status(resources, path.child("resources"));
     return {nominated, start};
+  }
+
+  // Call it after read_spec().
+  void read_claim_statuses(const Node& status, const FieldPath& path, SnapshotPod& pod) {
+    if (status.kind() != ValueKind::kMap) return;
+    const auto [generated, extended] = fields_.template members<2>(
+        status, path, {"resourceClaimStatuses", "extendedResourceClaimStatus"});
+    fields_.items(
+        generated, path.child("resourceClaimStatuses"), [&](const Node& item, const FieldPath& at) {
+          const auto [name, claim] =
+              fields_.template members<2>(item, at, {"name", "resourceClaimName"});
+          const std::string_view entry = fields_.name(name, at.child("name"));
+          const std::string_view made = fields_.name(claim, at.child("resourceClaimName"));
+          for (PodResourceClaim& each : pod.resource_claims) {
+            if (each.name == entry) each.generated = made;
+          }
+        });
+    const FieldPath within = path.child("extendedResourceClaimStatus");
+    const auto [claim] = fields_.template members<1>(extended, within, {"resourceClaimName"});
+    pod.extended_claim = fields_.name(claim, within.child("resourceClaimName"));
   }
 
  private:

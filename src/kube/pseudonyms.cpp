@@ -97,8 +97,10 @@ std::string Pseudonyms::name(std::string_view text) {
   // Resources and taints of these domains have rules of their own.
   const std::string_view domain = text.substr(0, slash);
   const std::string rest = "/" + unqualified(text.substr(slash + 1));
-  for (const std::string_view own :
-       {"deviceclass.resource.kubernetes.io", "kubernetes.io", "karpenter.sh"}) {
+  if (domain == "deviceclass.resource.kubernetes.io") {
+    return std::string(domain) + "/" + name(text.substr(slash + 1));
+  }
+  for (const std::string_view own : {"kubernetes.io", "karpenter.sh"}) {
     if (!domain.ends_with(own)) continue;
     return words(domain.substr(0, domain.size() - own.size())).append(own).append(rest);
   }

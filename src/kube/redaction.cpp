@@ -12,6 +12,7 @@
 #include "document/scalar_parsers.hpp"
 #include "kube/autoscaler_names.hpp"
 #include "kube/cluster_release.hpp"
+#include "kube/device_redaction.hpp"
 #include "kube/pseudonyms.hpp"
 #include "kube/quantity.hpp"
 #include "kube/well_known.hpp"
@@ -67,7 +68,8 @@ std::string replace_parts(std::string_view text, std::string_view separators, Re
 
 class Redactor {
  public:
-  explicit Redactor(Pseudonyms& names) : names_(names) {}
+  // `of_devices`: for an object of resource.k8s.io.
+  Redactor(Pseudonyms& names, bool of_devices) : names_(names), of_devices_(of_devices) {}
 
   // `field`: the member that has the value, directly or, with `listed`, in a list.
   Json value(const Json& json, std::string_view field, bool listed) {
@@ -85,6 +87,11 @@ class Redactor {
     for (const auto& entry : json.items()) {
       const std::string& key = entry.key();
       const Json& member = entry.value();
+      if (auto made =
+              of_devices_ ? redact_device_member(field, key, member, names_) : std::nullopt) {
+        result[key] = std::move(*made);
+        continue;
+      }
       // Some of these fields are maps in one kind and have members of their own in another.
       const bool in_map = !listed && member.is_primitive() &&
                           !(member.is_null() && is_among(key, {"matchLabels", "matchExpressions"}));
@@ -126,6 +133,10 @@ class Redactor {
   }
 
   std::string resource(std::string_view name) {
+    constexpr std::string_view kDevices = ".deviceclass.resource.k8s.io/devices";  // of a quota
+    if (name.ends_with(kDevices)) {
+      return names_.name(name.substr(0, name.size() - kDevices.size())).append(kDevices);
+    }
     std::string kept;
     const auto keep = [&](std::string_view prefix) {
       if (!name.starts_with(prefix)) return false;
@@ -187,6 +198,7 @@ class Redactor {
   }
 
   Pseudonyms& names_;
+  bool of_devices_;
 };
 
 }  // namespace
@@ -195,7 +207,10 @@ void redact(const std::vector<std::string*>& objects) {
   Pseudonyms names;
   // Parsed twice, because the trees of a whole cluster take far more memory than its text.
   const auto redacted = [&](const std::string& object) {
-    return Redactor(names).value(Json::parse(object), "", false);
+    const Json json = Json::parse(object);
+    const Json kind = json.value("kind", Json());
+    return Redactor(names, kind.is_string() && is_device_kind(kind.get_ref<const std::string&>()))
+        .value(json, "", false);
   };
   for (const std::string* object : objects) redacted(*object);
   names.assign();

@@ -109,15 +109,19 @@ class SchedulingSchema {
     return constraints;
   }
 
+  schedule::Taint taint(const Node& node, const FieldPath& path) {
+    const auto [key, value, effect] =
+        fields_.template members<3>(node, path, {"key", "value", "effect"});
+    schedule::TaintEffect known = taint_effect(fields_.text(effect, path.child("effect")));
+    if (known == schedule::TaintEffect::kAny) known = schedule::TaintEffect::kUnknown;
+    return {std::string(fields_.name(key, path.child("key"))),
+            std::string(fields_.name(value, path.child("value"))), known};
+  }
+
   std::vector<schedule::Taint> taints(const Node& node, const FieldPath& path) {
     std::vector<schedule::Taint> taints;
     fields_.items(node, path, [&](const Node& item, const FieldPath& at) {
-      const auto [key, value, effect] =
-          fields_.template members<3>(item, at, {"key", "value", "effect"});
-      schedule::TaintEffect known = taint_effect(fields_.text(effect, at.child("effect")));
-      if (known == schedule::TaintEffect::kAny) known = schedule::TaintEffect::kUnknown;
-      taints.push_back({std::string(fields_.name(key, at.child("key"))),
-                        std::string(fields_.name(value, at.child("value"))), known});
+      taints.push_back(taint(item, at));
     });
     return taints;
   }

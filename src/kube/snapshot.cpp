@@ -23,21 +23,6 @@ namespace tightfit {
 
 namespace {
 
-// Whether pods request extended resources, which DeviceClasses may provide.
-bool request_devices(const std::deque<SnapshotPod>& pods) {
-  const auto is_extended = [](const ResourceList::Entry& entry) {
-    return entry.first.find('/') != std::string::npos;
-  };
-  const auto requests = [&](const Container& container) {
-    return std::any_of(container.requests.begin(), container.requests.end(), is_extended) ||
-           std::any_of(container.limits.begin(), container.limits.end(), is_extended);
-  };
-  return std::any_of(pods.begin(), pods.end(), [&](const SnapshotPod& pod) {
-    const std::vector<Container>& containers = pod.pod.containers;
-    return std::any_of(containers.begin(), containers.end(), requests);
-  });
-}
-
 bool has_karpenter_nodes(const std::deque<SnapshotNode>& nodes) {
   return std::any_of(nodes.begin(), nodes.end(), [](const SnapshotNode& node) {
     return std::any_of(node.labels.begin(), node.labels.end(),
@@ -65,15 +50,7 @@ Snapshot read_snapshot(const SnapshotInputs& inputs, Semantics semantics, Progre
   }
   reader.read_files(inputs.files, inputs.recursive, progress);
   reader.read_manifests(inputs.manifests, inputs.recursive);
-  if (live && snapshot.errors.empty() && request_devices(snapshot.pods)) {
-    const std::string problem =
-        read_kubectl(inputs, {"get", "deviceclasses", "--output=json"}, reader, progress);
-    snapshot.errors.clear();
-    if (!problem.empty()) {
-      snapshot.warnings.push_back(
-          {FilePosition{"kubectl", 0, 0}, problem + ": DeviceClasses are not considered"});
-    }
-  }
+  if (live && snapshot.errors.empty()) read_live_devices(inputs, reader, snapshot, progress);
   if (live && snapshot.errors.empty() && has_karpenter_nodes(snapshot.nodes)) {
     // If this fails, the answers that need a NodePool say that it is missing.
     read_kubectl(inputs, {"get", "nodepools.karpenter.sh", "--output=json"}, reader, progress);

@@ -38,6 +38,15 @@ enum class PodState : std::uint8_t {
   kTemplate,  // the pod that a workload's template describes
 };
 
+// An entry of a pod's resourceClaims.
+struct PodResourceClaim {
+  std::string name;
+  std::string claim;           // resourceClaimName
+  std::string claim_template;  // resourceClaimTemplateName
+  std::string generated{};     // the claim that was made from that, by the pod's status
+  bool operator==(const PodResourceClaim&) const = default;
+};
+
 // What the scheduler's plugins read of a pod, and more that is known about it.
 struct SnapshotPod : schedule::Pod {  // of a template: with the workload's name
   std::string workload_kind;          // "Deployment", ...; "" unless from a template
@@ -62,6 +71,9 @@ struct SnapshotPod : schedule::Pod {  // of a template: with the workload's name
   std::vector<std::string> gates{};  // the names of its schedulingGates
 
   std::int32_t deletion_cost = 0;  // the annotation kDeletionCost; 0 if it is invalid
+
+  std::vector<PodResourceClaim> resource_claims{};
+  std::string extended_claim{};  // the claim that kube-scheduler has made for extended resources
 
   // What decides whether the pod is created.
   bool is_new = false;        // a template or manifest: the API server has yet to admit it
@@ -148,6 +160,10 @@ struct Snapshot {
   std::vector<UpdateStrategy> updates;
   schedule::Surroundings surroundings;
   std::vector<DeviceClass> device_classes;
+  // The cluster uses Dynamic Resource Allocation, but the input does not tell enough about it.
+  // Surroundings::devices is null then.
+  bool lacks_devices = false;
+  bool lacks_device_classes = false;  // and these may provide extended resources
   std::vector<LimitRange> limit_ranges;
   std::vector<ResourceQuota> quotas;
   std::vector<NodePool> node_pools;
@@ -159,10 +175,10 @@ struct Snapshot {
 };
 
 // The kinds of objects that an answer may depend on, as kubectl names them. If the API server lacks
-// one of them, kubectl prints nothing at all. So DeviceClasses, which came with Kubernetes 1.34,
-// are not among them, and are read on their own from a live cluster.
+// one of them, kubectl prints nothing at all. So the kinds of devices, which came with Kubernetes
+// 1.34 and later, are not among them, and are read on their own from a live cluster.
 #define TIGHTFIT_CLUSTER_KINDS                \
-  "nodes,pods,svc,rs,sts,rc,ns,"              \
+  "nodes,pods,svc,deploy,ds,rs,sts,rc,ns,"    \
   "pdb,limits,quota,pc,pvc,pv,sc,"            \
   "csinodes,csidrivers,csistoragecapacities," \
   "volumeattachments,runtimeclasses"
@@ -170,6 +186,9 @@ inline constexpr std::string_view kClusterKinds = TIGHTFIT_CLUSTER_KINDS;
 inline constexpr std::string_view kDumpCommand =
     "kubectl get " TIGHTFIT_CLUSTER_KINDS " -A -o json > cluster.json";
 #undef TIGHTFIT_CLUSTER_KINDS
+inline constexpr std::string_view kDeviceDumpCommand =
+    "kubectl get deviceclasses,resourceslices,resourceclaims,resourceclaimtemplates -A -o json > "
+    "devices.json";
 
 struct ObjectParts;
 

@@ -39,6 +39,7 @@ std::string stored_record_member(const InputRecord& record, bool redacted) {
     stored["releaseFrom"] = record.version_source;
   }
   if (record.listed_pods) stored["listedPods"] = *record.listed_pods;
+  if (record.listed_devices) stored["listedDevices"] = *record.listed_devices;
   for (const InputGap& gap : record.gaps) {
     const GapTraits& traits = gap_traits(gap.reason);
     stored["missing"].push_back(
@@ -67,8 +68,9 @@ std::optional<Finding> read_stored_record(const Value& list, InputRecord& record
   ObjectFields<ValueNode, ValueReport> fields(kDefaultSemantics, report);
   const FieldPath root;
   const FieldPath path = root.child("snapshot");
-  const auto [release, source, pods, missing] = fields.members<4>(
-      ValueNode(stored, true), path, {"release", "releaseFrom", "listedPods", "missing"});
+  const auto [release, source, pods, devices, missing] =
+      fields.members<5>(ValueNode(stored, true), path,
+                        {"release", "releaseFrom", "listedPods", "listedDevices", "missing"});
   if (release.kind() != ValueKind::kNull) {
     record.version = minor_release(fields.text(release, path.child("release")));
     if (record.version.empty()) report.wrong(release, path.child("release"), "one such as 1.34");
@@ -77,6 +79,9 @@ std::optional<Finding> read_stored_record(const Value& list, InputRecord& record
   }
   if (const auto count = fields.count(pods, path.child("listedPods"))) {
     record.listed_pods = static_cast<std::size_t>(*count);
+  }
+  if (devices.kind() != ValueKind::kNull) {
+    record.listed_devices = fields.flag(devices, path.child("listedDevices"));
   }
   fields.items(missing, path.child("missing"), [&](const ValueNode& item, const FieldPath& at) {
     const auto [reason, message] = fields.members<2>(item, at, {"reason", "message"});

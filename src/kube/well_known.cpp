@@ -30,7 +30,8 @@ bool is_well_known(std::string_view text) {
     Node Pod List ReplicationController Deployment ReplicaSet StatefulSet DaemonSet Job CronJob
     Namespace Service LimitRange ResourceQuota PriorityClass RuntimeClass PodDisruptionBudget
     PersistentVolumeClaim PersistentVolume StorageClass CSINode CSIDriver CSIStorageCapacity
-    VolumeAttachment DeviceClass NodePool Container
+    VolumeAttachment DeviceClass ResourceSlice ResourceClaim ResourceClaimTemplate DeviceTaintRule
+    NodePool Container
 
     true false True False TRUE FALSE Unknown In NotIn Exists DoesNotExist Gt Lt Equal NoSchedule
     PreferNoSchedule NoExecute DoNotSchedule ScheduleAnyway Honor Ignore Always Never OnFailure
@@ -38,7 +39,7 @@ bool is_well_known(std::string_view text) {
     OrderedReady Parallel AlwaysAllow IfHealthyBudget Memory Filesystem Block Immediate
     WaitForFirstConsumer ReadWriteOnce ReadWriteOncePod ReadWriteMany ReadOnlyMany Terminating
     NotTerminating BestEffort NotBestEffort CrossNamespacePodAffinity VolumeAttributesClass
-    LeastAllocated MostAllocated RequestedToCapacityRatio
+    LeastAllocated MostAllocated RequestedToCapacityRatio ExactCount All None
 
     Pending Running Succeeded Failed Available Bound Released Lost Ready Initialized
     ContainersReady PodReadyToStartContainers PodScheduled PodResizePending PodResizeInProgress
@@ -74,7 +75,8 @@ bool is_well_known(std::string_view text) {
     pd.csi.storage.gke.io disk.csi.azure.com file.csi.azure.com cinder.csi.openstack.org
     csi.vsphere.vmware.com pxd.portworx.com nvidia.com/gpu amd.com/gpu google.com/tpu
     aws.amazon.com/neuron habana.ai/gaudi gpu.intel.com/i915 gpu.intel.com/xe
-    microsoft.com/directx alibabacloud.com/gpu-milli
+    microsoft.com/directx alibabacloud.com/gpu-milli gpu.nvidia.com mig.nvidia.com gpu.amd.com
+    gpu.intel.com tpu.google.com
 
     on-completion ToBeDeletedByClusterAutoscaler DeletionCandidateOfClusterAutoscaler WhenEmpty
     WhenEmptyOrUnderutilized WhenUnderutilized Empty Underutilized Drifted karpenter.sh/nodepool
@@ -90,7 +92,7 @@ bool is_well_known(std::string_view text) {
 bool is_well_known_resource(std::string_view name) {
   static const WordList kWords = word_list(R"(
     cpu memory ephemeral-storage storage pods count count/pods persistentvolumeclaims services
-    secrets configmaps)");
+    secrets configmaps count/resourceclaims.resource.k8s.io)");
   return kWords.contains(name);
 }
 
@@ -121,7 +123,7 @@ bool is_scheduler_word(std::string_view word) {
     NodeAffinity pod ports preemption preemptionPolicy=Never pv pvc requested required rules same
     satisfy scheduler-enforced scheduling selector spread taint terminating that the to tolerate
     topology unavailable unbound unschedulable untolerated using victims volume volumes were with
-    zone)");
+    zone class device does exist invalid pools encountered request resource resourceclaim)");
   return kWords.contains(word);
 }
 

@@ -78,6 +78,7 @@ struct DeviceClass {
   // Its extendedResourceName, unless a newer class has the same. Otherwise its implicit name.
   std::string resource;
   std::uint32_t matches = 0;  // in Devices::matches
+  bool is_sure = true;        // none of them is kNotSure
 };
 
 // matchAttribute or distinctAttribute.

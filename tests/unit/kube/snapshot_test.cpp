@@ -255,7 +255,7 @@ class SnapshotCluster : public SnapshotFiles {
 };
 
 TEST_F(SnapshotCluster, RunsKubectlWithoutAShell) {
-  set_kubectl("printf '%s\\n' \"$@\" > '" + (folder_ / "arguments").string() + "'\ncat <<'END'\n" +
+  set_kubectl("printf '%s\\n' \"$@\" >> '" + (folder_ / "arguments").string() + "'\ncat <<'END'\n" +
               pod("live") + "END\n");
   SnapshotInputs inputs;
   inputs.context = "a b; $(c)";
@@ -266,8 +266,10 @@ TEST_F(SnapshotCluster, RunsKubectlWithoutAShell) {
   EXPECT_EQ(snapshot.pods[0].place.file, "kubectl");
   std::ifstream file(folder_ / "arguments");
   const std::string arguments{std::istreambuf_iterator<char>(file), {}};
-  EXPECT_EQ(arguments, "--kubeconfig=/x y\n--context=a b; $(c)\nget\n" +
-                           std::string(kClusterKinds) + "\n--all-namespaces\n--output=json\n");
+  EXPECT_EQ(arguments,
+            "--kubeconfig=/x y\n--context=a b; $(c)\nget\n" + std::string(kClusterKinds) +
+                "\n--all-namespaces\n--output=json\n"
+                "--kubeconfig=/x y\n--context=a b; $(c)\nget\n--raw\n/apis/resource.k8s.io/v1\n");
   // Missing objects do not exist.
   EXPECT_TRUE(snapshot.present.services);
   EXPECT_FALSE(snapshot.surroundings.storage.unknown.claims);
@@ -299,16 +301,16 @@ TEST_F(SnapshotCluster, AnswersWithoutWhatNobodyMayList) {
 }
 
 // For a kind that the API server lacks, kubectl prints nothing, not even the other kinds.
-TEST_F(SnapshotCluster, AsksForDeviceClassesOnTheirOwn) {
+TEST_F(SnapshotCluster, AsksForDevicesOnTheirOwn) {
   const std::string gpu = R"({"kind":"Pod","metadata":{"name":"gpu"},"spec":{"containers":[)"
                           R"({"name":"c","resources":{"limits":{"example.com/gpu":"1"}}}]}})";
-  set_kubectl("case \"$*\" in *deviceclasses*) exit 1;; esac\ncat <<'END'\n" + gpu + "\nEND\n");
+  set_kubectl("case \"$*\" in *resource.k8s.io*) exit 1;; esac\ncat <<'END'\n" + gpu + "\nEND\n");
   const Snapshot snapshot = read({});
   EXPECT_EQ(lines(snapshot.errors), "");
   EXPECT_EQ(names(snapshot), "gpu ");
   EXPECT_EQ(
       lines(snapshot.warnings),
-      "kubectl:0:0: kubectl get deviceclasses --output=json: exit status 1: DeviceClasses are "
+      "kubectl:0:0: kubectl get --raw /apis/resource.k8s.io/v1: exit status 1: DRA devices are "
       "not considered");
   EXPECT_TRUE(snapshot.present.services);
 }
