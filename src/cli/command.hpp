@@ -21,6 +21,10 @@ struct Linter;
 
 }  // namespace tightfit
 
+namespace tightfit::schedule {
+struct Devices;
+}  // namespace tightfit::schedule
+
 namespace tightfit::cli {
 
 // Exit statuses, documented in the help text and in docs/cli.md.
@@ -63,8 +67,9 @@ struct Invocation {
   Semantics semantics = kDefaultSemantics;
   bool semantics_chosen = false;
   bool assume_complete = false;
-  bool gated = false;  // --fail-on
-  InputRecord input;   // what the answer has to say about its input
+  bool gated = false;                                // --fail-on
+  InputRecord input;                                 // what the answer has to say about its input
+  std::shared_ptr<const schedule::Devices> devices;  // of the input
   // Other reasons why the answer is not sure, each without a capital and a full stop.
   std::vector<std::string> caveats;
   std::string unpriced;  // the caveat about nodes without a price, if there is one

@@ -11,8 +11,8 @@
 
 namespace tightfit::cli {
 
-// Says on stderr that an answer is not sure, if its format has no place for that. A pod group can
-// turn the whole answer around, so for one it also warns beside JSON and YAML.
+// Says on stderr that an answer is not sure, if its format has no place for that. Pod groups and
+// devices can turn the whole answer around, so for these it also warns beside JSON and YAML.
 inline void warn_of_doubts(const std::vector<std::string>& not_considered,
                            std::string_view format) {
   const bool is_bare = format == "csv" || format == "name" || format == "svg";

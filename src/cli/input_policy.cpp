@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <string>
 #include <utility>
 #include <vector>
@@ -11,6 +12,7 @@
 #include "kube/cluster_release.hpp"
 #include "kube/input_gaps.hpp"
 #include "report/input_notice.hpp"
+#include "schedule/device_model.hpp"
 
 namespace tightfit::cli {
 namespace {
@@ -60,6 +62,7 @@ std::optional<Failure> accept_input(const Snapshot& snapshot, Scope scope, Invoc
                             record.version_source, semantics_name(*own)));
   }
   invocation.input = std::move(record);
+  invocation.devices = snapshot.surroundings.devices;
   return std::nullopt;
 }
 
@@ -83,6 +86,12 @@ Outcome qualify_outcome(Outcome outcome, const CLI::App& app, Invocation& invoca
   std::string notice = input_notice(record, invocation.semantics);
   if (!record.gaps.empty() && app.get_name() == "drain" && outcome.value() != ExitCode::kFine) {
     notice += way_out(record);
+  }
+  // This shows only while pods are placed, when an answer may have listed its doubts already.
+  if (invocation.devices != nullptr && std::count(invocation.devices->gave_up.begin(),
+                                                  invocation.devices->gave_up.end(), true) > 0) {
+    invocation.caveats.emplace_back(
+        "a search for devices was given up, where kube-scheduler may go on or time out");
   }
   for (const std::string& caveat : invocation.caveats) {
     notice.append(notice.empty() ? "" : "; ").append(caveat);

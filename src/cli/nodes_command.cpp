@@ -7,6 +7,7 @@
 #include "cli/doubt_warning.hpp"
 #include "cli/log.hpp"
 #include "explain/causes.hpp"
+#include "kube/device_counts.hpp"
 #include "kube/pod_request.hpp"
 #include "report/cluster_report.hpp"
 #include "report/explain_words.hpp"
@@ -67,6 +68,9 @@ class NodesCommand final : public Command {
                        : pool_uses(snapshot, nodes.value(), label_, invocation.semantics);
     if (uses.empty()) log_note("no nodes found matching the selector " + selector_);
     note_resizes(snapshot);
+    if (const std::string doubt = device_count_doubt(snapshot); !doubt.empty()) {
+      invocation.caveats.push_back("devices may be miscounted: " + doubt);
+    }
     const ResourceColumnChoice resources = resources_of(uses);
     if (sort_by_ != "name" && sort_by_ != "pods" && !resources.has(sort_by_)) {
       return Failure{

@@ -10,9 +10,11 @@
 
 #include "core/arithmetic.hpp"
 #include "explain/kubelet.hpp"
+#include "kube/device_counts.hpp"
 #include "kube/pod_request.hpp"
 #include "schedule/cycle/decide.hpp"
 #include "schedule/cycle/scheduler.hpp"
+#include "schedule/device_model.hpp"
 
 namespace tightfit {
 
@@ -33,6 +35,16 @@ bool is_unique(const schedule::Cluster& cluster, const schedule::Pod& pod) {
     const auto* claim = cluster.volumes().claim(pod.namespace_name, each.name);
     return claim != nullptr && is_for_one_pod(*claim);
   });
+}
+
+// Whether a copy can take devices that another node could use, or tie a claim to its node.
+bool shares_devices(const schedule::Cluster& cluster, const schedule::Pod& pod) {
+  const schedule::DeviceNeeds* const needs = device_needs(cluster, pod);
+  return needs != nullptr &&
+         (!cluster.devices().objects()->network_slices.empty() ||
+          std::any_of(needs->claims.begin(), needs->claims.end(), [](const auto& claim) {
+            return claim.shared != schedule::PodDeviceClaim::kOwn;
+          }));
 }
 
 // Whether it matters to a copy where the other copies are.
@@ -59,7 +71,7 @@ class Guests {
   }
 
   void add(const schedule::Pod& pod, schedule::NodeId node) {
-    pods_.push_back(cluster_.add_pod(pod, node));
+    pods_.push_back(cluster_.place_pod(pod, node));
     ++counts_[node];
   }
   std::int64_t count() const { return static_cast<std::int64_t>(pods_.size()); }
@@ -154,7 +166,8 @@ Capacity find_capacity(SnapshotCluster& cluster, const schedule::Profile& profil
   Guests guests(cluster);
   const bool alone = shapes.size() == 1 && !refusal && shapes.front().node_name.empty() &&
                      !looks_around(profile, shapes.front()) &&
-                     !is_unique(cluster.scheduled(), shapes.front());
+                     !is_unique(cluster.scheduled(), shapes.front()) &&
+                     !shares_devices(cluster.scheduled(), shapes.front());
   capacity.complete =
       alone ? fill_nodes(cluster, profile, shapes.front(), guests)
             : place_in_turn(cluster, profile, shapes, created, guests, capacity.stopper);
@@ -265,6 +278,13 @@ std::vector<NodeUse> node_uses(const Snapshot& snapshot, const LabelQuery& nodes
     ++use.pods.requested;
     add_amounts(pod.node_request, &ResourceUse::requested, use);
     add_amounts(to_resources(pod_limits(pod.pod, options)), &ResourceUse::limits, use);
+  }
+  for (const NodeDeviceCount& count : count_devices(snapshot)) {
+    const auto place = places.find(count.node);
+    if (place == places.end()) continue;
+    ResourceUse& use = uses[place->second].resources[count.resource];
+    use.allocatable = count.total;
+    use.requested = count.in_use;
   }
   return uses;
 }

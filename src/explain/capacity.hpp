@@ -74,7 +74,7 @@ struct NodeUse {
   void add(const NodeUse& other);
 };
 
-// The nodes that match, in the order of the snapshot.
+// The nodes that match, in the order of the snapshot. Devices count as in count_devices().
 std::vector<NodeUse> node_uses(const Snapshot& snapshot, const LabelQuery& nodes,
                                Semantics semantics);
 

@@ -148,6 +148,8 @@ void name_cause(SnapshotCluster& cluster, const Placement& placement, schedule::
   obstacle.change = change_for(obstacle);
   if (reason == Reason::kVolumes) {
     name_volume_cause(cluster, placement, node, obstacle);
+  } else if (reason == Reason::kDevices) {
+    name_device_cause(cluster, placement, node, obstacle);
   } else if (reason == Reason::kNodeAffinity && !obstacle.selector) {
     obstacle.cause = unmet_affinity(cluster, pod.node_affinity, node);
   } else if (reason == Reason::kAddedNodeAffinity) {

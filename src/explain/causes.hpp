@@ -17,6 +17,17 @@ void name_cause(SnapshotCluster& cluster, const Placement& placement, schedule::
 void name_volume_cause(SnapshotCluster& cluster, const Placement& placement, schedule::NodeId node,
                        Obstacle& obstacle);
 
+// The same for those of DynamicResources.
+void name_device_cause(SnapshotCluster& cluster, const Placement& placement, schedule::NodeId node,
+                       Obstacle& obstacle);
+// For a node that DynamicResources refuses: whether it has any devices of the kind that it lacks.
+bool has_matching_devices(const SnapshotCluster& cluster, const Placement& placement,
+                          schedule::NodeId node);
+
+// The part of find_doubts() that is about devices, but for claims that are in Pod::unmodelled.
+void add_device_doubts(const Snapshot& snapshot, const Placement& placement,
+                       std::vector<Doubt>& doubts);
+
 // "zone=a", "zone in (a,b),!spot or pool=big".
 std::string node_terms_text(const std::vector<schedule::NodeSelectorTerm>& terms);
 

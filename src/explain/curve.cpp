@@ -23,17 +23,19 @@ struct Use {
 // As if a pod with these requests were on each of the nodes.
 std::vector<Use> uses(const schedule::Columns& columns, const SnapshotCluster& cluster,
                       const std::vector<schedule::NodeId>& nodes,
-                      const std::vector<std::int64_t>& pod_request) {
+                      const std::vector<std::int64_t>& pod_request,
+                      const schedule::DeviceColumns& devices) {
   std::vector<Use> all;
   for (const schedule::NodeId node : nodes) {
     Use& use = all.emplace_back();
     use.node = node;
     for (std::size_t i = 0; i < columns.size(); ++i) {
       use.allocatable.push_back(
-          schedule::allocatable_amount(cluster.scheduled(), node, columns[i]));
-      use.requested.push_back(saturating_add(
-          schedule::allocated_amount(cluster.scheduled(), node, columns[i], /*non_zero=*/true),
-          pod_request[i]));
+          schedule::allocatable_amount(cluster.scheduled(), node, columns[i], devices));
+      use.requested.push_back(
+          saturating_add(schedule::allocated_amount(cluster.scheduled(), node, columns[i],
+                                                    /*non_zero=*/true, devices),
+                         pod_request[i]));
     }
   }
   return all;
@@ -93,12 +95,13 @@ std::vector<Curve> draw(const Policy& policy, const SnapshotCluster& cluster,
 
 std::vector<Curve> resource_curves(const schedule::Profile& profile, SnapshotCluster& cluster) {
   std::vector<Curve> curves;
+  const schedule::DeviceColumns devices(cluster.scheduled(), profile);
   const auto add = [&](const Policy& policy, const schedule::FitRule* rule) {
     const schedule::Columns columns = schedule::columns_of(policy, {}, cluster.scheduled().facts());
     const std::vector<std::int64_t> nothing(columns.size());
-    for (Curve& curve :
-         draw(policy, cluster, uses(columns, cluster, cluster.scheduled().order(), nothing),
-              std::vector<bool>(columns.size()))) {
+    for (Curve& curve : draw(policy, cluster,
+                             uses(columns, cluster, cluster.scheduled().order(), nothing, devices),
+                             std::vector<bool>(columns.size()))) {
       // Pods that request a scarce resource are not scored by it.
       const bool unused = curve.spec->strategy == ScoringStrategyType::kScarce && rule != nullptr &&
                           matches_name(curve.spec->name, rule->pods.requests);
@@ -115,6 +118,7 @@ std::vector<Curve> resource_curves(const schedule::Profile& profile, SnapshotClu
 std::vector<Curve> resource_curves(SnapshotCluster& cluster, const Placement& placement) {
   const Policy& policy = schedule::fit_policy(*placement.profile, placement.asked);
   schedule::PodFacts& facts = cluster.scheduled().facts();
+  const schedule::DeviceColumns devices(cluster.scheduled(), *placement.profile, placement.asked);
   const schedule::Columns columns =
       schedule::columns_of(policy, placement.asked.score_request, facts);
   const std::vector<std::int64_t> request =
@@ -123,7 +127,7 @@ std::vector<Curve> resource_curves(SnapshotCluster& cluster, const Placement& pl
   for (std::size_t i = 0; i < columns.size(); ++i) {
     left_out.push_back(is_left_out(policy.resources[i], request[i]));
   }
-  return draw(policy, cluster, uses(columns, cluster, placement.account.feasible, request),
+  return draw(policy, cluster, uses(columns, cluster, placement.account.feasible, request, devices),
               left_out);
 }
 

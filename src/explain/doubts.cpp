@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "explain/causes.hpp"
 #include "explain/find_pods.hpp"
 #include "explain/pod_answer.hpp"
 #include "kube/object_kinds.hpp"
@@ -129,22 +130,6 @@ void add_extenders(const Placement& placement, std::vector<Doubt>& doubts) {
   }
 }
 
-// Resources for which DynamicResources finds devices where a node has none of them itself.
-// Source: shouldDelegateResourceToDRA of the plugin noderesources.
-void add_device_classes(const Snapshot& snapshot, const Placement& placement,
-                        std::vector<Doubt>& doubts) {
-  constexpr std::string_view kImplicit = "deviceclass.resource.kubernetes.io/";
-  if (placement.profile->semantics < Semantics::k136) return;
-  for (const schedule::ScalarAmount& scalar : placement.asked.filter_request.scalars) {
-    const bool mapped =
-        scalar.name.starts_with(kImplicit) ||
-        std::any_of(snapshot.device_classes.begin(), snapshot.device_classes.end(),
-                    [&](const DeviceClass& known) { return known.resource == scalar.name; });
-    if (!mapped) continue;
-    doubts.push_back({DoubtKind::kDevices, scalar.name + " by a DeviceClass", false, true});
-  }
-}
-
 // The CSI driver of the claim's volume, or "".
 std::string_view driver_of(const schedule::Volumes& volumes,
                            const schedule::PersistentVolumeClaim& claim) {
@@ -232,7 +217,7 @@ std::vector<Doubt> find_doubts(const SnapshotCluster& cluster, const Placement& 
     if (use.needs == Needs::kKind) kind = DoubtKind::kMissingKind;
     if (!known) doubts.push_back({kind, use.what, true});
   }
-  add_device_classes(cluster.snapshot(), placement, doubts);
+  add_device_doubts(cluster.snapshot(), placement, doubts);
   add_volume_doubts(cluster.scheduled(), placement, doubts);
   for (const std::string& name : profile.unmodelled) {
     doubts.push_back({DoubtKind::kPlugin, name, true});

@@ -23,6 +23,7 @@ std::string search_limit(const FitTrials& trials, const schedule::Profile& profi
   if (!profile.fit_rules.empty() || std::any_of(specs.begin(), specs.end(), is_own)) {
     return "the strategies, patterns and rules of TightFitArgs";
   }
+  if (trials.cluster().devices().objects() != nullptr) return "clusters with DRA devices";
   const Pod& pod = trials.pod();
   if (std::max({specs.size(), trials.unchanged().filtered.size(),
                 pod.containers.size() + pod.init_containers.size()}) > kMostSearched) {
@@ -48,8 +49,9 @@ std::vector<std::string> fit_notes(schedule::Cluster& cluster, const SnapshotPod
   for (const schedule::ScalarAmount& request : pod.filter_request.scalars) {
     if (request.amount == 0) continue;
     const schedule::ResourceId id = cluster.facts().resource_id(request.name);
-    if (std::none_of(nodes.begin(), nodes.end(),
-                     [&](schedule::NodeId node) { return cluster.allocatable(node, id) > 0; })) {
+    if (pod.devices == 0 && std::none_of(nodes.begin(), nodes.end(), [&](schedule::NodeId node) {
+          return cluster.allocatable(node, id) > 0;
+        })) {
       notes.push_back("no node has " + request.name + ", which the pod requests");
     }
     if (std::none_of(specs.begin(), specs.end(), [&](const ResourceSpec& spec) {

@@ -17,8 +17,10 @@ FitTrials::FitTrials(SnapshotCluster& cluster, const SnapshotPod& pod,
     : cluster_(cluster),
       pod_(pod),
       profile_(profile),
+      devices_(cluster.scheduled(), profile, pod),
       columns_(schedule::columns_of(fit_policy(profile, pod), pod.score_request,
                                     cluster.scheduled().facts())),
+      request_(make_cycle(cluster, profile, pod)),
       unchanged_(trial_of(pod)) {}
 
 FitTrial FitTrials::trial_of(const schedule::Pod& pod) const {
@@ -75,6 +77,7 @@ std::vector<schedule::Shortage> FitTrials::shortages(schedule::NodeId node,
         saturating_add(filtered_use(node, resource), changed ? trial.change.amount : 0);
     const std::int64_t allocatable = cluster().allocatable(node, resource);
     if (amount <= saturating_subtract(allocatable, used)) continue;
+    if (allocatable == 0 && request_.is_provided_by_devices(resource)) continue;
     found.push_back(
         {std::string(cluster().facts().resource_name(resource)), amount, used, allocatable});
     if (found.size() == kMostShortages) break;
@@ -99,8 +102,8 @@ bool FitTrials::are_alike(schedule::NodeId a, schedule::NodeId b, const FitTrial
   for (std::size_t i = 0; i < columns_.size(); ++i) {
     if (is_left_out(trial.policy.resources[i], trial.scored[i])) continue;
     const auto amounts = [&](schedule::NodeId node) {
-      return std::pair(allocatable_amount(cluster(), node, columns_[i]),
-                       allocated_amount(cluster(), node, columns_[i], /*non_zero=*/true));
+      return std::pair(allocatable_amount(cluster(), node, columns_[i], devices_),
+                       allocated_amount(cluster(), node, columns_[i], /*non_zero=*/true, devices_));
     };
     if (amounts(a) != amounts(b)) return false;
   }

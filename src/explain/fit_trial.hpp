@@ -54,7 +54,9 @@ class FitTrials {
   SnapshotCluster& cluster_;
   const SnapshotPod& pod_;
   const schedule::Profile& profile_;
+  schedule::DeviceColumns devices_;
   schedule::Columns columns_;
+  schedule::FitRequest request_;
   FitTrial unchanged_;
 };
 

@@ -268,6 +268,27 @@ void split_by_taint(const SnapshotCluster& cluster, const Placement& placement,
   groups = std::move(split);
 }
 
+// Nodes whose devices are taken tell more than the many that have none.
+void split_by_devices(const SnapshotCluster& cluster, const Placement& placement,
+                      std::vector<RefusedNodes>& groups) {
+  std::vector<RefusedNodes> split;
+  for (RefusedNodes& group : groups) {
+    auto without = group.nodes.end();
+    if (group.refusal.verdict.reason == schedule::Reason::kDevices) {
+      without = std::stable_partition(group.nodes.begin(), group.nodes.end(), [&](auto node) {
+        return has_matching_devices(cluster, placement, node);
+      });
+    }
+    if (without != group.nodes.begin()) {
+      split.push_back({group.refusal, {group.nodes.begin(), without}, {}});
+    }
+    if (without != group.nodes.end()) {
+      split.push_back({group.refusal, {without, group.nodes.end()}, {}});
+    }
+  }
+  groups = std::move(split);
+}
+
 }  // namespace
 
 std::vector<RefusedNodes> refused_nodes(SnapshotCluster& cluster, const Placement& placement) {
@@ -290,6 +311,7 @@ std::vector<RefusedNodes> refused_nodes(SnapshotCluster& cluster, const Placemen
   }
   std::erase_if(groups, [](const RefusedNodes& group) { return group.nodes.empty(); });
   split_by_taint(cluster, placement, groups);
+  split_by_devices(cluster, placement, groups);
   std::stable_sort(groups.begin(), groups.end(), [](const RefusedNodes& a, const RefusedNodes& b) {
     return a.nodes.size() > b.nodes.size();
   });
@@ -361,6 +383,7 @@ std::optional<Oversize> find_oversize(SnapshotCluster& cluster, const Placement&
   const schedule::Cluster& scheduled = cluster.scheduled();
   const schedule::FitRequest request(make_cycle(cluster, *placement.profile, placement.asked));
   for (const schedule::Amount& asked : request.amounts()) {
+    if (request.is_provided_by_devices(asked.resource)) continue;
     Oversize oversize;
     oversize.resource = scheduled.facts().resource_name(asked.resource);
     oversize.requested = asked.amount;

@@ -8,6 +8,7 @@
 
 #include "explain/kubelet.hpp"
 #include "schedule/cycle/decide.hpp"
+#include "schedule/plugins/device_columns.hpp"
 
 namespace tightfit {
 namespace {
@@ -80,6 +81,7 @@ Placement place(SnapshotCluster& cluster, const SnapshotPod& pod, schedule::Pod 
   placement.pod = &pod;
   placement.asked = std::move(asked);
   placement.profile = &profile;
+  count_claimed_devices(cluster.scheduled(), profile, placement.asked);
   if (pod.pinned && !is_static(pod) && !pod.node_name.empty()) {
     placement.kubelet = std::make_shared<const schedule::Profile>(kubelet_profile(profile));
     placement.profile = placement.kubelet.get();

@@ -154,16 +154,20 @@ std::vector<FitArithmetic> fit_arithmetic(schedule::Cluster& cluster,
                                           const std::vector<schedule::NodeId>& nodes) {
   std::vector<FitArithmetic> all;
   if (nodes.empty()) return all;
-  const Policy& policy = schedule::fit_policy(profile, pod);
-  const schedule::ResourceColumns amounts(policy, pod.score_request, cluster.facts());
+  schedule::Pod counted = pod;
+  count_claimed_devices(cluster, profile, counted);
+  const Policy& policy = schedule::fit_policy(profile, counted);
+  const schedule::ResourceColumns amounts(policy, counted.score_request, cluster.facts(),
+                                          {cluster, profile, counted});
   for (const schedule::NodeId node : nodes) {
     const schedule::ResourceColumns::Row row = amounts.row(cluster, node);
     FitArithmetic& arithmetic = all.emplace_back();
     arithmetic.node = explain_node(policy, row.allocatable, row.allocated, row.pod_request);
     for (const auto& column : amounts.columns()) {
       arithmetic.requested.push_back(
-          schedule::allocated_amount(cluster, node, column, /*non_zero=*/false));
-      arithmetic.allocatable.push_back(schedule::allocatable_amount(cluster, node, column));
+          schedule::allocated_amount(cluster, node, column, /*non_zero=*/false, amounts.devices()));
+      arithmetic.allocatable.push_back(
+          schedule::allocatable_amount(cluster, node, column, amounts.devices()));
     }
   }
   return all;
@@ -204,8 +208,8 @@ BalanceArithmetic balance_arithmetic(SnapshotCluster& cluster, const Placement& 
                                      schedule::NodeId node) {
   const schedule::Profile& profile = *placement.profile;
   const std::vector<std::string>& names = profile.balanced_resources;
-  const schedule::ResourceColumns columns(names, placement.asked.node_request, /*non_zero=*/false,
-                                          cluster.scheduled().facts());
+  const schedule::ResourceColumns columns =
+      balanced_columns(cluster.scheduled(), profile, placement.asked);
   const schedule::ResourceColumns::Row row = columns.row(cluster.scheduled(), node);
   BalanceArithmetic arithmetic;
   std::vector<std::int64_t> with_pod(names.size());
@@ -233,9 +237,9 @@ std::optional<Departure> find_departure(SnapshotCluster& cluster, const Placemen
     if (pod.terminating && pod.node != schedule::kNoNode) leaving.emplace_back(id, pod.node);
   }
   if (leaving.empty()) return std::nullopt;
-  for (const auto& [pod, node] : leaving) scheduled.set_aside(pod);
+  const schedule::Trial trial(scheduled);
+  for (const auto& [pod, node] : leaving) scheduled.remove_pod(pod);
   const Placement then = place(cluster, *placement.pod, placement.asked, *placement.profile);
-  for (const auto& [pod, node] : leaving) scheduled.put_back(pod, node);
   if (!then.placed()) return std::nullopt;
   Departure departure{then.decision.node, {}};
   const bool any_there = std::any_of(leaving.begin(), leaving.end(), [&](const auto& each) {
@@ -250,7 +254,8 @@ std::optional<Departure> find_departure(SnapshotCluster& cluster, const Placemen
 
 std::size_t count_competitors(SnapshotCluster& cluster, const Placement& placement) {
   schedule::Cluster& scheduled = cluster.scheduled();
-  std::vector<schedule::PodId> placed;
+  const schedule::Trial trial(scheduled);
+  std::size_t placed = 0;
   schedule::Scheduler scheduler(scheduled, *placement.profile);
   for (const SnapshotPod& other : cluster.snapshot().pods) {
     const bool competes = other.state == PodState::kPending && &other != placement.pod &&
@@ -260,13 +265,12 @@ std::size_t count_competitors(SnapshotCluster& cluster, const Placement& placeme
     if (!competes) continue;
     const schedule::Decision first = scheduler.decide(other);
     if (first.outcome != schedule::Outcome::kScheduled) continue;
-    placed.push_back(scheduled.add_pod(other, first.node));
+    scheduled.place_pod(other, first.node);
+    ++placed;
   }
   const bool is_full =
-      !placed.empty() &&
-      !place(cluster, *placement.pod, placement.asked, *placement.profile).placed();
-  for (auto pod = placed.rbegin(); pod != placed.rend(); ++pod) scheduled.remove_pod(*pod);
-  return is_full ? placed.size() : 0;
+      placed > 0 && !place(cluster, *placement.pod, placement.asked, *placement.profile).placed();
+  return is_full ? placed : 0;
 }
 
 }  // namespace tightfit

@@ -47,11 +47,17 @@ std::vector<std::string> doubt_texts(const std::vector<Doubt>& doubts) {
 }
 
 std::string group_caveat(const std::vector<std::string>& not_considered) {
-  if (std::count(not_considered.begin(), not_considered.end(), "the other pods of its group") ==
-      0) {
-    return "";
+  if (std::count(not_considered.begin(), not_considered.end(), "the other pods of its group") > 0) {
+    return "Not sure: all pods of a pod group may stay Pending unless enough of them fit "
+           "together. ";
   }
-  return "Not sure: all pods of a pod group may stay Pending unless enough of them fit together. ";
+  const auto is_about_devices = [](const std::string& text) {
+    return text.starts_with("resourceClaim ") || text.starts_with("the devices of ") ||
+           text.find(" by a DeviceClass") != std::string::npos;
+  };
+  return std::any_of(not_considered.begin(), not_considered.end(), is_about_devices)
+             ? "Not sure: devices may decide otherwise. "
+             : "";
 }
 
 std::string resize_text(const SnapshotPod& pod) {

@@ -13,7 +13,8 @@ namespace tightfit {
 // As answers name them, without the doubt about sampling.
 std::vector<std::string> doubt_texts(const std::vector<Doubt>& doubts);
 
-// "Not sure: ... ", to begin an answer with, if a pod group is among these; "" otherwise.
+// "Not sure: ... ", to begin an answer with, if a pod group or devices are among these; ""
+// otherwise.
 std::string group_caveat(const std::vector<std::string>& not_considered);
 
 // "Its resize from cpu 1 to 3 is deferred ..."; "" if none is pending.

@@ -15,6 +15,7 @@
 #include "report/explain_words.hpp"
 #include "report/scale_down_report.hpp"
 #include "report/table.hpp"
+#include "schedule/device_model.hpp"
 
 namespace tightfit {
 namespace {
@@ -167,7 +168,11 @@ std::vector<std::string> unjudged_pending_pods(const Scene& scene) {
   std::vector<std::string> names;
   for (const SnapshotPod& pod : scene.snapshot().pods) {
     if (pod.state != PodState::kPending || pod.terminating) continue;
-    if (pod.gated || !pod.unmodelled.empty() || pod.scheduler_name != "default-scheduler") {
+    const bool has_doubts =
+        pod.devices != 0 &&
+        !scene.snapshot().surroundings.devices->needs[pod.devices].doubts.empty();
+    if (pod.gated || !pod.unmodelled.empty() || has_doubts ||
+        pod.scheduler_name != "default-scheduler") {
       names.push_back(pod_title(pod));
     }
   }

@@ -61,6 +61,7 @@ class TextAnswer {
       say_influence(*answer_.influence);
     }
     name_missing();
+    name_missing_devices();
     if (shortened_ && !names_.legend().empty()) out_ += "\n" + names_.legend();
     return std::move(out_);
   }
@@ -386,6 +387,19 @@ class TextAnswer {
     begin();
     say("To make a complete file:");
     out_ += std::string(kDumpCommand) + "\n";
+  }
+
+  void name_missing_devices() {
+    const Snapshot& snapshot = cluster_.snapshot();
+    const auto& doubts = answer_.doubts;
+    if (!snapshot.lacks_devices || snapshot.record.listed_devices.has_value() ||
+        std::none_of(doubts.begin(), doubts.end(),
+                     [](const Doubt& doubt) { return doubt.kind == DoubtKind::kDevices; })) {
+      return;
+    }
+    begin();
+    say("To add the devices with another -f:");
+    out_ += std::string(kDeviceDumpCommand) + "\n";
   }
 
   const SnapshotCluster& cluster_;

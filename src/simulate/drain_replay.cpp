@@ -25,7 +25,8 @@ std::vector<schedule::Profile> without_preemption(std::vector<schedule::Profile>
 bool depends_on_other_pods(const schedule::Refusal& refusal) {
   return refusal.plugin == schedule::Plugin::kInterPodAffinity ||
          refusal.plugin == schedule::Plugin::kPodTopologySpread ||
-         refusal.plugin == schedule::Plugin::kVolumeRestrictions;
+         refusal.plugin == schedule::Plugin::kVolumeRestrictions ||
+         refusal.plugin == schedule::Plugin::kDynamicResources;
 }
 
 }  // namespace

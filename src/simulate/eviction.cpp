@@ -195,7 +195,8 @@ std::vector<std::string> EvictionRules::not_simulated(const SnapshotPod& pod,
       needs.push_back("the volume of persistentVolumeClaim " + claim.name + " is not in the input");
     }
   }
-  if (!pod.unmodelled.empty() || !pod.claims.empty() || !pod.filter_request.scalars.empty()) {
+  if (!pod.unmodelled.empty() || !pod.claims.empty() || pod.devices != 0 ||
+      !pod.filter_request.scalars.empty()) {
     Placement placement;
     placement.pod = &pod;
     placement.asked = waiting_pod(pod);

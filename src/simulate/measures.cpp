@@ -51,6 +51,11 @@ Measurer::Measurer(const Scene& scene, const Prices& prices)
   for (const schedule::PodState& pod : scene.cluster().pods()) {
     if (pod.node != kNoNode) mark(pod.load);
   }
+  for (const SnapshotPod& pod : scene.snapshot().pods) {
+    for (const schedule::Amount& amount : scene.mix().devices().claimed(pod.devices)) {
+      is_requested[amount.resource] = true;
+    }
+  }
   for (schedule::ResourceId id = schedule::kMemory + 1; id < facts.resource_count(); ++id) {
     if (is_requested[id]) resources_.push_back(id);
   }
@@ -167,6 +172,13 @@ void Measurer::add_capacity(const std::vector<NodeId>& nodes,
   for (const NodeId node : nodes) {
     if (node != kNoNode) ++pods[node];
   }
+  const bool has_devices = cluster.devices().objects() != nullptr;
+  std::vector<std::vector<std::uint32_t>> needs(has_devices ? in_use.size() : 0);
+  for (NodeId node = 0; node < needs.size(); ++node)
+    needs[node] = DeviceLoads::needs_on(cluster, node);
+  for (std::size_t i = 0; has_devices && i < nodes.size(); ++i) {
+    if (nodes[i] != kNoNode) needs[nodes[i]].push_back(scene_.pods()[i].asked->devices);
+  }
   CapacitySums sums;
   for (NodeId node = 0; node < in_use.size(); ++node) {
     NodeLoad load{node, in_use[node], prices_[node], cluster.room(node).pods - pods[node]};
@@ -174,9 +186,23 @@ void Measurer::add_capacity(const std::vector<NodeId>& nodes,
       load.allocatable.push_back(cluster.allocatable(node, resources_[i]));
       load.requested.push_back(amounts[i][node]);
     }
+    if (has_devices) add_devices(node, needs[node], load);
     sums.add(capacity_of(load), 1);
   }
   set_capacity(sums, values);
+}
+
+void Measurer::add_devices(NodeId node, const std::vector<std::uint32_t>& needs,
+                           NodeLoad& load) const {
+  const DeviceLoads& devices = scene_.mix().devices();
+  const std::vector<schedule::Amount> claimed = devices.claimed(needs);
+  for (std::size_t i = 0; i < resources_.size(); ++i) {
+    load.allocatable[i] += devices.allocatable(node, resources_[i]);
+    for (const schedule::Amount& amount : claimed) {
+      if (amount.resource == resources_[i])
+        load.requested[i] = sum(load.requested[i], amount.amount);
+    }
+  }
 }
 
 void CapacitySums::add(const CapacitySums& other, int sign) {

@@ -114,6 +114,9 @@ class Measurer {
   // For clusters whose nodes change: one node's part, and the values that follow from all parts.
   CapacitySums capacity_of(const NodeLoad& node) const;
   void set_capacity(const CapacitySums& sums, std::vector<std::int64_t>& values) const;
+  // Adds the DRA devices of a node of the scene, and the claims of pods with these `needs`.
+  void add_devices(schedule::NodeId node, const std::vector<std::uint32_t>& needs,
+                   NodeLoad& load) const;
 
   // The values of the cluster as it is, where empty nodes are paid for, too.
   std::vector<std::int64_t> measure_now() const;

@@ -117,7 +117,7 @@ class NodeRemoval {
       asked.nominated_node_name.clear();
       const NodeId to = first_fit(asked);
       if (to == schedule::kNoNode) return {{}, pod, explain ? why_nowhere(asked) : ""};
-      added.push_back(cluster_.add_pod(asked, to));
+      added.push_back(cluster_.place_pod(asked, to));
       moves.done.emplace_back(pod, &source_.node(to));
     }
     trial.commit();
@@ -151,7 +151,7 @@ class NodeRemoval {
     configuration.takes_all = true;
     NodePods open = moved_;
     std::erase_if(open, [](const SnapshotPod* pod) {
-      return pod->unmodelled.empty() && pod->claims.empty();
+      return pod->unmodelled.empty() && pod->claims.empty() && pod->devices == 0;
     });
     for (const std::string& what : not_considered(source_, open, configuration)) {
       all.push_back("this does not consider " + what);

@@ -233,7 +233,8 @@ std::vector<schedule::NodeId> open_nodes(SnapshotCluster& cluster, const schedul
   return nodes;
 }
 
-PodMix::PodMix(SnapshotCluster& cluster) : open_(cluster.scheduled().nodes().size()) {
+PodMix::PodMix(SnapshotCluster& cluster)
+    : devices_(cluster), open_(cluster.scheduled().nodes().size()) {
   // Thousands of workloads share a few rules and sizes, and measuring takes time for each kind.
   std::unordered_map<std::string, std::vector<std::pair<const SnapshotPod*, std::size_t>>> rules;
   std::map<std::vector<std::int64_t>, std::size_t> places;  // in kinds_
@@ -253,6 +254,7 @@ PodMix::PodMix(SnapshotCluster& cluster) : open_(cluster.scheduled().nodes().siz
       }
     }
     PodKind kind{0, cluster.scheduled().facts().amounts_of(pod.filter_request), open->second};
+    merge_amounts(devices_.claimed(pod.devices), kind.requests);
     std::vector<std::int64_t> key = {static_cast<std::int64_t>(kind.nodes)};
     for (const schedule::Amount& request : kind.requests) {
       key.push_back(request.resource);

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "explain/snapshot_cluster.hpp"
+#include "simulate/device_loads.hpp"
 
 namespace tightfit {
 
@@ -35,8 +36,11 @@ class PodMix {
   bool is_open(schedule::NodeId node) const { return open_[node]; }
   // The total of one resource over all kinds.
   std::int64_t total(schedule::ResourceId resource) const;
+  // The requests of the kinds include these.
+  const DeviceLoads& devices() const { return devices_; }
 
  private:
+  DeviceLoads devices_;
   std::vector<PodKind> kinds_;
   std::vector<std::vector<bool>> allowed_;  // by PodKind::nodes, then by node
   std::vector<bool> open_;                  // by node

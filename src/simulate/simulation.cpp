@@ -217,7 +217,8 @@ std::vector<std::string> not_considered(const SnapshotCluster& cluster,
                                   .insert(source.namespace_name + "/" + source.controller->kind +
                                           "/" + source.controller->name)
                                   .second;
-    if (!is_new && source.unmodelled.empty() && source.claims.empty()) continue;
+    if (!is_new && source.unmodelled.empty() && source.claims.empty() && source.devices == 0)
+      continue;
     placement.pod = &source;
     placement.asked = source;
     placement.profile = &configuration.profiles[*profile];
