@@ -30,3 +30,12 @@ if(TARGET tightfit_schedule AND TARGET tightfit_hpa)
   target_link_options(decisions PRIVATE -Wl,--exclude-libs,ALL)
   set_target_properties(decisions PROPERTIES LIBRARY_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
 endif()
+
+# Evaluates selectors and allocates devices for plugins/test/differential/devices.
+if(TARGET tightfit_schedule AND TARGET tightfit_hpa)
+  add_executable(device_answers EXCLUDE_FROM_ALL device_answers.cpp)
+  tightfit_flags(device_answers)
+  target_include_directories(device_answers PRIVATE ${PROJECT_SOURCE_DIR}/tests)
+  target_link_libraries(device_answers PRIVATE tightfit_hpa tightfit_schedule nlohmann_json::nlohmann_json)
+  set_target_properties(device_answers PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
+endif()
