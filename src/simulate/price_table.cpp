@@ -35,6 +35,16 @@ bool names_hardware(std::string_view title) {
                               "gb", "gi", "gib", "gpu", "gpus", "count"});
 }
 
+// Whether the point could separate thousands: "1.752", but not "0.752" or "1.75".
+bool may_group_thousands(std::string_view text) {
+  constexpr std::string_view kDigits = "0123456789";
+  const std::size_t begin = text.find_first_of(kDigits);
+  if (begin == text.npos || text[begin] == '0') return false;
+  text = text.substr(begin, text.find_last_of(kDigits) + 1 - begin);
+  const std::size_t point = text.find_first_not_of(kDigits);
+  return point <= 3 && text.size() == point + 4 && text[point] == '.';
+}
+
 class PriceTableReader {
  public:
   PriceTableReader(std::string_view text, const std::string& file, const PriceChoices& choices)
@@ -142,12 +152,46 @@ class PriceTableReader {
       likely.push_back(column_name(i));
       price_ = i;
     }
+    if (likely.size() == 1 && is_total_of_nodes()) {
+      return refuse(first()[price_],
+                    fmt::format("cannot tell whether {} is the price of one node or of several; "
+                                "if of one, choose it with --price-column",
+                                column_name(price_)));
+    }
     // Without any number, the rows have the better messages.
     if (likely.size() == 1 || numeric.empty()) return true;
     return refuse(first().front(),
                   fmt::format("cannot tell whether a node's price is in column {}; choose with "
                               "--price-column",
                               fmt::join(likely.empty() ? numeric : likely, " or ")));
+  }
+
+  bool is_total_of_nodes() const {
+    const auto counts_nodes = [](const TableCell& cell) {
+      return has_any_word(cell.text,
+                          {"nodes", "instances", "machines", "vms", "quantity", "qty"}) ||
+             (has_any_word(cell.text, {"count", "number"}) &&
+              !has_any_word(cell.text, {"cpu", "vcpu", "core", "gpu", "disk"}));
+    };
+    return !has_any_word(title(price_), {"node", "instance", "unit", "each"}) &&
+           (has_any_word(title(price_), {"total", "sum"}) ||
+            has_any_word(title(price_), {"cost", "costs"})) &&
+           std::any_of(heading_.begin(), heading_.end(), counts_nodes);
+  }
+
+  // Where commas mark decimals, a point marks thousands, unless another price shows otherwise.
+  bool has_unclear_point(const TableCell& cell) {
+    if (!may_group_thousands(cell.text) || table_.number_text({"1,000", 0, 0}) != "1.000") {
+      return false;
+    }
+    has_decimal_point_ =
+        has_decimal_point_ || std::any_of(rows_.begin(), rows_.end(), [&](const TableRow& row) {
+          if (price_ >= row.size()) return false;
+          const std::string& text = row[price_].text;
+          return text.find('.') != text.npos && text.find(',') == text.npos &&
+                 !may_group_thousands(text);
+        });
+    return !has_decimal_point_;
   }
 
   void choose_other_columns() {
@@ -159,6 +203,7 @@ class PriceTableReader {
       };
       if (i == price_) continue;
       if (has({"unit", "period", "per", "billing"}) && !has({"price", "cost"})) unit_ = i;
+      if (has({"currency"}) && !has({"price", "cost"})) currency_column_ = i;
       const int rank = (has({"api"}) ? 4 : 0) +
                        (has({"instance", "instancetype", "machine", "node", "vm", "sku"}) ? 2 : 0) +
                        (has({"type", "name", "size", "flavor", "shape"}) ? 1 : 0);
@@ -221,8 +266,16 @@ class PriceTableReader {
                                       quoted(cell.text)));
     }
     if (!price) return expected(cell, quoted(cell.text));
-    if (currency_.empty()) currency_ = price->currency;
-    if (!price->currency.empty() && price->currency != currency_) {
+    if (has_unclear_point(cell)) {
+      return refuse(cell, fmt::format("cannot tell whether the point in {} marks thousands or "
+                                      "decimals; remove it, or write a comma",
+                                      quoted(cell.text)));
+    }
+    const bool has_column = currency_column_ < row.size() && !row[currency_column_].text.empty();
+    const std::string currency =
+        has_column ? lower_case(row[currency_column_].text) : price->currency;
+    if (currency_.empty()) currency_ = currency;
+    if (!currency.empty() && currency != currency_) {
       return refuse(cell, quoted(cell.text) + " is in another currency than the prices above");
     }
     const double hours = hours_of(row, *price);
@@ -257,7 +310,9 @@ class PriceTableReader {
   std::size_t name_ = 0;
   std::size_t price_ = 1;
   std::size_t unit_ = std::string::npos;
+  std::size_t currency_column_ = std::string::npos;
   std::string currency_;
+  bool has_decimal_point_ = false;
   bool assumed_hour_ = false;
   std::map<std::string_view, const TableRow*> seen_;
   std::vector<Finding> findings_;

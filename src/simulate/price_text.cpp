@@ -77,12 +77,16 @@ std::optional<double> period_hours(std::string_view text) {
   double hours = 0;
   std::string before;
   for (const std::string& word : price_words(text)) {
-    const double own = hours_of_word(word);
-    const bool counted =
-        before.find_first_of(kPriceDigits) == 0 && !(before == "1" && own <= kHoursAMonth);
+    double own = hours_of_word(word);
+    if (before == "p" && word == "a") own = 12 * kHoursAMonth;  // "p.a."
+    if (before == "p" && word == "m") own = kHoursAMonth;
+    const bool follows_number = before.find_first_of(kPriceDigits) == 0;
+    const bool counted = follows_number && !(before == "1" && own <= kHoursAMonth);
+    // A single letter is a unit in "USD/h", "24h" and "per h", but not in "team's".
+    const bool is_unit = word.size() > 1 || text.find('/') != text.npos || follows_number ||
+                         before == "p" || before == "per";
     before = word;
-    // A single letter is a unit only in "USD/h", not in "team's".
-    if (own == 0 || (word.size() == 1 && text.find('/') == text.npos)) continue;
+    if (own == 0 || !is_unit) continue;
     if (counted || (hours != 0 && hours != own)) return std::nullopt;
     hours = own;
   }

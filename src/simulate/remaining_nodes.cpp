@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "explain/protection.hpp"
+#include "schedule/plugins/plugins.hpp"
 
 namespace tightfit {
 namespace {
@@ -34,7 +35,9 @@ RemainingNodes::RemainingNodes(const Scene& scene, const DrainReplay& replay,
                                const DrainRules& rules)
     : pods_(&replay.pods()), max_utilization_(rules.max_utilization) {
   for (NodeId id = 0; id < scene.node_count(); ++id) {
-    NodeShare node{zone_label(scene.node(id)), takes_pods(scene.node(id)), {}};
+    NodeShare node{zone_label(scene.node(id)), takes_pods(scene.node(id)), false, {}};
+    node.untainted =
+        node.schedulable && schedule::untolerated_taint(scene.node(id).taints, {}) == nullptr;
     if (node.schedulable) node.lost.add_node(replay.cluster(), id);
     count(node, 1);
     for (const PodOnNode& each : replay.pods()[id]) {
@@ -50,7 +53,9 @@ void RemainingNodes::count(const NodeShare& node, int sign) {
   for (NodeCount* nodes : {&total_, &zones_[node.zone]}) {
     nodes->all += sign;
     if (node.schedulable) nodes->schedulable += sign;
+    if (node.untainted) nodes->untainted += sign;
   }
+  if (node.untainted) untainted_.add(node.lost, sign);
   utilization_.add(node.lost, sign);
 }
 
@@ -86,6 +91,7 @@ std::vector<Hold> RemainingNodes::objections(NodeId node) const {
 
   const NodeShare& share = nodes_[node];
   const auto is_last = [&](const NodeCount& nodes) {
+    if (share.untainted) return nodes.untainted == 1;
     return (share.schedulable ? nodes.schedulable : nodes.all) == 1;
   };
   if (!share.zone.empty() && is_last(zones_.at(share.zone))) {
@@ -99,6 +105,14 @@ std::vector<Hold> RemainingNodes::objections(NodeId node) const {
   std::string excess = after.above(max_utilization_);
   if (!excess.empty() && (share.schedulable || after.requested != utilization_.requested)) {
     holds.push_back({nullptr, HoldReason::kMaxUtilization, std::move(excess)});
+  } else if (share.untainted && max_utilization_ < 100) {
+    // As if no pod tolerated a taint. Whether the pods fit at all is for the replays to say.
+    after = untainted_;
+    after.add(share.lost, -1);
+    excess = after.above(max_utilization_);
+    if (!excess.empty()) {
+      holds.push_back({nullptr, HoldReason::kMaxUtilization, excess + " without tainted nodes"});
+    }
   }
   return holds;
 }

@@ -28,11 +28,13 @@ class RemainingNodes {
   struct NodeCount {
     std::int64_t all = 0;
     std::int64_t schedulable = 0;
+    std::int64_t untainted = 0;
   };
   struct NodeShare {
     std::string_view zone;
     bool schedulable = false;
-    Utilization lost;  // what the sums lose with the node
+    bool untainted = false;  // it takes any pod
+    Utilization lost;        // what the sums lose with the node
   };
   struct BudgetUse {
     std::int64_t deleted = 0;
@@ -50,6 +52,7 @@ class RemainingNodes {
   NodeCount total_;
   std::map<std::string_view, NodeCount> zones_;
   Utilization utilization_;
+  Utilization untainted_;  // an idle pool behind a taint can hide that the others are full
   BudgetUses budgets_;
 };
 

@@ -202,6 +202,14 @@ class Advice(unittest.TestCase):
         self.assertEqual(listed(items, "--max-utilization", "89"), [])
         self.assertEqual(run(items, "drain", "--max-utilization", "0.9").returncode, 2)
 
+    def test_a_tainted_pool_hides_neither_full_nodes_nor_the_last_of_a_zone(self):
+        gpu = kept("gpu", 60, labels={ZONE: "1"}, taints=[{"key": "gpu", "effect": "NoSchedule"}])
+        full = [node("a"), pod("x", "a", 3.9), *kept("b", 4), *gpu]
+        self.assertEqual(reasons(plan(full)["a"]), ["MaxUtilization"])
+        self.assertEqual(listed(full, "--max-utilization", "99"), ["a"])
+        zonal = [node("a", labels={ZONE: "1"}), pod("x", "a"), *kept("b", 4), *gpu]
+        self.assertEqual(reasons(plan(zonal)["a"]), ["LastOfZone"])
+
     def test_names_cannot_become_other_arguments(self):
         items = [node("a"), {**node("x"), "metadata": {"name": "b'x"}}, *kept("c", 4)]
         self.assertEqual(listed(items), ["a"])

@@ -26,6 +26,10 @@ CLEAR = [
     "Instance name\tOn-Demand hourly rate\tvCPU\tMemory\n{m}\t$0.428\t8\t32 GiB\n{i}\t$0.379\t4\t32 GiB",
     "Name,API Name,vCPUs,On Demand\nM6I,{m},8 vCPUs,$0.428 hourly\nI4I,{i},4 vCPUs,$0.379 hourly",
     "region,instance type,price\nwest,{m},0.428 USD\nwest,{i},USD 0.379\nwest,huge,unavailable",
+    "type,price p.m.\n{m},312.44\n{i},276.67",
+    "type,cost p.a.\n{m},3749.28\n{i},3320.04",
+    "type;price;currency\n{m};0.428;EUR\n{i};0.379;EUR\nhuge;1.752;EUR",
+    "type,nodes,cost per node and hour\n{m},9,0.428\n{i},3,0.379",
     "Our prices,\n\ntype,cost\n{m},0.428\n{i},0.379\n{m},0.428",
 ]
 # The table, what its message names, and the flag after which it is clear.
@@ -34,11 +38,16 @@ AMBIGUOUS = [
     ("{m},8,0.428\n{i},4,0.379", "2 or 3", "--price-column=3"),
     ("type,zone,price\n{m},a,0.428\n{i},a,0.379\n{m},b,0.6", '"0.6" here and "0.428"', "--price-filter=zone=a"),
     ("type,1 yr reserved\n{m},0.428\n{i},0.379", "1 yr reserved", "--price-period=hour"),
+    ("type,cost per 24h\n{m},10.272\n{i},9.096", "cost per 24h", "--price-period=day"),
+    ("type,nodes,total cost\n{m},1,0.428\n{i},1,0.379", "one node or of several", "--price-column=3"),
     ("Monthly bill,\ntype,cost\n{m},312.44\n{i},276.67", "Monthly bill", "--price-period=month"),
 ]
 WRONG = [
     ('{m},"$1,752"\n{i},900', "thousands or decimals"),
     ("# USD per month\n{m},312.44", "--price-period"),
+    ("type;price per year\n{m};876\n{i};1.752", "thousands or decimals"),
+    ("type,cost (30d)\n{m},72", "--price-period"),
+    ("type,price,currency\n{m},0.1,USD\n{i},30,JPY", "currency"),
     ("type,vCPU\n{m},8", "vCPU"),
     ("type,price\n{m},$1\n{i},1 EUR", "currency"),
     ("type,hourly price\n{m},300/month", "different periods"),
