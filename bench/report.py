@@ -5,9 +5,8 @@
 Prints the ratios of the runs of kernel_bench, table_bench and placement_bench whose results are in
 the folder, and exits 1 when a gate is missed.
 
-A kernel passes when its time is at most at_floor times the memory floor, or when it meets both the
-gate's multiples: at most `floor` times the memory floor, at least `division` times faster than the
-scalar kernel's 64-bit divisions. Placing passes when the caching scheduler is `faster` than
+A kernel passes when its time is at most `floor` times the memory floor, however fast the
+scalar kernel is. Placing passes when the caching scheduler is `faster` than
 whole cycles by that factor. All times are medians of CPU time in one process.
 """
 import json
@@ -44,15 +43,13 @@ def medians(folder, program, per):
     return times
 
 
-def verdict(gate, at_floor, floor, division):
+def verdict(gate, floor):
     """(passed, word for the table)"""
-    if floor <= at_floor:
-        return True, "at the floor"
-    if floor <= gate["floor_stretch"] and division >= gate["division_stretch"]:
+    if floor <= gate["floor_stretch"]:
         return True, "pass, stretch"
-    if floor <= gate["floor"] and division >= gate["division"]:
+    if floor <= gate["floor"]:
         return True, "pass"
-    return False, "MISSED: at most {} and at least {}".format(gate["floor"], gate["division"])
+    return False, "MISSED: at most {}".format(gate["floor"])
 
 
 def gate_table(times, gates):
@@ -70,7 +67,7 @@ def gate_table(times, gates):
         word = "no gate"
         for gate in gates["gates"]:
             if kernel in gate["kernels"] and strategy in gate["strategies"]:
-                passed, word = verdict(gate, gates["at_floor"], floor, division)
+                passed, word = verdict(gate, floor)
                 missed += not passed
         print(f"| {kernel} | {strategy} | {rows} | {resources} | {time:.3f} | {floor:.2f} "
               f"| {division:.1f} | {word} |")

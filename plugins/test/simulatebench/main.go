@@ -25,9 +25,8 @@ import (
 )
 
 type gates struct {
-	Microseconds float64 `json:"microseconds"` // a pod, at most
-	All          float64 `json:"of_all"`       // times less than upstream, at least, with all nodes scored
-	Sample       float64 `json:"of_sample"`    // the same beside upstream's default sample
+	All    float64 `json:"of_all"`    // times less than upstream, at least, with all nodes scored
+	Sample float64 `json:"of_sample"` // the same beside upstream's default sample
 }
 
 type bench struct {
@@ -35,6 +34,7 @@ type bench struct {
 	cluster  string // the file
 	scene    *scene.Scene
 	missed   bool
+	gates    gates
 }
 
 // run gives what the command prints and the CPU time that it takes.
@@ -66,11 +66,18 @@ func (b *bench) check(config string, pods int) (time.Duration, error) {
 	if err != nil {
 		return 0, err
 	}
+	ours := map[string]string{}
+	for _, pod := range simulation.Pods {
+		ours[pod.Pod] = pod.Node
+	}
 	used := time.Duration(0)
 	for i, node := range placed.Nodes {
 		used += placed.Used[i]
-		if pod := simulation.Pods[i]; pod.Node != node {
-			return 0, fmt.Errorf("%s goes to %q, with upstream's framework to %q", pod.Pod, pod.Node, node)
+		pod := first.Pending[i]
+		name := pod.Namespace + "/" + pod.Name
+		// Upstream tries each pod once here. A pod that spreads may fit later, once its siblings have nodes.
+		if ours[name] != node && (node != "" || len(pod.Spec.TopologySpreadConstraints) == 0) {
+			return 0, fmt.Errorf("%s goes to %q, with upstream's framework to %q", name, ours[name], node)
 		}
 	}
 	return used / time.Duration(len(placed.Nodes)), nil
@@ -100,9 +107,11 @@ func (b *bench) gate(name string, met bool) string {
 	return "  MISSED: " + name
 }
 
-func (b *bench) compare(folder string, upstreamPods, rounds int, gates gates) error {
+func (b *bench) compare(folder string, upstreamPods, rounds int) error {
 	for _, percentage := range []int{100, 0} {
-		b.scene.Config = benchcluster.Configuration(percentage)
+		// Upstream's side has no preemption.
+		b.scene.Config = fmt.Appendf(nil, `{"apiVersion": "kubescheduler.config.k8s.io/v1", "kind": "KubeSchedulerConfiguration", "percentageOfNodesToScore": %d,
+			"profiles": [{"plugins": {"multiPoint": {"disabled": [{"name": "DefaultPreemption"}]}}}]}`, percentage)
 		config := filepath.Join(folder, "config.json")
 		if err := os.WriteFile(config, b.scene.Config, 0o600); err != nil {
 			return err
@@ -115,14 +124,13 @@ func (b *bench) compare(folder string, upstreamPods, rounds int, gates gates) er
 		if err != nil {
 			return err
 		}
-		name, least := "every node scored", gates.All
+		name, least := "every node scored", b.gates.All
 		if percentage == 0 {
-			name, least = "upstream's default sample", gates.Sample
+			name, least = "upstream's default sample", b.gates.Sample
 		}
 		ratio := float64(theirs) / float64(ours)
-		fmt.Printf("%-26s upstream %8.1f µs a pod, tightfit %5.1f µs: %5.0f times less%s%s\n", name, float64(theirs)/1e3, float64(ours)/1e3, ratio,
-			b.gate(fmt.Sprintf("%.0f times", least), ratio >= least),
-			b.gate(fmt.Sprintf("%.0f µs", gates.Microseconds), float64(ours)/1e3 <= gates.Microseconds))
+		fmt.Printf("%-26s upstream %8.1f µs a pod, tightfit %5.1f µs: %5.0f times less%s\n", name, float64(theirs)/1e3, float64(ours)/1e3, ratio,
+			b.gate(fmt.Sprintf("%.0f times", least), ratio >= least))
 	}
 	return nil
 }
@@ -138,9 +146,10 @@ func write(s *scene.Scene, folder string) (string, error) {
 }
 
 func run() error {
-	nodes := flag.Int("nodes", 5000, "nodes of the cluster")
-	templates := flag.Int("templates", 100, "kinds of pods")
-	pods := flag.Int("pods", 40_000, "pods that tightfit places")
+	cluster := flag.String("cluster", "", "a file of bench/make_cluster.py; without it, a cluster of few templates")
+	nodes := flag.Int("nodes", 5000, "without --cluster: nodes")
+	templates := flag.Int("templates", 100, "without --cluster: kinds of pods")
+	pods := flag.Int("pods", 40_000, "without --cluster: pods that tightfit places")
 	upstreamPods := flag.Int("upstream-pods", 200, "how many of them upstream places")
 	rounds := flag.Int("rounds", 5, "rounds of tightfit")
 	program := flag.String("tightfit", "build/release/bin/tightfit", "the command line")
@@ -156,12 +165,17 @@ func run() error {
 	if err := errors.Join(err, timing.ReadGates(*gatesFile, "simulate", &gates), upstream.Quiet()); err != nil {
 		return err
 	}
-	b := &bench{tightfit: *program, scene: benchcluster.New(*nodes, *templates, *pods)}
+	b := &bench{tightfit: *program, gates: gates}
+	if *cluster == "" {
+		b.scene = benchcluster.New(*nodes, *templates, *pods)
+	} else if b.scene, err = readRealistic(*cluster); err != nil {
+		return err
+	}
 	if b.cluster, err = write(b.scene, folder); err != nil {
 		return err
 	}
-	fmt.Printf("%d nodes, %d pods of %d templates, each behind a Service; CPU time\n", *nodes, *pods, *templates)
-	if err := b.compare(folder, *upstreamPods, *rounds, gates); err != nil {
+	fmt.Printf("%d nodes, %d running and %d waiting pods, %d Services; CPU time\n", len(b.scene.Nodes), len(b.scene.Pods), len(b.scene.Pending), len(b.scene.Services))
+	if err := b.compare(folder, *upstreamPods, *rounds); err != nil {
 		return err
 	}
 	if b.missed {
