@@ -145,7 +145,9 @@ func TestSwitches(t *testing.T) {
 func TestBadValues(t *testing.T) {
 	for _, values := range []string{"replica: 2", "replicas: two", "config: {profiles: []}", "args: [verbose]",
 		"serviceMonitor: {interval: often}", "image: {repository: ''}", "lease: kube-scheduler",
-		"{lease: mine, config: {profiles: [{}]}}", "config: {leaderElection: {leaderElect: false}}"} {
+		"{lease: mine, config: {profiles: [{}]}}", "config: {leaderElection: {leaderElect: false}}",
+		"{config: {profiles: [{}], leaderElection: {resourceNamespace: ops}}}", "args: [--leader-elect=false]",
+		"args: [--leader-elect-resource-name=mine]"} {
 		if _, err := render(values); err == nil {
 			t.Errorf("%s is not refused", values)
 		}

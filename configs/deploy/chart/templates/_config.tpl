@@ -15,11 +15,18 @@ Schedulers for the same pods must share a Lease, and those for different pods mu
 {{- if and (not $replacement) (eq $name "kube-scheduler") (eq $namespace "kube-system") -}}
 {{- fail "lease: kube-system/kube-scheduler belongs to the cluster's scheduler, but no profile is named default-scheduler; choose another lease" -}}
 {{- end -}}
-{{- if and $replacement (ne $name "kube-scheduler") (not $given.resourceName) -}}
+{{- if and $replacement (or (ne $name "kube-scheduler") (ne $namespace "kube-system")) (not $given.resourceName) -}}
 {{- fail "lease: with a Lease of its own, a default-scheduler profile is active beside the cluster's scheduler; remove it, or name that scheduler's Lease in config.leaderElection.resourceName and resourceNamespace" -}}
 {{- end -}}
 {{- if eq (toString $given.leaderElect) "false" -}}
 {{- fail "config.leaderElection.leaderElect: must be true, or two pods are active during a rollout" -}}
+{{- end -}}
+{{- range .Values.args -}}
+{{- if regexMatch "^--leader-elect(=|-resource-name|$)" (toString .) -}}
+{{- if not (regexMatch "^--leader-elect(=true)?$" (toString .)) -}}
+{{- fail (printf "args: %s could leave two schedulers active; name a Lease in config.leaderElection" .) -}}
+{{- end -}}
+{{- end -}}
 {{- end -}}
 {{- $config := deepCopy .Values.config -}}
 {{- if not (or $replacement (hasKey $config "percentageOfNodesToScore")) -}}
