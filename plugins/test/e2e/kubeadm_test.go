@@ -115,6 +115,25 @@ func TestRollOutGuideOnKubeadm(t *testing.T) {
 	}
 }
 
+func TestSecondChangeOnKubeadm(t *testing.T) {
+	const guide = "docs/tasks/roll-out.md"
+	host := kubeadmHost(t)
+	manifest, config := host+"/manifests/kube-scheduler.yaml", host+"/scheduler/config.yaml"
+	followPage(t, guide, "clientConnection", etcKubernetes, host)
+	firstManifest, firstConfig := textOf(t, manifest), textOf(t, config)
+	followPage(t, guide, "clientConnection", etcKubernetes, host, "configs/scheduler/pack.yaml", "configs/examples/compare/today.yaml")
+	if second := textOf(t, manifest); second == firstManifest || strings.Count(second, "name: scheduler-config") != 2 {
+		t.Errorf("the kubelet restarts only a changed pod, and only with one volume and one mount:\n%s", second)
+	}
+	if used := nodesUsed(t, startStaticPod(t, inTree, host), ""); used != 4 {
+		t.Errorf("%d nodes are used with the second configuration, want 4", used)
+	}
+	followPage(t, guide, "# roll back", etcKubernetes, host)
+	if textOf(t, manifest) != firstManifest || textOf(t, config) != firstConfig {
+		t.Error("the rollback does not restore the first change")
+	}
+}
+
 func TestIgnoredKubeconfigIsExplained(t *testing.T) {
 	t.Setenv("KUBERNETES_SERVICE_HOST", "")
 	t.Setenv("KUBERNETES_MASTER", "")
