@@ -71,13 +71,7 @@ Measurer::Measurer(const Scene& scene, const Prices& prices)
   for (const char* name : {"largestPod.cpu", "largestPod.memory"}) {
     measures_.push_back({name, MeasureUnit::kAmount});
   }
-  for (const PodKind& kind : scene.mix().kinds()) {
-    std::vector<std::size_t>& wanted = wanted_.emplace_back();
-    for (const schedule::Amount& request : kind.requests) {
-      const auto found = std::find(resources_.begin(), resources_.end(), request.resource);
-      wanted.push_back(static_cast<std::size_t>(found - resources_.begin()));
-    }
-  }
+  fitting_.emplace(scene.mix(), resources_);
 }
 
 std::optional<std::size_t> Measurer::find(std::string_view name) const {
@@ -225,29 +219,14 @@ CapacitySums Measurer::capacity_of(const NodeLoad& node) const {
   for (std::size_t i = 0; i < count; ++i) {
     free[i] = std::max<std::int64_t>(0, node.allocatable[i] - node.requested[i]);
   }
-  std::vector<std::int64_t> wanting(count);  // pods that may arrive and request some
-  std::vector<std::int64_t> fitting(count);  // and that fit
-  const std::vector<PodKind>& kinds = scene_.mix().kinds();
-  for (std::size_t kind = 0; kind < kinds.size(); ++kind) {
-    if (node.like != kNoNode && !scene_.mix().allows(kind, node.like)) continue;
-    const std::vector<schedule::Amount>& requests = kinds[kind].requests;
-    bool fits = node.free_pods > 0;
-    for (std::size_t i = 0; i < requests.size(); ++i) {
-      const std::size_t at = wanted_[kind][i];
-      if (at == count) continue;  // a resource that is not measured
-      wanting[at] += kinds[kind].pods;
-      fits = fits && requests[i].amount <= free[at];
-    }
-    for (std::size_t i = 0; fits && i < requests.size(); ++i) {
-      if (wanted_[kind][i] < count) fitting[wanted_[kind][i]] += kinds[kind].pods;
-    }
-  }
+  const std::vector<FittingPods::Count> counts = fitting_->count(node.like, free);
   CapacitySums sums{1, node.used ? 1 : 0, node.used ? node.price : 0, {}, 0};
   for (std::size_t i = 0; i < count; ++i) {
-    sums.resources.push_back(
-        {node.allocatable[i], node.used ? node.allocatable[i] : 0,
-         node.used ? node.requested[i] : 0,
-         wanting[i] > 0 ? Int128{free[i]} * (wanting[i] - fitting[i]) / wanting[i] : 0});
+    const std::int64_t wanting = counts[i].pods;
+    const std::int64_t fitting = node.free_pods > 0 ? counts[i].fitting : 0;
+    sums.resources.push_back({node.allocatable[i], node.used ? node.allocatable[i] : 0,
+                              node.used ? node.requested[i] : 0,
+                              wanting > 0 ? Int128{free[i]} * (wanting - fitting) / wanting : 0});
   }
   if (node.free_pods > 0 && (node.like == kNoNode || scene_.mix().is_open(node.like))) {
     sums.largest_cpu = free[0];

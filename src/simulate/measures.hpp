@@ -13,6 +13,7 @@
 
 #include "base/status.hpp"
 #include "kube/snapshot.hpp"
+#include "simulate/fitting_pods.hpp"
 #include "simulate/prices.hpp"
 #include "simulate/scene.hpp"
 
@@ -139,8 +140,8 @@ class Measurer {
   const Scene& scene_;
   std::vector<Measure> measures_;
   std::vector<schedule::ResourceId> resources_;
-  std::vector<std::vector<std::size_t>> wanted_;  // of each kind's requests: place in resources()
-  std::vector<Money> prices_;                     // a month, by node
+  std::optional<FittingPods> fitting_;  // set once the resources are known
+  std::vector<Money> prices_;           // a month, by node
   bool has_prices_ = false;
   std::int64_t total_cpu_ = 0;  // of the mix of pods
   std::int64_t total_memory_ = 0;
