@@ -72,6 +72,7 @@ class DrainCommand final : public Command {
     SceneInputs inputs;
     inputs.preemption = false;
     inputs.input = input_;
+    inputs.input.inputs.managed_fields = true;
     ASSIGN_OR_RETURN(read, inputs.read(invocation, config_.file == "-", false));
     const Scene& scene = *read;
     ASSIGN_OR_RETURN(configuration,

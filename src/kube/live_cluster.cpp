@@ -108,9 +108,11 @@ bool read_live_cluster(const SnapshotInputs& inputs, ObjectReader& reader, Snaps
                        Progress* progress) {
   KubectlErrors errors;
   reader.set_live(true);
-  const std::string failure =
-      run_kubectl(inputs, {"get", std::string(kClusterKinds), "--all-namespaces", "--output=json"},
-                  errors, progress, [&](ByteSource& source) { reader.read(source, "kubectl"); });
+  std::vector<std::string> words = {"get", std::string(kClusterKinds), "--all-namespaces",
+                                    "--output=json"};
+  if (inputs.managed_fields) words.emplace_back("--show-managed-fields");
+  const std::string failure = run_kubectl(
+      inputs, words, errors, progress, [&](ByteSource& source) { reader.read(source, "kubectl"); });
   reader.set_live(false);
   if (!failure.empty() && !errors.only_forbidden()) {
     add_kubectl_failure(failure, !snapshot.nodes.empty(), snapshot);
@@ -128,7 +130,9 @@ bool read_live_cluster(const SnapshotInputs& inputs, ObjectReader& reader, Snaps
   if (failure.empty()) return true;
   std::vector<std::string_view> lost(errors.forbidden().size());
   std::transform(errors.forbidden().begin(), errors.forbidden().end(), lost.begin(), optional_kind);
-  if (std::count(lost.begin(), lost.end(), "") == 0) {
+  // A quota decides whether the pods of a manifest are created at all.
+  const bool needs_quotas = !inputs.manifests.empty() && is_forbidden(errors, "resourcequotas");
+  if (!needs_quotas && std::count(lost.begin(), lost.end(), "") == 0) {
     snapshot.warnings.push_back(
         {FilePosition{"kubectl", 0, 0},
          fmt::format("{}: {} are not considered", failure, fmt::join(lost, ", "))});

@@ -203,6 +203,8 @@ struct SnapshotInputs {
   std::string request_timeout;   // "30s": how long kubectl may wait for an answer
   ObjectParts* parts = nullptr;  // if set, receives the parts of the objects that are read
   bool own_release = false;  // apply the rules of the release that the cluster runs, if it is known
+  // Ask a live cluster for managedFields too, which show pods that a custom controller pins.
+  bool managed_fields = false;
 };
 
 class ObjectReader;

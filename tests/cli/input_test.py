@@ -183,6 +183,22 @@ esac
         self.assertRegex(self.unwrapped("drain"), NOT_SURE + "listing poddisruptionbudgets is forbidden")
         self.assertEqual(self.tightfit("drain -o name").stdout, "")
 
+    def test_forbidden_quotas(self):
+        self.kubectl(NODES + PODS, ["resourcequotas"])
+        self.assertIn("ResourceQuotas are not considered", self.tightfit("explain web-1").stderr)
+        self.write("new.json", listed([pod("new")]))
+        self.assertRegex(self.unwrapped("simulate --pods new.json"), NOT_SURE + "listing resourcequotas is forbidden")
+        self.tightfit("simulate --pods new.json --fail-on podsWaiting>0", status=3)
+
+    def test_drain_asks_for_managed_fields(self):
+        self.write("bin/kubectl", f"""#!/bin/sh
+case "$*" in
+*--show-managed-fields*) printf %s {shlex.quote(listed(NODES + PODS))};;
+*) exit 1;;
+esac
+""").chmod(0o755)
+        self.assertIn("of 2 nodes could be drained", self.unwrapped("drain"))
+
     def test_release_of_the_server(self):
         self.kubectl([node("ash", "v1.34.1"), node("oak", "v1.34.1")] + PODS)
         self.assertEqual(self.semantics(), "k8s-1.35")

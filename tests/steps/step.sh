@@ -44,7 +44,7 @@ run() {
     style) tests/lint.sh --style ;;
     vet) tests/lint.sh --vet ;;
     lint) tests/lint/new_files.py ;;
-    build) build release tightfit tightfit_hpa tightfit_cli quantity_reader decisions ;;
+    build) build release tightfit tightfit_hpa tightfit_cli quantity_reader decisions device_answers ;;
     cpp)
       build dev
       cpp_tests dev -E "^cli\.($long_cli_tests)\$"
