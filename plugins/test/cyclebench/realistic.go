@@ -21,7 +21,7 @@ import (
 )
 
 // nativeProfile has the plugins that tightfit-scheduler --tightfit-cycle=native uses.
-const nativeProfile = `{"schedulerName": %q, "plugins": {
+const nativeProfile = `{"schedulerName": %q, "percentageOfNodesToScore": %d, "plugins": {
 	"multiPoint": {"disabled": [{"name": "PodTopologySpread"}, {"name": "InterPodAffinity"}], "enabled": [{"name": "TightFit"},
 		{"name": "TightFitPodTopologySpread", "weight": 2}, {"name": "TightFitInterPodAffinity", "weight": 2}]},
 	"score": {"disabled": [{"name": "NodeResourcesFit"}]}, "preFilter": {"enabled": [{"name": "TightFitCycle"}]}}}`
@@ -104,10 +104,11 @@ func (o options) realistic(path string) error {
 		return err
 	}
 	kinds := queue(s, o.queue)
-	// The engine remembers kinds of pods, so each round gets a new one.
-	profiles := []string{`{"schedulerName": "default-scheduler"}`, fmt.Sprintf(nativeProfile, "checked")}
+	// The engine remembers kinds of pods, so each round gets a new one. In the check, pods that it leaves to
+	// kube-scheduler must see all nodes, too.
+	profiles := []string{`{"schedulerName": "default-scheduler"}`, fmt.Sprintf(nativeProfile, "checked", 100)}
 	for round := range o.rounds {
-		profiles = append(profiles, fmt.Sprintf(nativeProfile, fmt.Sprint("native-", round)))
+		profiles = append(profiles, fmt.Sprintf(nativeProfile, fmt.Sprint("native-", round), 0))
 	}
 	s.Config = []byte(`{"apiVersion": "kubescheduler.config.k8s.io/v1", "kind": "KubeSchedulerConfiguration", "profiles": [` + strings.Join(profiles, ",") + "]}")
 	fmt.Printf("%d nodes, %d running pods, %d pods to place\n", len(s.Nodes), len(s.Pods), len(s.Pending))
