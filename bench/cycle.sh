@@ -4,9 +4,9 @@
 #        bench/cycle.sh --uniform [-nodes N] [-pods N,...] [-more N] [-rounds N]
 # Compares the CPU time of a scheduling cycle by the engine (--tightfit-cycle=native) with one of
 # upstream with its sample of the nodes, on the cluster of make_cluster.py (5,000 nodes, 150,000
-# pods). First it checks each decision with upstream's plugins on all nodes. Takes some minutes.
+# pods). First it checks each decision with upstream's plugins on all nodes.
 # --uniform takes clusters with ten kinds of pods, plain and behind Services, compares also with
-# upstream on all nodes, and then the memory. Takes about ten minutes.
+# upstream on all nodes, and then the memory. Each form takes about ten minutes.
 set -euo pipefail
 
 cd "$(dirname "${BASH_SOURCE[0]}")/.."

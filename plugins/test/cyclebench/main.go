@@ -122,7 +122,7 @@ func run() error {
 	flag.IntVar(&o.more, "more", 100, "pods to place")
 	flag.IntVar(&o.rounds, "rounds", 3, "rounds of all schedulers")
 	file := flag.String("cluster", "", "a file of bench/make_cluster.py, instead of uniform clusters")
-	flag.IntVar(&o.queue, "queue", 1000, "with -cluster: pods to place")
+	flag.IntVar(&o.queue, "queue", 300, "with -cluster: pods to place")
 	list := flag.String("pods", "10000,50000,150000", "pods that already run")
 	flag.BoolVar(&o.services, "services", true, "with -one: there are Services")
 	one := flag.String("one", "", "print the memory in bytes with this scheduler alone")
