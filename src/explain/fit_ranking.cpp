@@ -24,6 +24,7 @@ std::string search_limit(const FitTrials& trials, const schedule::Profile& profi
     return "the strategies, patterns and rules of TightFitArgs";
   }
   if (trials.cluster().devices().objects() != nullptr) return "clusters with DRA devices";
+  if (!profile.scarce_node_labels.empty()) return "scarceNodeLabels";
   const Pod& pod = trials.pod();
   if (std::max({specs.size(), trials.unchanged().filtered.size(),
                 pod.containers.size() + pod.init_containers.size()}) > kMostSearched) {

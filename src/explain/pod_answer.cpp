@@ -11,6 +11,7 @@
 #include "explain/causes.hpp"
 #include "explain/kubelet.hpp"
 #include "schedule/cycle/scheduler.hpp"
+#include "schedule/plugins/node_pressure.hpp"
 #include "schedule/plugins/resource_columns.hpp"
 
 namespace tightfit {
@@ -159,10 +160,13 @@ std::vector<FitArithmetic> fit_arithmetic(schedule::Cluster& cluster,
   const Policy& policy = schedule::fit_policy(profile, counted);
   const schedule::ResourceColumns amounts(policy, counted.score_request, cluster.facts(),
                                           {cluster, profile, counted});
+  const schedule::NodePressure pressure(cluster, profile);
   for (const schedule::NodeId node : nodes) {
     const schedule::ResourceColumns::Row row = amounts.row(cluster, node);
     FitArithmetic& arithmetic = all.emplace_back();
     arithmetic.node = explain_node(policy, row.allocatable, row.allocated, row.pod_request);
+    arithmetic.pressure = pressure.of(node);
+    arithmetic.node.score = schedule::under_pressure(arithmetic.node.score, arithmetic.pressure);
     for (const auto& column : amounts.columns()) {
       arithmetic.requested.push_back(
           schedule::allocated_amount(cluster, node, column, /*non_zero=*/false, amounts.devices()));

@@ -44,6 +44,7 @@ struct FitArithmetic {
   NodeExplanation node;                   // refers to the profile
   std::vector<std::int64_t> requested;    // on the node, without defaults, by resource
   std::vector<std::int64_t> allocatable;  // also for resources that are left out
+  std::int64_t pressure = 0;  // of scarceNodeLabels, 0..100; node.score is already lowered by it
 
   // The part that comes from defaults for containers without a request; 0 if the resource is left
   // out.

@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <cstddef>
 #include <string>
@@ -55,13 +57,13 @@ std::string division_text(const NodeExplanation& node, Rounding rounding) {
   std::string text = counted == 1 ? terms + " / " + weights + " = "
                                   : "(" + terms + ") / (" + weights + ") = " + sums;
   const std::int64_t rest = mean.weighted_sum % mean.weight_sum;
-  if (rest == 0) return text + std::to_string(node.score);
+  if (rest == 0) return text + std::to_string(mean.value(rounding));
   const std::int64_t hundredths = rest * 100 / mean.weight_sum;
   text += std::to_string(mean.weighted_sum / mean.weight_sum) + "." + (hundredths < 10 ? "0" : "") +
           std::to_string(hundredths);
   if (rest * 100 % mean.weight_sum != 0) text += "...";
   return text + (rounding == Rounding::kTruncate ? ", truncated: " : ", rounded: ") +
-         std::to_string(node.score);
+         std::to_string(mean.value(rounding));
 }
 
 // A remark if something is unusual about a resource, or "". `requested` is what pods on the node
@@ -118,6 +120,13 @@ std::string fit_table(const FitArithmetic& arithmetic, Rounding rounding,
                {resource.counted() ? std::to_string(resource.term) : "-", faint}});
     const std::string unusual = remark(resource, requested);
     if (!unusual.empty()) remarks += wrapped("", unusual, style.width);
+  }
+  if (arithmetic.pressure > 0) {
+    const std::string lowered = fmt::format(
+        "Pods that require a scarce node label put a pressure of {0} on this node: "
+        "{1} x (200 - {0}) / 200 = {2}",
+        arithmetic.pressure, arithmetic.node.mean.value(rounding), arithmetic.node.score);
+    remarks.insert(0, wrapped("", lowered, style.width));
   }
   return table.text(style) + wrapped("", division_text(arithmetic.node, rounding), style.width) +
          remarks;
