@@ -14,6 +14,7 @@
 
 #include "explain/protection.hpp"
 #include "report/cluster_report.hpp"
+#include "report/crowding_text.hpp"
 #include "report/explain_words.hpp"
 
 namespace tightfit {
@@ -111,7 +112,8 @@ std::vector<std::string> comparison_verdicts(const Measurer& measurer,
   const std::vector<ComparedConfiguration>& all = comparison.configurations;
   std::vector<std::string> verdicts = {kNotAForecast};
   for (std::size_t i = 1; i < all.size(); ++i) {
-    verdicts.push_back(comparison_verdict(measurer, all.front(), all[i]));
+    verdicts.push_back(comparison_verdict(measurer, all.front(), all[i]) +
+                       crowding_text(measurer.scene(), all.front(), all[i]));
   }
   if (verdicts.size() > 1) {
     verdicts[0] += " " + verdicts[1];
