@@ -8,13 +8,12 @@
 #include "cli/cluster_input.hpp"
 #include "cli/command.hpp"
 #include "cli/log.hpp"
-#include "cli/named_config.hpp"
+#include "cli/suggest.hpp"
 #include "cli/text_file.hpp"
 #include "config/embedded_config.hpp"
 #include "kube/byte_source.hpp"
 #include "lint/lint.hpp"
 #include "lint/migrate.hpp"
-#include "report/amount_text.hpp"
 #include "report/lint_report.hpp"
 #include "report/policy_migration.hpp"
 
@@ -45,7 +44,7 @@ class ValidateCommand final : public Command {
             "# Also whether the cluster has the resources that it scores.\n"
             "kubectl get nodes,pods -A -o json | {tightfit} validate scheduler.yaml -f -\n"
             "\n"
-            "# The ready-made policy that fits the cluster.\n"
+            "# The policy that does best in a simulation of the cluster.\n"
             "{tightfit} validate --suggest -f cluster.json > scheduler.yaml\n"
             "\n"
             "# Fix what can be fixed safely.\n"
@@ -66,7 +65,7 @@ class ValidateCommand final : public Command {
     filled(app.add_option("--plugin", plugins_, "A plugin that is built into the scheduler")
                ->type_name("NAME")
                ->allow_extra_args(false));
-    app.add_flag("--suggest", suggest_, "Write the ready-made policy that fits the cluster");
+    app.add_flag("--suggest", suggest_, "Simulate policies on the cluster, and write the best one");
     app.add_flag("--fix", fix_, "Fix the files where that is safe");
     output_.define(app);
   }
@@ -94,6 +93,7 @@ class ValidateCommand final : public Command {
       ASSIGN_OR_RETURN(snapshot, cluster_.read(invocation));
       options.target.semantics = invocation.semantics;
       options.cluster = collect_facts(snapshot);
+      options.cluster->needed_nodes = find_needed_nodes(snapshot);
     }
     std::vector<LintedFile> files;
     for (const std::string& name : names) {
@@ -115,24 +115,18 @@ class ValidateCommand final : public Command {
       return Failure{ExitCode::kUsage, {"--suggest takes a cluster (-f) and no configuration"}};
     }
     RETURN_IF_FAILED(cluster_.check());
-    ASSIGN_OR_RETURN(snapshot, cluster_.read(invocation));
-    const PolicySuggestion suggestion = suggest_policy(snapshot.nodes);
-    std::string text(ready_policy(suggestion.policy));
-    replace_all(text, "nvidia.com/gpu", suggestion.device);
-    for (const auto& [resource, amount] : suggestion.largest_node) {
-      constexpr std::string_view kField = "largestNode: ";
-      const std::size_t at = text.find(kField, text.find("name: " + resource)) + kField.size();
-      text.replace(at, text.find('\n', at) - at, quantity_text(resource, amount));
+    Target target;
+    if (!target_.empty()) {
+      target = *parse_target(target_);
+      invocation.semantics = target.semantics;
+      invocation.semantics_chosen = true;
     }
-    invocation.out = "# " + suggestion.policy + ": " + suggestion.reason + "\n" + text;
+    cluster_.ask_about(Scope::kPlacement);
+    ASSIGN_OR_RETURN(snapshot, keep_until_exit(cluster_.read(invocation)));
+    if (snapshot.nodes.empty()) return no_nodes(cluster_.inputs);
+    ASSIGN_OR_RETURN(text, suggest_configuration(snapshot, target.kind, invocation));
+    invocation.out = std::move(text);
     return ExitCode::kFine;
-  }
-
-  static void replace_all(std::string& text, std::string_view what, std::string_view by) {
-    for (std::size_t at = text.find(what); at != std::string::npos;
-         at = text.find(what, at + by.size())) {
-      text.replace(at, what.size(), by);
-    }
   }
 
   // Reads the file, or the files of a folder that have a configuration.

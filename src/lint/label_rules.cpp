@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "base/text.hpp"
+#include "config/fit_args.hpp"
 #include "lint/rules.hpp"
 
 namespace tightfit {
@@ -22,9 +23,8 @@ std::string_view similar_label(const ClusterFacts& cluster, std::string_view key
   return similar;
 }
 
-void check_label(const RuleInput& input, const Value& owner, const FieldPath& path,
-                 std::string_view member, std::string_view effect) {
-  const Value* const key = field(&owner, member, input.findings());
+void check_key(const RuleInput& input, const Value* key, const FieldPath& path,
+               std::string_view effect) {
   const auto& cluster = input.options.cluster;
   if (!cluster || key == nullptr || key->text.empty() || cluster->label_keys.contains(key->text) ||
       input.problems.full(rules::kLabelNotOnNodes)) {
@@ -34,7 +34,12 @@ void check_label(const RuleInput& input, const Value& owner, const FieldPath& pa
                                     tightfit::quoted(key->text), effect);
   const std::string_view similar = similar_label(*cluster, key->text);
   if (!similar.empty()) message += fmt::format("; did you mean {}?", tightfit::quoted(similar));
-  input.problems.add(rules::kLabelNotOnNodes, *key, path.child(member), message);
+  input.problems.add(rules::kLabelNotOnNodes, *key, path, message);
+}
+
+void check_label(const RuleInput& input, const Value& owner, const FieldPath& path,
+                 std::string_view member, std::string_view effect) {
+  check_key(input, field(&owner, member, input.findings()), path.child(member), effect);
 }
 
 // Calls visit(item, its path) for the list `name` of `owner`, which may be null.
@@ -86,7 +91,15 @@ void check_labels_of_plugin(const RuleInput& input, const Value& entry,
 
 void lint_cluster_labels(const RuleInput& input) {
   const auto& cluster = input.options.cluster;
-  if (!cluster || cluster->nodes == 0 || input.config.profiles.empty()) return;
+  if (!cluster || cluster->nodes == 0) return;
+  for_each_fit_args(input, [&](const FitArgs& fit) {
+    if (!is_tightfit_args(fit.args)) return;
+    each_listed(input, &fit.args, fit.path, "scarceNodeLabels",
+                [&](const Value& key, const FieldPath& at) {
+                  check_key(input, &key, at, "it keeps no nodes free");
+                });
+  });
+  if (input.config.profiles.empty()) return;
   each_listed(input, input.root(), FieldPath(), "profiles",
               [&](const Value& profile, const FieldPath& path) {
                 each_listed(input, &profile, path, "pluginConfig",

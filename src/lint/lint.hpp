@@ -3,7 +3,6 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <deque>
 #include <map>
 #include <optional>
 #include <set>
@@ -30,6 +29,15 @@ struct ClusterFacts {
   // By schedulerName: what its pods request more than 0 of, and how many of them do.
   std::map<std::string, std::map<std::string, std::size_t>, std::less<>> pods_requesting;
   std::set<std::string, std::less<>> label_keys;  // of nodes
+  // By the name of a DeviceClass: the most devices that a node has of it.
+  std::map<std::string, std::int64_t, std::less<>> devices;
+
+  // Nodes that some pods require and need much of. collect_facts() leaves this list empty.
+  struct NeededNodes {
+    std::vector<std::string> keys;  // the labels that select them
+    std::string text;               // which pods, which nodes and how much, without a full stop
+  };
+  std::vector<NeededNodes> needed_nodes;
 };
 
 ClusterFacts collect_facts(const Snapshot& snapshot);
@@ -41,9 +49,12 @@ struct PolicySuggestion {
   // The values to fill in: the device, and BestFit's largestNode for these resources.
   std::string device;
   std::vector<std::pair<std::string, std::int64_t>> largest_node;
+  std::string device_class;  // whose devices count as `device`; "": none
+  bool only_claims = false;  // the class has no extended resource, so `device` is a made-up name
 };
 
-PolicySuggestion suggest_policy(const std::deque<SnapshotNode>& nodes);
+// Goes by the nodes and their devices alone. Thread-safe.
+PolicySuggestion suggest_policy(const Snapshot& snapshot);
 
 // The scheduler or service that will read the configuration.
 enum class TargetKind : std::uint8_t {
@@ -128,6 +139,7 @@ void lint_cluster_resources(const RuleInput& input);
 void lint_shapes(const RuleInput& input);
 void lint_tightfit_args(const RuleInput& input);
 void lint_packing(const RuleInput& input);
+void lint_crowding(const RuleInput& input);
 void lint_sampling(const RuleInput& input);
 void lint_later_documents(const RuleInput& input);
 void lint_eks(const RuleInput& input);

@@ -53,6 +53,7 @@ const std::vector<const Rule*>& all_rules() {
         &kShapePartialRange,
         &kShapeRedundantPoint,
         &kPackingOutvoted,
+        &kPackingCrowdsOut,
         &kSamplingDefeatsPacking,
         &kPackingSamples,
         &kNothingScarce,

@@ -108,6 +108,8 @@ inline constexpr Rule kShapeRedundantPoint{"shape-redundant-point", kNote,
 // Packing.
 inline constexpr Rule kPackingOutvoted{"packing-outvoted", kWarning,
                                        "Spreading plugins outvote a packing strategy"};
+inline constexpr Rule kPackingCrowdsOut{"packing-crowds-out", kWarning,
+                                        "Packing may fill the nodes that other pods require"};
 inline constexpr Rule kSamplingDefeatsPacking{"sampling-defeats-packing", kWarning,
                                               "Only part of the nodes is scored"};
 inline constexpr Rule kPackingSamples{"packing-samples", kNote,

@@ -280,6 +280,19 @@ std::optional<std::size_t> nodes_with(const ClusterFacts& cluster, std::string_v
   return most;
 }
 
+// Whether deviceClasses count devices that nodes have as this resource.
+bool has_class_devices(const RuleInput& input, const FitArgs& fit, std::string_view name) {
+  if (!is_tightfit_args(fit.args)) return false;
+  const auto& classes = list_field(&fit.args, "deviceClasses", input.findings());
+  return std::any_of(classes.begin(), classes.end(), [&](const Value* item) {
+    const auto text = [&](std::string_view key) {
+      return string_field(item, key, "", input.findings()).value_or("");
+    };
+    return matches_name(name, text("resource")) &&
+           input.options.cluster->devices.contains(text("name"));
+  });
+}
+
 void check_nodes(const RuleInput& input, const FitArgs& fit, const ResourceName& at) {
   const ClusterFacts& cluster = *input.options.cluster;
   if (input.problems.full(rules::kResourceNotOnNodes)) return;
@@ -289,7 +302,7 @@ void check_nodes(const RuleInput& input, const FitArgs& fit, const ResourceName&
   // Names that no node can have are reported already.
   if (!pattern && !can_be_scored(name->text)) return;
   const auto nodes = nodes_with(cluster, name->text, pattern);
-  if (nodes.value_or(0) > 0) return;
+  if (nodes.value_or(0) > 0 || has_class_devices(input, fit, name->text)) return;
   // Kubelets keep listing the devices of a plugin that has stopped, and those of a DeviceClass.
   std::string message = !nodes ? "no node of " + std::to_string(cluster.nodes) + " has " +
                                      quoted(name->text) + ", " + std::string(at.effect)

@@ -14,16 +14,25 @@ SnapshotNode node(std::int64_t cores, std::int64_t gpus, bool tainted = false) {
   return node;
 }
 
+PolicySuggestion suggest_for(const std::vector<SnapshotNode>& nodes) {
+  Snapshot snapshot;
+  for (const SnapshotNode& each : nodes) {
+    snapshot.nodes.push_back(each);
+    snapshot.nodes.back().name = std::to_string(snapshot.nodes.size());
+  }
+  return suggest_policy(snapshot);
+}
+
 TEST(SuggestPolicy, GoesByDevicesAndTaints) {
-  EXPECT_EQ(suggest_policy({node(8, 0), node(16, 0)}).policy, "pack-nodes");
-  const PolicySuggestion mixed = suggest_policy({node(8, 0), node(96, 8), node(96, 4, true)});
+  EXPECT_EQ(suggest_for({node(8, 0), node(16, 0)}).policy, "pack-nodes");
+  const PolicySuggestion mixed = suggest_for({node(8, 0), node(96, 8), node(96, 4, true)});
   EXPECT_EQ(mixed.policy, "pack-gpus-spread-cpu");
   EXPECT_EQ(mixed.reason, "2 of 3 nodes have amd.com/gpu, and no taint keeps other pods off them");
-  EXPECT_EQ(suggest_policy({node(8, 0), node(96, 8, true)}).policy, "pack-gpus");
-  const PolicySuggestion all = suggest_policy({node(128, 4), node(96, 8)});
+  EXPECT_EQ(suggest_for({node(8, 0), node(96, 8, true)}).policy, "pack-gpus");
+  const PolicySuggestion all = suggest_for({node(128, 4), node(96, 8)});
   EXPECT_EQ(all.policy, "pack-gpus");
   using Largest = std::vector<std::pair<std::string, std::int64_t>>;
-  EXPECT_EQ(all.largest_node, (Largest{{"cpu", 128'000}, {"amd.com/gpu", 8}}));
+  EXPECT_EQ(all.largest_node, (Largest{{"cpu", 128'000}, {"memory", 0}, {"amd.com/gpu", 8}}));
 }
 
 }  // namespace

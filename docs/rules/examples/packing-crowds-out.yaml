@@ -1,0 +1,4 @@
+apiVersion: tightfit.dev/v1alpha1
+kind: TightFitArgs
+scoringStrategy:
+  type: MostAllocated
