@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <set>
 
 #include "base/names.hpp"
 #include "base/text.hpp"
@@ -196,6 +197,29 @@ void add_caveats(const Forecaster& forecaster, const Prices& prices, Invocation&
   }
 }
 
+// Pods of other schedulers are not restarted, but updates and lost nodes do not spare them.
+void doubt_other_schedulers(const Forecaster& forecaster,
+                            const std::vector<Configuration>& configurations,
+                            Invocation& invocation) {
+  std::set<std::string> names;
+  const auto check = [&](const SnapshotPod& pod) {
+    const auto places = [&](const Configuration& each) {
+      return profile_of(each, pod).has_value();
+    };
+    if (!std::ranges::all_of(configurations, places)) names.insert(pod.scheduler_name);
+  };
+  for (const Change& update : forecaster.updates()) check(*update.manifest.pod);
+  if (forecaster.scenario().loss.kind != NodeLoss::Kind::kNone) {
+    for (const SnapshotPod& pod : forecaster.measurer().scene().snapshot().pods) {
+      if (pod.state == PodState::kBound && !belongs_to_node(pod)) check(pod);
+    }
+  }
+  if (names.empty()) return;
+  invocation.caveats.push_back(
+      fmt::format("no profile has the schedulerName {}, so such new pods count as Pending",
+                  fmt::join(names, " or ")));
+}
+
 // Of the pods that the scenario may place.
 std::vector<std::string> forecast_doubts(const Forecaster& forecaster,
                                          const std::vector<Configuration>& configurations) {
@@ -382,6 +406,7 @@ Outcome ForecastOptions::answer(const ForecastRequest& request, Invocation& invo
   const ScenarioKey key = scenario_key(forecaster);
   if (request.add_shards) RETURN_IF_FAILED(request.add_shards(key, options));
   add_caveats(forecaster, request.prices, invocation);
+  doubt_other_schedulers(forecaster, request.configurations, invocation);
   const Forecast forecast = [&] {
     ProgressLine line("forecasting", false);
     options.progress = line.counter();

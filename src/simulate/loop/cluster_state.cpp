@@ -229,11 +229,12 @@ PodIndex ClusterState::create_pod(WorkloadIndex workload, std::uint32_t revision
 void ClusterState::admit(PodIndex index) {
   const LivePod& pod = pods_[index];
   const SnapshotPod& source = *pod.source;
-  const WorkloadKind kind = workloads_[pod.workload].kind;
+  LiveWorkload& workload = workloads_[pod.workload];
   const bool is_pinned =
-      source.pinned && !source.node_name.empty() && kind != WorkloadKind::kDaemonSet;
+      source.pinned && !source.node_name.empty() && workload.kind != WorkloadKind::kDaemonSet;
   std::optional<CreationRefusal> refusal;
-  if (kind == WorkloadKind::kBarePod && !is_to_be_created(source)) {
+  if (workload.kind == WorkloadKind::kBarePod &&
+      (!is_to_be_created(source) || workload.admitted >= workload.replicas)) {
     refusal = {"", "", "no controller creates it again", "Run it in a Deployment or Job."};
   } else if ((refusal = creation_.create(source))) {
     refusal->message.insert(0, "not created: ");
@@ -251,6 +252,7 @@ void ClusterState::admit(PodIndex index) {
     if (pod.phase != Phase::kRefused) set_phase(index, Phase::kRefused);
     return;
   }
+  ++workload.admitted;
   set_phase(index, Phase::kPending);
   if (is_pinned) bind(index, cluster_.find_node(source.node_name).value_or(kNoNode), nullptr);
 }

@@ -117,6 +117,7 @@ struct LiveWorkload {
   std::int64_t running = 0;
   std::int64_t available = 0;
   std::int64_t refused = 0;
+  std::int64_t admitted = 0;  // new pods so far
   Footprint footprint;
   // Extremes since its last rollout began.
   Footprint peak;
