@@ -433,12 +433,14 @@ std::vector<ForecastSentence> forecast_summary(const ForecastView& view) {
   if (view.count() == 1) return Story(view, 0).tell();
   std::vector<ForecastSentence> sentences = {recommend(view)};
   for (std::size_t i = 0; i < view.count(); ++i) {
-    ForecastSentence whole{view.compared(i).name + ":"};
-    for (const ForecastSentence& each : Story(view, i).tell()) {
-      whole.text += " " + each.text;
-      whole.is_risk = whole.is_risk || each.is_risk;
+    const std::vector<ForecastSentence> story = Story(view, i).tell();
+    for (const bool is_risk : {false, true}) {
+      std::string text;
+      for (const ForecastSentence& each : story) {
+        if (each.is_risk == is_risk) text += " " + each.text;
+      }
+      if (!text.empty()) sentences.push_back({view.compared(i).name + ":" + text, is_risk});
     }
-    sentences.push_back(std::move(whole));
   }
   tell_exposure(view, sentences);
   return sentences;
