@@ -131,6 +131,10 @@ class Updates(unittest.TestCase):
         items[1]["spec"]["containers"].append({"name": "proxy", "resources": {"requests": {"cpu": "1"}}})
         self.assertRegex(said(items, "simulate", "--pods", "new", new=json.dumps(manifest("web", 1))), r"^Not sure: .*\(proxy\)")
 
+    def test_another_scheduler_is_a_doubt(self):
+        new = json.dumps(manifest("web", 1, schedulerName="volcano"))
+        self.assertRegex(said([*nodes("a1"), *pods("web", "a1")], "simulate", "--pods", "new", new=new), "^Not sure: no profile has the schedulerName volcano")
+
     def test_a_stateful_set_goes_down_its_ordinals_and_keeps_its_volumes(self):
         items = [*nodes("a1 b1 c1"), *database("a1 b1 c1"), *pods("other", "b1", cpu="2500m")]
         self.assertIn("PersistentVolume", self.check(items, manifest("db", 3, "StatefulSet", cpu="2"), verdict="Stalls", updated=1, leastAvailable=2)["cause"])
@@ -238,6 +242,15 @@ class LostNodes(unittest.TestCase):
     def test_a_bare_pod_does_not_come_back_and_a_daemon_is_not_missed(self):
         result = outcome([*nodes("a1 a2"), *pods("bare", "a1", ""), *pods("agent", "a1 a2", "DaemonSet")], "--remove-nodes", "node/a1")
         self.assertEqual([(each["pods"], each["reason"]) for each in result["waiting"]], [(1, "no controller creates it again")])
+
+    def test_a_new_volume_holds_its_pod_in_its_zone(self):
+        storage = [thing("storage.k8s.io/v1", "StorageClass", "disk", provisioner="disk.test", volumeBindingMode="WaitForFirstConsumer"),
+                   meta(thing("v1", "PersistentVolumeClaim", "data", spec={"storageClassName": "disk"}), uid="u")]
+        first = {"nodeAffinity": {"preferredDuringSchedulingIgnoredDuringExecution": [
+            {"weight": 100, "preference": {"matchExpressions": [{"key": "kubernetes.io/hostname", "operator": "In", "values": ["a1"]}]}}]}}
+        items = [*nodes("a1 a2 b1"), *pods("other", "a2"), *storage, pod("web-0", affinity=first, volumes=[{"name": "v", "persistentVolumeClaim": {"claimName": "data"}}])]
+        self.assertEqual([each["node"] for each in document(items, "simulate", "--remove-nodes", "a1")["pods"]], ["a2"])
+        self.assertEqual(span(outcome(items, "--remove-nodes", f"{ZONE}=a"), "podsWaiting"), (1, 1))
 
     def test_all_nodes_may_go(self):
         self.assertEqual(span(outcome([*nodes("a1"), *pods("web", "a1")], "--remove-nodes", "a1"), "podsLost"), (1, 1))
