@@ -95,7 +95,10 @@ class CelParser {
         text.remove_prefix(i + 1);
         return true;
       }
-      if (text[i] == '\\' && (++i == text.size() || !is_one_of(text[i], {'\\', '"', '\''}))) break;
+      if (text[i] == '\\') {
+        ++i;
+        if (i == text.size() || !is_one_of(text[i], {'\\', '"', '\''})) break;
+      }
       if (text[i] < ' ' || text[i] > '~') break;
       value += text[i];
     }

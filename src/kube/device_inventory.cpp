@@ -226,8 +226,9 @@ std::uint32_t DeviceInventory::narrow(std::optional<std::uint32_t> from,
   for (const std::string& text : selectors) work += std::ssize(text);
   work *= std::ssize(properties_);
   if (work > kMostSelectorWork - work_) {
-    if (!all_unsure_)
+    if (!all_unsure_) {
       all_unsure_ = add_matches(std::vector(properties_.size(), DeviceMatch::kNotSure));
+    }
     return *all_unsure_;
   }
   work_ += work;

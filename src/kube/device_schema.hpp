@@ -41,8 +41,9 @@ class DeviceSchema {
     slice.pool = required_name(pool, within, "name");
     slice.generation = integer(pool, within, "generation");
     slice.slice_count = integer(pool, within, "resourceSliceCount");
-    if (slice.slice_count < 1)
+    if (slice.slice_count < 1) {
       wrong(pool, within, "resourceSliceCount", "an integer of at least 1");
+    }
     slice.nodes = nodes(spec, path);
     slice.per_device = flag(spec, path, "perDeviceNodeSelection");
     made.counter_sets = counters(spec, path, "sharedCounters", "name");
