@@ -193,7 +193,7 @@ class Twins(unittest.TestCase):
         for seed in range(4):
             plugin, claims = self.twins(seed)
             claims[0] = gpu_class(extendedResourceName=RESOURCE)
-            measures = [run(items, "compare", "pack-gpus-spread-cpu", "pack-gpus", "--from-empty", "--orders", "2", "-o", "csv").stdout
+            measures = [run(items, "compare", "pack-gpus-spread-cpu", "pack-gpus", "--orders", "2", "-o", "csv").stdout
                         for items in (plugin, claims)]
             self.assertIn(f"stranded.{RESOURCE}", measures[0])
             self.assertEqual(*measures)

@@ -80,7 +80,8 @@ class ClusterAutoscaler137At33c3f97(Rules):
         self.check("NotReplicated", web(owner="", priority=-10))
 
     def test_a_minimum_for_the_cluster_is_a_doubt(self):
-        self.assertIn("--cores-total", self.check("", web(), autoscaler("1.37.0", "--cores-total=8:100"))["answer"])
+        answer = self.check("", web(), autoscaler("1.37.0", "--cores-total=8:100"))
+        self.assertIn("--cores-total", " ".join(answer["caveats"]))
 
     def test_controller(self):
         self.check("ControllerNotFound", web({SAFE: "true"}), workload("other", kind="ReplicaSet"))
