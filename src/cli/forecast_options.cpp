@@ -395,6 +395,7 @@ Outcome ForecastOptions::answer(const ForecastRequest& request, Invocation& invo
   }
   const Forecaster forecaster(request.measurer, cluster, groups, std::move(scenario));
   std::vector<std::string> names;
+  names.reserve(request.configurations.size());
   for (const Configuration& each : request.configurations) names.push_back(each.name);
   if (!request.compares) names.clear();
   ASSIGN_OR_RETURN(conditions, request.fail_on.parse(forecaster.measures(), names));

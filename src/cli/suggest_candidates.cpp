@@ -172,8 +172,9 @@ std::vector<std::vector<Candidate>> make_candidates(const PolicySuggestion& sugg
   std::vector<std::vector<Candidate>> all;
   for (const Candidate& plain : policies) {
     std::vector<Candidate>& list = all.emplace_back();
-    if (!terms.empty())
+    if (!terms.empty()) {
       list.push_back({plain.policy, "addedAffinity", candidates::weighing_two(plain.text) + terms});
+    }
     if (!labels.empty() && plain.text.find("kind: TightFitArgs") != std::string::npos) {
       list.push_back({plain.policy, "scarceNodeLabels", plain.text + labels});
     }

@@ -68,7 +68,7 @@ class UpdateSchema {
     CountOrPercent read{0, digits.ends_with('%')};
     digits.remove_suffix(read.percent ? 1 : 0);
     const char* const last = digits.data() + digits.size();
-    const auto [end, error] = std::from_chars(digits.data(), last, read.value);
+    const auto [end, error] = std::from_chars(last - digits.size(), last, read.value);
     if (error != std::errc() || end != last || read.value < 0) {
       fields_.report().wrong(node, path, "a number of pods, or a percentage such as 25%");
     }
