@@ -80,6 +80,11 @@ class ClaimResolver {
     }
     for (auto& [name, claim] : claims_) {
       if (claim.object->allocated && !claim.is_own) share(claim);
+      const std::vector<std::string>& users = claim.object->reserved_for;
+      if (claim.object->allocated && !claim.is_own && !claim.has_live_pod &&
+          std::count(users.begin(), users.end(), "") == 0) {
+        stale_claim_ = fmt::format("{}/{}", name.first, name.second);
+      }
     }
     for (SnapshotPod& pod : snapshot_.pods) add_needs(pod);
     devices_.gave_up = std::vector<std::atomic<bool>>(devices_.needs.size());
@@ -89,6 +94,7 @@ class ClaimResolver {
   struct Claim {
     const ClaimObject* object = nullptr;
     std::set<std::string_view> pods;  // that use it, and run or have finished
+    bool has_live_pod = false;        // that runs or waits
     bool is_named = false;            // by resourceClaimName
     bool is_own = false;              // it comes and goes with one running pod
     std::optional<std::uint32_t> shared;
@@ -106,6 +112,8 @@ class ClaimResolver {
     for (const PodResourceClaim& entry : pod.resource_claims) {
       Claim* const claim = find_claim(pod, entry);
       if (claim == nullptr) continue;
+      claim->has_live_pod =
+          claim->has_live_pod || pod.state == PodState::kBound || pod.state == PodState::kPending;
       claim->is_named = claim->is_named || !entry.claim.empty();
       if (pod.state == PodState::kBound || pod.state == PodState::kTerminal) {
         claim->pods.insert(pod.name);
@@ -293,6 +301,9 @@ class ClaimResolver {
 
   void add_doubt(const std::string& what, std::string reason, schedule::DeviceNeeds& needs) const {
     if (reason.empty() && !devices_.use_is_known) reason = "the input lacks claims that are in use";
+    if (reason.empty() && !stale_claim_.empty()) {
+      reason = fmt::format("claim {} has devices but no pod, and may be freed", stale_claim_);
+    }
     if (!reason.empty()) needs.doubts.push_back(fmt::format("{} ({})", what, reason));
   }
 
@@ -306,6 +317,7 @@ class ClaimResolver {
   DeviceInventory inventory_;
   bool listed_;  // an object that is not in the input does not exist
   bool knows_claims_ = false;
+  std::string stale_claim_;  // one that the claim controller may be about to deallocate
   std::map<ObjectName, Claim> claims_;
   std::map<ObjectName, const ClaimObject*> templates_;
   std::map<std::string_view, const SnapshotNode*> nodes_;

@@ -213,6 +213,9 @@ class NotSure(unittest.TestCase):
         self.assert_not_sure(cluster(wants(), each=lambda i: {"consumesCounters": [{"counterSet": "s"}]}), "partitions of devices")
         self.assert_not_sure(cluster(wants(selectors=cel("size(device.driver) > 0"))), "a selector that is not evaluated")
 
+    def test_a_claim_whose_pod_is_gone(self):
+        self.assert_not_sure(cluster(wants(), claim("old", "a", [0, 1], ["gone"]), b=0), "team/old")
+
     def test_a_long_search(self):
         self.assert_not_sure(cluster(wants(32), a=31), "may time out")
 

@@ -67,7 +67,10 @@ func (s scene) objects() []any {
 	pod := v1.Pod{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Pod"}, ObjectMeta: metav1.ObjectMeta{Name: "p"}}
 	objects := []any{&pod, resourceapi.ResourceClaim{
 		TypeMeta: typeOf("ResourceClaim"), ObjectMeta: metav1.ObjectMeta{Name: "held"},
-		Status: resourceapi.ResourceClaimStatus{Allocation: &resourceapi.AllocationResult{Devices: resourceapi.DeviceAllocationResult{Results: s.held}}},
+		Status: resourceapi.ResourceClaimStatus{
+			Allocation:  &resourceapi.AllocationResult{Devices: resourceapi.DeviceAllocationResult{Results: s.held}},
+			ReservedFor: []resourceapi.ResourceClaimConsumerReference{{APIGroup: "example.com", Resource: "machines", Name: "m"}},
+		},
 	}}
 	for _, node := range nodes {
 		objects = append(objects, node)
