@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cctype>
 #include <cmath>
 #include <optional>
 #include <unordered_map>
@@ -79,7 +80,25 @@ class Reader {
     return std::move(findings_);
   }
 
+  // Counts lines that begin with a letter or digit, which is much quicker than reading them.
+  // Returns 0 if they are not too many.
+  static std::uint32_t first_line_too_many(std::string_view text) {
+    std::size_t rows = 0;  // with the heading
+    for (std::uint32_t line = 1; !text.empty(); ++line) {
+      if (std::isalnum(static_cast<unsigned char>(text.front())) != 0) ++rows;
+      if (rows > kMostTraceRows + 1) return line;
+      text.remove_prefix(std::min(text.size() - 1, text.find('\n')) + 1);
+    }
+    return 0;
+  }
+
+  void refuse_rows(const TableCell& cell) {
+    refuse(cell, "a trace may have at most " + std::to_string(kMostTraceRows) +
+                     " rows; leave out those that change nothing");
+  }
+
   void read_table(std::string_view text, std::string_view time_format) {
+    if (const std::uint32_t line = first_line_too_many(text)) return refuse_rows({{}, line, 1});
     TableText table(text, is_trace_heading);
     std::array<std::size_t, 3> columns{};  // of time, workload and replicas
     std::optional<TimeColumn> times;
@@ -88,10 +107,7 @@ class Reader {
       if (table.broken()) return refuse(*table.broken(), "a quoted cell does not end");
       if (row.empty()) return;
       if (row.front().text.starts_with('#')) continue;
-      if (trace_.changes.size() == kMostTraceRows) {
-        return refuse(row.front(), "a trace may have at most " + std::to_string(kMostTraceRows) +
-                                       " rows; leave out those that change nothing");
-      }
+      if (trace_.changes.size() == kMostTraceRows) return refuse_rows(row.front());
       if (times) {
         read_row(table, *times, row, columns);
         continue;
