@@ -13,6 +13,7 @@
 #include "cli/doubt_warning.hpp"
 #include "cli/log.hpp"
 #include "document/scalar_parsers.hpp"
+#include "report/explain_words.hpp"
 #include "report/forecast/forecast_report.hpp"
 #include "simulate/forecast/node_addition.hpp"
 #include "simulate/loop/pod_specs.hpp"
@@ -165,6 +166,47 @@ std::optional<Failure> check_pod_events(const Scenario& scenario, const loop::Cl
                               schedule::saturated(events), kMostPodEvents)}};
 }
 
+std::optional<Failure> check_strategies(const Snapshot& snapshot) {
+  const auto is_zero = [](const std::optional<CountOrPercent>& count) {
+    return count && count->value == 0;
+  };
+  for (const UpdateStrategy& each : snapshot.updates) {
+    if (each.created || !is_zero(each.max_surge) || !is_zero(each.max_unavailable)) continue;
+    return Failure{ExitCode::kUnreadable,
+                   {object_title(each.kind, each.namespace_name, each.name) +
+                    ": rollingUpdate.maxUnavailable: may not be 0 when maxSurge is 0"}};
+  }
+  return std::nullopt;
+}
+
+// What a manifest may change, or meet, unseen.
+void doubt_changes(const Forecaster& forecaster, std::vector<std::string>& caveats) {
+  const Snapshot& snapshot = forecaster.measurer().scene().snapshot();
+  std::vector<std::string> alike;
+  for (const Change& change : forecaster.changes()) {
+    const SnapshotPod& pod = *change.manifest.pod;
+    const bool looks_alike =
+        change.kind == ChangeKind::kReplicas || change.kind == ChangeKind::kNone;
+    if (looks_alike) alike.push_back(pod.name);
+    if (looks_alike || pod.workload_kind != "Deployment") continue;
+    for (const ResourceQuota& quota : snapshot.quotas) {
+      const bool counts = std::any_of(quota.hard.begin(), quota.hard.end(), [](const auto& limit) {
+        return limit.first == "count/replicasets.apps";
+      });
+      if (!counts || quota.namespace_name != pod.namespace_name) continue;
+      caveats.push_back(fmt::format("ResourceQuota {} may refuse the new ReplicaSet of {}",
+                                    quota.name, pod.name));
+    }
+  }
+  // A trace takes manifests as templates, not as updates.
+  if (alike.empty() || (forecaster.scenario().period && forecaster.scenario().period->trace))
+    return;
+  caveats.push_back(
+      fmt::format("the pods of {} look as before and are not rolled out, but a change of env or "
+                  "the like would not show",
+                  listed_names(alike)));
+}
+
 // The reasons why this forecast is not sure.
 void add_caveats(const Forecaster& forecaster, const Prices& prices, Invocation& invocation) {
   const Scenario& scenario = forecaster.scenario();
@@ -177,6 +219,10 @@ void add_caveats(const Forecaster& forecaster, const Prices& prices, Invocation&
         "the pods of {} have containers that its manifest lacks ({}), and need more room if a "
         "webhook adds them",
         update.manifest.pod->name, fmt::join(update.injected, ", ")));
+  }
+  doubt_changes(forecaster, caveats);
+  if (scenario.period && scenario.loss.kind != NodeLoss::Kind::kNone) {
+    caveats.emplace_back("cluster-autoscaler is assumed to get new nodes where the lost ones were");
   }
   const std::size_t tried = most_nodes_tried(snapshot.pods.size());
   if (scenario.loss.kind == NodeLoss::Kind::kWorstNode && tried < scene.node_count()) {
@@ -388,6 +434,7 @@ Outcome ForecastOptions::answer(const ForecastRequest& request, Invocation& invo
   ASSIGN_OR_RETURN(manifests, read_group_manifests(group_files_, semantics));
   const loop::NodeGroups groups(scene, request.prices, manifests.nodes);
   ASSIGN_OR_RETURN(scenario, make_scenario(request, cluster, groups, semantics));
+  RETURN_IF_FAILED(check_strategies(scene.snapshot()));
   RETURN_IF_FAILED(check_pod_events(scenario, cluster.state));
   const std::string& format = request.output.format;
   if (format == "svg" && !scenario.period && rollouts_ == 0) {

@@ -71,6 +71,11 @@ class Updates(unittest.TestCase):
         self.assertEqual({name: update[name] for name in expected}, expected, update)
         return update
 
+    def test_a_strategy_that_the_api_refuses(self):
+        new = json.dumps(manifest("web", 2, settings=rolling(0, "0%")))
+        done = run([*nodes("a1"), *pods("web", "a1")], "simulate", "--pods", "new", new=new)
+        self.assertEqual((done.returncode, "may not be 0 when maxSurge is 0" in done.stderr), (3, True), done.stderr)
+
     def test_a_surge_needs_room_at_the_peak(self):
         new = manifest("web", 4, settings=rolling(1, 0), terminationGracePeriodSeconds=0)
         items = [*nodes("a1 a2"), *pods("web", "a1 a1 a2 a2", terminationGracePeriodSeconds=0)]
@@ -313,6 +318,15 @@ class Autoscaler(unittest.TestCase):
         self.assertTrue(180 <= result["highest"]["longestWaitSeconds"] <= 200, result["highest"])
         capped = self.week(items, "--trace", "t", "--autoscaler-flag", "nodes=1:2:m4", t=trace)["samples"]
         self.assertEqual(capped[25], {"nodes": 2, "podsWaiting": 2})
+
+    def test_pods_that_never_get_a_node_have_waited_too(self):
+        items = [*nodes("a1"), *pods("web", "a1", cpu="3")]
+        trace = "time,workload,replicas\n0,team/web,1\n3600,team/web,4\n7200,team/web,1\n"
+        result = self.week(items, "--trace", "t", "--autoscaler-flag", "nodes=1:2:m4", t=trace)
+        self.assertEqual(span(result, "longestWaitSeconds"), (3600, 3600))
+
+    def test_a_zone_that_grows_again_is_a_doubt(self):
+        self.assertRegex(said(self.THIN, "simulate", "--duration", "1h", "--remove-nodes", "a1"), "^Not sure: .*where the lost ones were")
 
     def test_a_new_node_lets_an_update_finish(self):
         items = [*nodes("a1"), *pods("web", "a1", cpu="3")]

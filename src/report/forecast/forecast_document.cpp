@@ -167,8 +167,9 @@ std::string forecast_document(const ForecastView& view) {
     Json& item = document["configurations"].emplace_back();
     item["name"] = view.compared(i).name;
     item["runs"] = Json::array();
-    for (const auto& run : view.compared(i).runs)
+    for (const auto& run : view.compared(i).runs) {
       item["runs"].push_back(measures_json(measures, run));
+    }
     add_outcome(item, view, i);
   }
   return document_text(document, listing.style.format);

@@ -151,6 +151,7 @@ std::vector<Chart> forecast_charts(const Forecaster& forecaster, const Forecast&
     std::vector<std::int64_t> x;
     const std::int64_t begin = period && period->trace ? period->trace->trace->changes.front().time
                                                        : forecaster.cluster().taken * 1000;
+    x.reserve(static_cast<std::size_t>(count));
     for (std::int64_t i = 0; i < count; ++i) {
       x.push_back(period ? begin + period->duration * i / kPeriodSamples : i);
     }

@@ -91,10 +91,13 @@ class Story {
   void tell_additions() {
     if (range("nodesAdded").highest > 0) {
       say("The cheapest addition found is " + additions_text() + ".");
+    } else if (range("podsWaiting").highest + range("podsLost").highest == 0) {
+      say("No node needs to be added.");
+    } else if (scenario_.loss.selectors.empty()) {
+      say("No new node would help.");
     } else {
-      say(range("podsWaiting").highest + range("podsLost").highest > 0
-              ? "No new node would help."
-              : "No node needs to be added.");
+      say("No new node would help, since those that match the selector are lost too. Name the lost "
+          "nodes to find replacements.");
     }
   }
 
@@ -281,7 +284,9 @@ std::string harm_text(const Story& first, const Story& other) {
 // The measure that configurations are chosen by, and its unit; none if the scenario saves nothing.
 std::optional<std::pair<std::string_view, std::string>> saved_measure(
     const Forecaster& forecaster) {
-  const bool restarts = forecaster.scenario().restarts.rounds > 0;
+  // What is left after a loss says nothing about the bill.
+  const bool restarts = forecaster.scenario().restarts.rounds > 0 &&
+                        forecaster.scenario().loss.kind == NodeLoss::Kind::kNone;
   const bool finds = forecaster.scenario().finds_additions;
   const std::tuple<bool, std::string_view, const char*> choices[] = {
       {true, "totalPrice", ""},
@@ -442,7 +447,7 @@ std::vector<ForecastSentence> forecast_summary(const ForecastView& view) {
       if (!text.empty()) sentences.push_back({view.compared(i).name + ":" + text, is_risk});
     }
   }
-  tell_exposure(view, sentences);
+  if (view.forecaster.scenario().loss.kind == NodeLoss::Kind::kNone) tell_exposure(view, sentences);
   return sentences;
 }
 

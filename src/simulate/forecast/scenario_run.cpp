@@ -171,7 +171,12 @@ std::int64_t ScenarioRun::stalled_rollouts() const {
 }
 
 std::vector<std::int64_t> ScenarioRun::values() {
-  const loop::Counts& counts = events_.state().counts();
+  loop::Counts counts = events_.state().counts();
+  for (const loop::LivePod& pod : events_.state().pods()) {
+    if (pod.phase != loop::Phase::kPending || pod.in_input) continue;
+    counts.waited += events_.state().now() - pod.created;
+    counts.longest_wait = std::max(counts.longest_wait, events_.state().now() - pod.created);
+  }
   ValueSetter setter(forecaster_, events_.state());
   setter.set("podsPlaced", counts.placed);
   setter.set("podsPreempted", counts.preempted);

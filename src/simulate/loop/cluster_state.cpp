@@ -416,6 +416,10 @@ void ClusterState::erase(PodIndex index) {
   LivePod& pod = pods_[index];
   const bool existed = pod.phase != Phase::kRefused;
   changes_.dropped |= pod.phase == Phase::kPending;
+  if (pod.phase == Phase::kPending && !pod.in_input) {  // it has waited in vain
+    counts_.waited += now_ - pod.created;
+    counts_.longest_wait = std::max(counts_.longest_wait, now_ - pod.created);
+  }
   hand_over_origin(index);
   set_phase(index, Phase::kGone);
   if (pod.node != kNoNode) take_off_node(index);
