@@ -69,7 +69,8 @@ func TestEveryFile(t *testing.T) {
 			case strings.HasPrefix(name, "examples/ci/"):
 				kinds["pipelines"]++
 				testPipeline(t, text)
-			case strings.HasPrefix(name, "deploy/"), strings.HasPrefix(name, "examples/hpa/"):
+			case strings.HasPrefix(name, "deploy/"), strings.HasPrefix(name, "examples/hpa/"),
+				strings.HasPrefix(name, "examples/compare/"), name == "examples/devices.yaml":
 				kinds["manifests"]++
 				testManifests(t, text)
 			default:
