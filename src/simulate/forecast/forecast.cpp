@@ -192,8 +192,9 @@ Forecast make_forecast(const Forecaster& forecaster,
     for (std::size_t number = 0; number < options.orders; ++number) {
       const bool is_own =
           (place * options.orders + number) % options.shard.count == options.shard.index;
-      if (is_own && (number == 0 || compared.runs[number].empty()))
+      if (is_own && (number == 0 || compared.runs[number].empty())) {
         jobs.emplace_back(place, number);
+      }
     }
   }
   if (options.progress != nullptr) options.progress->total = jobs.size();

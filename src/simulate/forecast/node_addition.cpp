@@ -174,6 +174,7 @@ class AdditionSearch {
   // Takes away the dearest nodes first, in steps that double while they succeed.
   void trim(Plan& plan) {
     std::vector<const loop::NodeShape*> shapes;
+    shapes.reserve(plan.nodes.size());
     for (const auto& [shape, nodes] : plan.nodes) shapes.push_back(shape);
     std::ranges::stable_sort(shapes, {}, [&](const auto* shape) { return -cost(*shape); });
     for (const loop::NodeShape* shape : shapes) {

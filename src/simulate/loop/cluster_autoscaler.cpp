@@ -109,6 +109,7 @@ void ClusterAutoscaler::scale_up(ClusterState& state) {
     if (most > 0) offers.push_back({&shape, most});
   }
   std::vector<const NodeShape*> booting;
+  booting.reserve(booting_.size());
   for (const auto& [time, shape] : booting_) booting.push_back(shape);
   std::vector<Demand> hopeless = demand;
   std::vector<Expansion> expansions = estimate_expansions(state, hopeless, booting, offers);

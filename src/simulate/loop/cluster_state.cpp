@@ -236,7 +236,8 @@ void ClusterState::admit(PodIndex index) {
   if (workload.kind == WorkloadKind::kBarePod &&
       (!is_to_be_created(source) || workload.admitted >= workload.replicas)) {
     refusal = {"", "", "no controller creates it again", "Run it in a Deployment or Job."};
-  } else if ((refusal = creation_.create(source))) {
+  } else if (std::optional<CreationRefusal> refused = creation_.create(source)) {
+    refusal = std::move(refused);
     refusal->message.insert(0, "not created: ");
   } else if (is_pinned) {
     schedule::Pod asked = *pod.spec;

@@ -118,10 +118,9 @@ bool wants_daemon(ClusterState& state, WorkloadIndex index, schedule::NodeId nod
       return workload.facts->members.contains(shape->like);
     }
     if (is_static(source)) return false;
-  } else if (!workload.applied && workload.facts->members.empty()) {
-    return false;  // it is not applied yet, or the input lacks its pods
-  } else if (source.pinned && state.cluster().node_name(node) != source.node_name) {
-    return false;
+  } else if ((!workload.applied && workload.facts->members.empty()) ||
+             (source.pinned && state.cluster().node_name(node) != source.node_name)) {
+    return false;  // it is not applied yet, the input lacks its pods, or it is for another node
   }
   return NodeRules(state.cluster(), nullptr, state.spec_of(index, workload.current, -1))
       .allow(node);

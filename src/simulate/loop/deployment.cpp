@@ -86,7 +86,7 @@ void scale_replica_sets(LiveWorkload& workload, std::int64_t replicas) {
     if (each.replicas > 0) active.push_back(&each);
     before += each.replicas;
   }
-  if (active.size() <= 1) {
+  if (before == 0 || active.size() <= 1) {
     (active.empty() ? workload.revisions[workload.current] : *active.front()).replicas = replicas;
     return;
   }

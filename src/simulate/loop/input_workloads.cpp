@@ -123,7 +123,7 @@ class Loader {
       if (templates_.contains(own) || (!has_hash && !is_of_workload(pod, title))) continue;
       const WorkloadIndex index = draft_of(title, pod, stem, kind_named(above));
       loaded_.names.emplace(own, index);
-      loaded_.names.emplace(space + "/" + name, index);
+      loaded_.names.emplace(fmt::format("{}/{}", space, name), index);
       return index;
     }
     const bool is_known = is_built_in(*pod.controller) || kind == "DaemonSet";

@@ -175,6 +175,7 @@ void ClusterAutoscaler::find_unneeded(ClusterState& state, schedule::Schedulers&
   {
     schedule::Cluster& cluster = state.cluster();
     std::vector<std::size_t> own_pods;
+    own_pods.reserve(order.size());
     for (const schedule::NodeId node : order) own_pods.push_back(cluster.node(node).pods.size());
     const schedule::Trial trial(cluster);
     for (const schedule::NodeId node : unneeded_) closed[node] = true;
