@@ -29,7 +29,7 @@ upstream_tests() {
 }
 
 # These start hundreds of processes or read huge files, so they get the optimized program.
-long_cli_tests='hostile|bounds|memory|validate_tables'
+long_cli_tests='hostile|bounds|memory|policies|validate_tables'
 
 long_end_to_end='^Test(SchedulerOfAnotherModule|StepsOfThePage|KilledLeaderIsReplaced|KilledSchedulerLosesNothing'
 long_end_to_end+='|RestartedAPIServer|NodesFailWhilePodsWait|HostileRequests|MemoryOfManyNodes|CompareJob)$'
