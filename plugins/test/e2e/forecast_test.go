@@ -95,9 +95,10 @@ func checkUpdate(t *testing.T, seed uint64) string {
 	switch obstacle {
 	case "surge":
 		app.Kind, app.Replicas, app.MilliCPU = pick("Deployment", "StatefulSet", "DaemonSet"), nodes, 1500+500*random.IntN(3)
-		if app.Kind == "DaemonSet" {
+		switch app.Kind {
+		case "DaemonSet":
 			app.Strategy = pick(rolling(1, 0), rolling(0, 1))
-		} else if app.Kind == "StatefulSet" {
+		case "StatefulSet":
 			app.Strategy = ""
 		}
 	case "anti-affinity":

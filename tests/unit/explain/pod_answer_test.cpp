@@ -237,6 +237,7 @@ TEST_F(PodAnswerTest, IsNotSureThatAPodFitsNowhere) {
       "- {kind: DeviceClass, apiVersion: resource.k8s.io/v1, metadata: {name: fpga}, spec: "
       "{extendedResourceName: a.io/fpga}}\n");
   EXPECT_EQ(headline(),
+            "Not sure: devices may decide otherwise. "
             "default/new fits nowhere, as far as the input tells: 0/3 nodes are available: 1 "
             "node(s) had untolerated taint(s), 2 Insufficient a.io/fpga. Not considered: a.io/fpga "
             "by a DeviceClass.");
