@@ -65,8 +65,8 @@ func (p *Spread) Name() string { return SpreadName }
 // Close frees the index when the scheduler stops.
 func (p *Spread) Close() error { return p.pods.Close() }
 
-// EventsToRegister are PodTopologySpread's.
-func (p *Spread) EventsToRegister(ctx context.Context) ([]fwk.ClusterEventWithHint, error) {
+// EventsToRegister are PodTopologySpread's. The receiver is a value because the released method set of Spread has it.
+func (p Spread) EventsToRegister(ctx context.Context) ([]fwk.ClusterEventWithHint, error) {
 	return p.hints.EventsToRegister(ctx)
 }
 
