@@ -199,8 +199,9 @@ void doubt_changes(const Forecaster& forecaster, std::vector<std::string>& cavea
     }
   }
   // A trace takes manifests as templates, not as updates.
-  if (alike.empty() || (forecaster.scenario().period && forecaster.scenario().period->trace))
+  if (alike.empty() || (forecaster.scenario().period && forecaster.scenario().period->trace)) {
     return;
+  }
   caveats.push_back(
       fmt::format("the pods of {} look as before and are not rolled out, but a change of env or "
                   "the like would not show",

@@ -10,7 +10,7 @@ from small_cluster import main
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "bench"))
-import policies  # noqa: E402
+import policies
 
 PAGE = (ROOT / "docs/policies.md").read_text()
 
