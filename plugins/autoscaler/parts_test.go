@@ -11,6 +11,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -204,10 +205,10 @@ func TestWhatIf(t *testing.T) {
 func TestSlowAPIDelaysOnlyItsOwn(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		answers := newShared[int]("test", 5*time.Second, 2)
-		slow, quick := 0, 0
-		ask := func(name string, takes time.Duration, asked *int) {
+		var slow, quick atomic.Int32
+		ask := func(name string, takes time.Duration, asked *atomic.Int32) {
 			value, err := answers.get(t.Context(), name, func() (int, error) {
-				*asked++
+				asked.Add(1)
 				time.Sleep(takes)
 				return len(name), nil
 			})
@@ -224,8 +225,8 @@ func TestSlowAPIDelaysOnlyItsOwn(t *testing.T) {
 			ask("quick", time.Second, &quick)
 			time.Sleep(14 * time.Second)
 		}
-		if took := time.Since(started); took != 20*15*time.Second || slow != 1 || quick != 20 {
-			t.Errorf("%s with %d slow and %d quick queries", took, slow, quick)
+		if took := time.Since(started); took != 20*15*time.Second || slow.Load() != 1 || quick.Load() != 20 {
+			t.Errorf("%s with %d slow and %d quick queries", took, slow.Load(), quick.Load())
 		}
 		time.Sleep(time.Hour)
 	})
