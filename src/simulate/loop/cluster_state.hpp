@@ -18,6 +18,7 @@
 #include <vector>
 
 #include "explain/creation.hpp"
+#include "schedule/profile.hpp"
 #include "simulate/loop/live_objects.hpp"
 #include "simulate/scene.hpp"
 
