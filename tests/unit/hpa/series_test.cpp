@@ -85,9 +85,9 @@ TEST(CsvSeries, NamesThePlaceOfWhatIsWrong) {
   const std::string open = "must end with a closing quote and then a comma or a line end\n";
   EXPECT_EQ(csv_problems("time,cpu\n1,\"2\n"), "f:2:3: " + open);
   EXPECT_EQ(csv_problems("time,cpu\n1,\"2\"3\n"), "f:2:6: " + open);
-  // No more than a hundred.
+  // No more than ten.
   std::string bad = "time,cpu\n";
-  for (int i = 0; i < 1000; ++i) bad += "x,1\n";
+  for (int i = 0; i < 1000; ++i) bad += std::to_string(i) + ",x\n";
   const std::string lines = csv_problems(bad);
   EXPECT_EQ(std::count(lines.begin(), lines.end(), '\n'), 10);
 }
@@ -229,11 +229,12 @@ TEST(Series, SaysWhichFormItExpects) {
   EXPECT_EQ(problems("time,a,b\n1,2,3\n"),
             "f:1:8: \"b\" is ambiguous: a second metric (leave out NAME=) or a pod to add up "
             "(--pod-columns)\n");
-  // A mistake in each of many rows is reported only a few times.
+  // A form of times that is wrong in every row is one mistake.
   std::string rows = "time,cpu\n";
   for (int i = 0; i < 1000; ++i) rows += "x,1\n";
-  const std::string lines = problems(rows);
-  EXPECT_EQ(std::count(lines.begin(), lines.end(), '\n'), 10);
+  EXPECT_EQ(problems(rows),
+            "f:2:1: time: must be a time such as 2026-12-01T08:00:00Z or seconds since 1970, got "
+            "\"x\"\n");
 }
 
 // 13 digits are milliseconds: as seconds they would be beyond the year 9999.
