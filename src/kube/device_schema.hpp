@@ -12,12 +12,13 @@
 
 #include "kube/device_objects.hpp"
 #include "kube/object_fields.hpp"
+#include "kube/object_kinds.hpp"
 #include "kube/scheduling_schema.hpp"
+#include "kube/snapshot.hpp"
 
 namespace tightfit {
 
-// Reads the objects of resource.k8s.io, in v1 and in its beta versions. The caller sets their
-// names.
+// Reads the objects of resource.k8s.io, in v1 and in its beta versions.
 template <typename Node, typename Report>
 class DeviceSchema {
  public:
@@ -25,6 +26,34 @@ class DeviceSchema {
 
   explicit DeviceSchema(Fields& fields) : fields_(fields), scheduling_(fields) {}
 
+  // Adds an object of this kind to `objects`. `metadata` has what was read of its metadata.
+  void read(ObjectKind kind, const SnapshotPod& metadata, const Node& spec, const Node& status,
+            const FieldPath& spec_path, const FieldPath& status_path, DeviceObjects& objects) {
+    const auto add_claim = [&](std::vector<ClaimObject>& list, ClaimSpec made) {
+      list.push_back(
+          {metadata.namespace_name, metadata.name, std::move(made), metadata.terminating});
+    };
+    switch (kind) {
+      case ObjectKind::kDeviceClass:
+        objects.classes.emplace_back(device_class(spec, spec_path)).name = metadata.name;
+        objects.classes.back().creation_time = metadata.creation_time;
+        break;
+      case ObjectKind::kResourceSlice:
+        objects.slices.emplace_back(slice(spec, spec_path)).slice.name = metadata.name;
+        break;
+      case ObjectKind::kResourceClaim:
+        add_claim(objects.claims, claim_spec(spec, spec_path));
+        read_claim_status(status, status_path, objects.claims.back());
+        break;
+      case ObjectKind::kResourceClaimTemplate:
+        add_claim(objects.templates, template_spec(spec, spec_path));
+        break;
+      default:
+        objects.taint_rules.emplace_back(taint_rule(spec, spec_path)).name = metadata.name;
+    }
+  }
+
+ private:
   DeviceClassObject device_class(const Node& spec, const FieldPath& path) {
     DeviceClassObject made;
     made.resource = name(spec, path, "extendedResourceName");
@@ -117,7 +146,6 @@ class DeviceSchema {
             scheduling_.taint(member(spec, path, "taint"), path.child("taint"))};
   }
 
- private:
   Node member(const Node& object, const FieldPath& path, std::string_view key) {
     return fields_.template members<1>(object, path, {key})[0];
   }
@@ -306,7 +334,9 @@ class DeviceSchema {
     if (std::ssize(made.choices) > schedule::kMostSubrequests) {
       wrong(node, path, "firstAvailable", "at most 8 subrequests");
     }
-    if (made.prioritized) return made;
+    const ValueKind listed = member(node, path, "firstAvailable").kind();
+    // A wrong type is reported already, and `exactly` is not what is missing.
+    if (made.prioritized || (listed != ValueKind::kNull && listed != ValueKind::kList)) return made;
     if (has_any(node, path, {"deviceClassName"})) {  // of v1beta1
       made.choices.push_back(choice(node, path, made.name));
     } else {

@@ -99,7 +99,8 @@ class ObjectSchema {
       case ObjectKind::kResourceClaim:
       case ObjectKind::kResourceClaimTemplate:
       case ObjectKind::kDeviceTaintRule:
-        read_device_object(spec, status, spec_path, status_path, result);
+        DeviceSchema<Node, Report>(fields_).read(*result.kind, result.pod, spec, status, spec_path,
+                                                 status_path, result.devices);
         break;
       case ObjectKind::kLimitRange:
         result.limit_range = limits_.limit_range(spec, spec_path);
@@ -390,34 +391,6 @@ class ObjectSchema {
         fields_.template members<2>(scheduling, within, {"nodeSelector", "tolerations"});
     runtime.node_selector = fields_.labels(selector, within.child("nodeSelector"));
     runtime.tolerations = scheduling_.tolerations(tolerations, within.child("tolerations"));
-  }
-
-  void read_device_object(const Node& spec, const Node& status, const FieldPath& spec_path,
-                          const FieldPath& status_path, ReadObject& object) {
-    DeviceSchema<Node, Report> schema(fields_);
-    DeviceObjects& objects = object.devices;
-    const SnapshotPod& read = object.pod;
-    const auto add_claim = [&](std::vector<ClaimObject>& list, ClaimSpec claim_spec) {
-      list.push_back({read.namespace_name, read.name, std::move(claim_spec), read.terminating});
-    };
-    switch (*object.kind) {
-      case ObjectKind::kDeviceClass:
-        objects.classes.emplace_back(schema.device_class(spec, spec_path)).name = read.name;
-        objects.classes.back().creation_time = read.creation_time;
-        break;
-      case ObjectKind::kResourceSlice:
-        objects.slices.emplace_back(schema.slice(spec, spec_path)).slice.name = read.name;
-        break;
-      case ObjectKind::kResourceClaim:
-        add_claim(objects.claims, schema.claim_spec(spec, spec_path));
-        schema.read_claim_status(status, status_path, objects.claims.back());
-        break;
-      case ObjectKind::kResourceClaimTemplate:
-        add_claim(objects.templates, schema.template_spec(spec, spec_path));
-        break;
-      default:
-        objects.taint_rules.emplace_back(schema.taint_rule(spec, spec_path)).name = read.name;
-    }
   }
 
   void read_workload(ObjectKind kind, const Node& spec, const Node& status,

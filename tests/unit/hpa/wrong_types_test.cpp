@@ -109,7 +109,29 @@ constexpr const char* kSchedulingObjects = R"([
     "spec":{"disruption":{"consolidationPolicy":"WhenEmpty","consolidateAfter":"1m",
       "budgets":[{"nodes":"10%","reasons":["Empty"]}]}}},
   {"apiVersion":"resource.k8s.io/v1","kind":"DeviceClass","metadata":{"name":"a"},
-    "spec":{"extendedResourceName":"example.com/gpu"}}])";
+    "spec":{"extendedResourceName":"example.com/gpu","selectors":[{"cel":{"expression":"true"}}]}},
+  {"apiVersion":"resource.k8s.io/v1","kind":"ResourceSlice","metadata":{"name":"a"},
+    "spec":{"driver":"d","nodeName":"n","pool":{"name":"p","generation":1,"resourceSliceCount":1},
+      "sharedCounters":[{"name":"s","counters":{"memory":{"value":"1Gi"}}}],
+      "devices":[{"name":"gpu-0","bindsToNode":true,"bindingConditions":["c"],
+        "allowMultipleAllocations":false,"capacity":{"memory":{"value":"1Gi"}},
+        "attributes":{"a":{"int":1},"b":{"bool":true},"c":{"string":"s"},"d":{"version":"1.0.0"}},
+        "consumesCounters":[{"counterSet":"s","counters":{"memory":{"value":"1Gi"}}}],
+        "taints":[{"key":"k","value":"v","effect":"NoSchedule"}]}]}},
+  {"apiVersion":"resource.k8s.io/v1","kind":"ResourceClaim","metadata":{"name":"a"},
+    "spec":{"devices":{"constraints":[{"requests":["r"],"matchAttribute":"d/a"}],
+      "requests":[{"name":"r","exactly":{"deviceClassName":"c","allocationMode":"ExactCount",
+        "count":1,"adminAccess":false,"selectors":[{"cel":{"expression":"true"}}],
+        "tolerations":[{"key":"k","operator":"Exists"}],"capacity":{"requests":{"memory":"1"}}}}]}},
+    "status":{"reservedFor":[{"resource":"pods","name":"p"}],"allocation":{
+      "nodeSelector":{"nodeSelectorTerms":[{"matchExpressions":[{"key":"k","operator":"Exists"}]}]},
+      "devices":{"results":[{"request":"r","driver":"d","pool":"p","device":"gpu-0"}]}}}},
+  {"apiVersion":"resource.k8s.io/v1","kind":"ResourceClaimTemplate","metadata":{"name":"a"},
+    "spec":{"spec":{"devices":{"requests":[
+      {"name":"r","firstAvailable":[{"name":"s","deviceClassName":"c","count":2}]}]}}}},
+  {"apiVersion":"resource.k8s.io/v1","kind":"DeviceTaintRule","metadata":{"name":"a"},
+    "spec":{"deviceSelector":{"driver":"d","pool":"p","device":"gpu-0"},
+      "taint":{"key":"k","value":"v","effect":"NoSchedule"}}}])";
 
 std::vector<Json> objects() {
   const Json spec = Json::parse(kPodSpec);
