@@ -341,6 +341,15 @@ func TestPodGroupCyclesBypassTheMirror(t *testing.T) {
 }
 
 // The allocations of a cycle must not depend on the number of its nodes.
+// fewestAllocations is no average, because under the race detector a sync.Pool drops its items at random.
+func fewestAllocations(run func()) float64 {
+	fewest := testing.AllocsPerRun(1, run)
+	for range 50 {
+		fewest = min(fewest, testing.AllocsPerRun(1, run))
+	}
+	return fewest
+}
+
 func TestNoAllocationPerNode(t *testing.T) {
 	if capi.GCStress {
 		t.Skip("collecting garbage allocates")
@@ -350,7 +359,7 @@ func TestNoAllocationPerNode(t *testing.T) {
 		for _, count := range []int{100, 1000} {
 			b := newBench(t, args(config.MostAllocated, "cpu", "memory", gpu), nil, nodes(count))
 			all, p := b.nodes(), pod("a", "1", "1Gi", "1")
-			allocations[count] = testing.AllocsPerRun(20, func() {
+			allocations[count] = fewestAllocations(func() {
 				state := framework.NewCycleState()
 				if podGroup {
 					state = podgroup.NewState()
