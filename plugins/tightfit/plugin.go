@@ -90,7 +90,10 @@ func (p *Plugin) Name() string { return Name }
 // PreScore stores the pod and the nodes. Without scarceNodeLabels its time does not depend on the number of
 // nodes, because the scheduler may need the score of only one of them.
 func (p *Plugin) PreScore(ctx context.Context, state fwk.CycleState, pod *v1.Pod, nodes []fwk.NodeInfo) *fwk.Status {
-	c := p.newCycle(ctx, state, pod, nodes)
+	c, err := p.newCycle(ctx, state, pod, nodes)
+	if err != nil {
+		return fwk.AsStatus(err)
+	}
 	c.key, _ = state.(*framework.CycleState)
 	if c.fallback != "" {
 		fallbacks.WithLabelValues(c.fallback).Inc()
@@ -111,9 +114,13 @@ func (p *Plugin) PreScore(ctx context.Context, state fwk.CycleState, pod *v1.Pod
 	return nil
 }
 
-func (p *Plugin) newCycle(ctx context.Context, state fwk.CycleState, pod *v1.Pod, nodes []fwk.NodeInfo) *cycle {
+func (p *Plugin) newCycle(ctx context.Context, state fwk.CycleState, pod *v1.Pod, nodes []fwk.NodeInfo) (*cycle, error) {
+	pressures, err := p.pressures(state)
+	if err != nil {
+		return nil, err
+	}
 	requests, claimed := p.dra.requests(pod)
-	c := &cycle{by: p.strategies[p.choose(pod, requests)], pressures: p.pressures(state)}
+	c := &cycle{by: p.strategies[p.choose(pod, requests)], pressures: pressures}
 	c.podRequest = c.by.resources.amounts(requests)
 	c.upstreams = c.by.upstreams && !slices.ContainsFunc(c.by.devices, func(d deviceColumn) bool { return c.podRequest[d.column] != 0 })
 	if counts := p.dra.counts(ctx, c.by, pod, requests); len(c.by.devices) > 0 {
@@ -129,7 +136,7 @@ func (p *Plugin) newCycle(ctx context.Context, state fwk.CycleState, pod *v1.Pod
 		c.fallback = fallbackDRA
 	}
 	p.dra.reportUncounted(ctx, c, claimed)
-	return c
+	return c, nil
 }
 
 // Score is NodeResourcesFit's score of the node for the pod, 0 to 100. It is correct for any node, even
@@ -144,7 +151,10 @@ func (p *Plugin) Score(ctx context.Context, state fwk.CycleState, pod *v1.Pod, n
 	}
 	c := p.cycleOf(state)
 	if c == nil {
-		c = p.newCycle(ctx, state, pod, []fwk.NodeInfo{node})
+		var err error
+		if c, err = p.newCycle(ctx, state, pod, []fwk.NodeInfo{node}); err != nil {
+			return 0, fwk.AsStatus(err)
+		}
 		c.alone = true
 		if c.fallback != "" {
 			fallbacks.WithLabelValues(c.fallback).Inc()

@@ -3,6 +3,8 @@
 package tightfit
 
 import (
+	"fmt"
+
 	fwk "k8s.io/kube-scheduler/framework"
 
 	"tightfit.dev/plugins/fitargs"
@@ -26,16 +28,16 @@ func newTracker(loaded *fitargs.Loaded) *pressure.Tracker {
 
 // pressures are those among all nodes of the snapshot, not only the feasible ones. They are nil without
 // scarceNodeLabels, and without a snapshot.
-func (p *Plugin) pressures(state fwk.CycleState) *pressure.Table {
+func (p *Plugin) pressures(state fwk.CycleState) (*pressure.Table, error) {
 	if p.tracker == nil || p.handle == nil || p.handle.SnapshotSharedLister() == nil {
-		return nil
+		return nil, nil
 	}
 	all, err := p.handle.SnapshotSharedLister().NodeInfos().List()
 	if err != nil {
-		return nil
+		return nil, fmt.Errorf("listing the nodes for scarceNodeLabels: %w", err)
 	}
 	if p.untested || release.InPodGroupCycle(state) {
-		return p.tracker.Recount(all)
+		return p.tracker.Recount(all), nil
 	}
-	return p.tracker.Follow(all)
+	return p.tracker.Follow(all), nil
 }

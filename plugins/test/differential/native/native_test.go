@@ -139,7 +139,11 @@ func compareProfile(live *upstream.Live, profile upstream.LiveProfile, nodes []*
 		seen["scores"] += len(snapshot)
 		if slices.ContainsFunc(pod.Spec.Volumes, func(v v1.Volume) bool { return v.PersistentVolumeClaim != nil || v.Ephemeral != nil }) {
 			seen["bound claims"]++
-			for plugin := range live.Refusing(profile, pod) {
+			refusing, err := live.Refusing(profile, pod)
+			if err != nil {
+				t.Fatal(err)
+			}
+			for plugin := range refusing {
 				seen["bound claims, a node refused by "+plugin]++
 			}
 		}

@@ -9,16 +9,19 @@ import (
 )
 
 // Refusing returns the filter plugins that are the first to refuse some node of the last snapshot for the pod.
-func (l *Live) Refusing(profile framework.Framework, pod *v1.Pod) sets.Set[string] {
+func (l *Live) Refusing(profile framework.Framework, pod *v1.Pod) (sets.Set[string], error) {
 	plugins, state := sets.New[string](), framework.NewCycleState()
 	nodes, err := l.run.snapshot.NodeInfos().List()
-	if _, status, _ := profile.RunPreFilterPlugins(l.run.ctx, state, pod); err != nil || !status.IsSuccess() {
-		return plugins
+	if err != nil {
+		return nil, err
+	}
+	if _, status, _ := profile.RunPreFilterPlugins(l.run.ctx, state, pod); !status.IsSuccess() {
+		return plugins, nil
 	}
 	for _, node := range nodes {
 		if status := profile.RunFilterPlugins(l.run.ctx, state, pod, node); status.IsRejected() {
 			plugins.Insert(status.Plugin())
 		}
 	}
-	return plugins
+	return plugins, nil
 }
