@@ -179,16 +179,23 @@ std::optional<Failure> check_strategies(const Snapshot& snapshot) {
   return std::nullopt;
 }
 
+// The manifests whose pods look as before, and are not rolled out.
+std::vector<std::string> unchanged_manifests(const Forecaster& forecaster) {
+  std::vector<std::string> names;
+  // A trace takes manifests as templates, not as updates.
+  if (forecaster.scenario().period && forecaster.scenario().period->trace) return names;
+  for (const Change& change : forecaster.changes()) {
+    if (change.keeps_pods()) names.push_back(change.manifest.pod->name);
+  }
+  return names;
+}
+
 // What a manifest may change, or meet, unseen.
 void doubt_changes(const Forecaster& forecaster, std::vector<std::string>& caveats) {
   const Snapshot& snapshot = forecaster.measurer().scene().snapshot();
-  std::vector<std::string> alike;
   for (const Change& change : forecaster.changes()) {
     const SnapshotPod& pod = *change.manifest.pod;
-    const bool looks_alike =
-        change.kind == ChangeKind::kReplicas || change.kind == ChangeKind::kNone;
-    if (looks_alike) alike.push_back(pod.name);
-    if (looks_alike || pod.workload_kind != "Deployment") continue;
+    if (change.keeps_pods() || pod.workload_kind != "Deployment") continue;
     for (const ResourceQuota& quota : snapshot.quotas) {
       const bool counts = std::any_of(quota.hard.begin(), quota.hard.end(), [](const auto& limit) {
         return limit.first == "count/replicasets.apps";
@@ -198,10 +205,8 @@ void doubt_changes(const Forecaster& forecaster, std::vector<std::string>& cavea
                                     quota.name, pod.name));
     }
   }
-  // A trace takes manifests as templates, not as updates.
-  if (alike.empty() || (forecaster.scenario().period && forecaster.scenario().period->trace)) {
-    return;
-  }
+  const std::vector<std::string> alike = unchanged_manifests(forecaster);
+  if (alike.empty()) return;
   caveats.push_back(
       fmt::format("the pods of {} look as before and are not rolled out, but a change of env or "
                   "the like would not show",
@@ -309,6 +314,27 @@ bool fails_in_any_run(const std::vector<Condition>& conditions,
     failed = report_failed({condition}, measures, telling) || failed;
   }
   return failed;
+}
+
+// A change that does not show starts a rollout too, so a gate passes only if it holds with those.
+Outcome judge_unchanged_manifests(const Forecaster& forecaster, const ForecastRequest& request,
+                                  const std::vector<Condition>& conditions, std::size_t runs) {
+  const std::vector<std::string> alike = unchanged_manifests(forecaster);
+  if (conditions.empty() || alike.empty()) return ExitCode::kFine;
+  Scenario scenario = forecaster.scenario();
+  scenario.rolls_out_all = true;
+  const Forecaster all(request.measurer, forecaster.cluster(), forecaster.groups(),
+                       std::move(scenario));
+  ComparisonOptions options;
+  options.orders = runs;
+  options.seed = request.seed;
+  const Forecast forecast = make_forecast(all, request.configurations, options);
+  if (!fails_in_any_run(conditions, all.measures(), forecast.comparison)) return ExitCode::kFine;
+  return Failure{
+      ExitCode::kUnreadable,
+      {fmt::format("--fail-on cannot pass: it fails if a change of env or the like rolls "
+                   "out {}; leave out the manifests that have not changed",
+                   listed_names(alike))}};
 }
 
 }  // namespace
@@ -480,9 +506,10 @@ Outcome ForecastOptions::answer(const ForecastRequest& request, Invocation& invo
                    : format == "svg" ? svg_charts(forecast_charts(forecaster, forecast, listing),
                                                   forecast_caveat(forecaster))
                                      : forecast_report(forecaster, forecast, listing);
-  return fails_in_any_run(conditions, forecaster.measures(), forecast.comparison)
-             ? ExitCode::kFindings
-             : ExitCode::kFine;
+  if (fails_in_any_run(conditions, forecaster.measures(), forecast.comparison)) {
+    return ExitCode::kFindings;
+  }
+  return judge_unchanged_manifests(forecaster, request, conditions, options.orders);
 }
 
 }  // namespace tightfit::cli

@@ -131,6 +131,15 @@ class Updates(unittest.TestCase):
         self.assertEqual([each["workload"] for each in outcome(items, "--pods", "new", new=both)["updates"]], ["team/deployment/web"])
         self.assertIn("as if something else", said(items, "simulate", "--pods", "new", new=json.dumps(manifest("api", 1, image="app:1"))))
 
+    def test_a_gate_also_holds_for_changes_that_do_not_show(self):
+        running = [*pods("api", "a1"), *pods("web", "a1 a2", affinity=ALONE)]
+        unchanged = manifest("web", 2, image="app:1", affinity=ALONE)
+        both = json.dumps({"apiVersion": "v1", "kind": "List", "items": [manifest("api", 1), unchanged]})
+        scaled = json.dumps(manifest("web", 3, image="app:1", affinity=ALONE))
+        for hosts, new, status in ("a1 a2", both, 3), ("a1 a2 a3", both, 0), ("a1 a2 a3", scaled, 3), ("a1 a2 a3 b1", scaled, 0):
+            done = run([*nodes(hosts), *running], "simulate", "--pods", "new", "--fail-on", "rolloutsStalled > 0", new=new)
+            self.assertEqual((done.returncode, "rolls out web" in done.stderr), (status, status == 3), done.stderr)
+
     def test_an_injected_sidecar_is_a_doubt(self):
         items = [*nodes("a1"), *pods("web", "a1")]
         items[1]["spec"]["containers"].append({"name": "proxy", "resources": {"requests": {"cpu": "1"}}})

@@ -126,6 +126,9 @@ Forecaster::Forecaster(const Measurer& measurer, const loop::LoadedCluster& clus
       measures_(measurer.measures()) {
   const std::optional<Period>& period = scenario_.period;
   changes_ = find_changes(cluster, period && period->trace ? &*period->trace : nullptr);
+  for (Change& change : changes_) {
+    if (scenario_.rolls_out_all && change.keeps_pods()) change.kind = ChangeKind::kAssumed;
+  }
   std::ranges::copy_if(changes_, std::back_inserter(updates_), &Change::is_update);
 
   std::set<std::string_view> zones;

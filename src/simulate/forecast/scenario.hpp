@@ -50,6 +50,7 @@ struct Scenario {
   loop::Millis pod_stop = 10 * loop::kSecond;
   NodeAdditions additions;
   bool finds_additions = false;  // further ones, so that all pods have a node
+  bool rolls_out_all = false;    // also the manifests whose pods look as before
   Restarts restarts;
   NodeLoss loss;
   std::optional<Period> period;

@@ -18,7 +18,7 @@ enum class ChangeKind : std::uint8_t {
   kNew,       // the workload does not run yet
   kTemplate,  // its pods change
   kReplicas,  // only their number does
-  kAssumed,   // no manifest shows any change, so this assumes one that does not show
+  kAssumed,   // it shows no change, and one that does not show is assumed
   kNone,      // it shows none, and other manifests do: it is left alone
 };
 
@@ -29,6 +29,7 @@ struct Change {
   std::vector<std::string> injected{};
 
   bool is_update() const { return kind != ChangeKind::kNew && kind != ChangeKind::kNone; }
+  bool keeps_pods() const { return kind == ChangeKind::kReplicas || kind == ChangeKind::kNone; }
 };
 
 // One for each manifest. `trace`: if not null, it says when its new workloads get pods.
