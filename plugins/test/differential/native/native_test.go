@@ -141,7 +141,7 @@ func compareProfile(live *upstream.Live, profile upstream.LiveProfile, nodes []*
 			seen["bound claims"]++
 			refusing, err := live.Refusing(profile, pod)
 			if err != nil {
-				t.Fatal(err)
+				return err
 			}
 			for plugin := range refusing {
 				seen["bound claims, a node refused by "+plugin]++
