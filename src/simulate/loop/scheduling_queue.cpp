@@ -28,13 +28,13 @@ bool has_chance(schedule::Cluster& cluster, const schedule::Profile& profile,
     if (!may_preempt(profile, pod) || !has_room({whole.allocatable, whole.allowed_pods}, pod)) {
       return false;
     }
-    for (const schedule::PodId id : cluster.node(node).pods) {
-      const schedule::PodState& other = cluster.pods()[id];
-      if (other.priority >= pod.priority) continue;
+    const std::vector<schedule::RankedPod>& ranked = cluster.ranked_pods(node);
+    for (auto other = ranked.rbegin(); other != ranked.rend(); ++other) {
+      if (other->state.priority >= pod.priority) break;
       ++room.pods;
-      for (const auto& [resource, amount] : cluster.facts().load(other.load).requested) {
-        if (resource >= schedule::kCommonResources) continue;
-        room.free[resource] = schedule::saturated(Int128{room.free[resource]} + amount);
+      for (std::size_t resource = 0; resource < other->requested.size(); ++resource) {
+        room.free[resource] =
+            schedule::saturated(Int128{room.free[resource]} + other->requested[resource]);
       }
     }
     return has_room(room, pod);
