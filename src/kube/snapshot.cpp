@@ -95,6 +95,12 @@ struct SameIdentity {
   bool operator()(const Object* a, const Object* b) const { return identity(*a) == identity(*b); }
 };
 
+// A manifest of a running workload is meant to replace it.
+bool is_update_of(const SnapshotPod& later, const SnapshotPod& earlier) {
+  return earlier.has_workload && !later.has_workload;
+}
+bool is_update_of(const SnapshotNode& /*later*/, const SnapshotNode& /*earlier*/) { return false; }
+
 // The objects that are repeated later.
 template <typename Object>
 std::unordered_set<const Object*> replaced(const std::deque<Object>& objects,
@@ -104,11 +110,12 @@ std::unordered_set<const Object*> replaced(const std::deque<Object>& objects,
   std::unordered_set<const Object*> result;
   const Object* first = nullptr;
   FilePosition before;
+  std::size_t repeats = 0;
   for (const Object& object : objects) {
     const auto [known, is_new] = last.insert(&object);
     // Before the API server names a pod, it has only its generateName.
     if (is_new || object.name.ends_with('-')) continue;
-    if (first == nullptr) {
+    if (!is_update_of(object, **known) && ++repeats == 1) {
       first = &object;
       before = (*known)->place;
     }
@@ -119,7 +126,7 @@ std::unordered_set<const Object*> replaced(const std::deque<Object>& objects,
   if (first != nullptr) {
     const Identity own = identity(*first);
     warnings.push_back(repeated_finding(object_title(own.kind, own.name_space, own.name),
-                                        first->place, before, result.size()));
+                                        first->place, before, repeats));
   }
   return result;
 }
