@@ -11,6 +11,7 @@
 #include "base/names.hpp"
 #include "base/text.hpp"
 #include "cli/doubt_warning.hpp"
+#include "cli/forecast_gate.hpp"
 #include "cli/log.hpp"
 #include "document/scalar_parsers.hpp"
 #include "report/explain_words.hpp"
@@ -179,17 +180,6 @@ std::optional<Failure> check_strategies(const Snapshot& snapshot) {
   return std::nullopt;
 }
 
-// The manifests whose pods look as before, and are not rolled out.
-std::vector<std::string> unchanged_manifests(const Forecaster& forecaster) {
-  std::vector<std::string> names;
-  // A trace takes manifests as templates, not as updates.
-  if (forecaster.scenario().period && forecaster.scenario().period->trace) return names;
-  for (const Change& change : forecaster.changes()) {
-    if (change.keeps_pods()) names.push_back(change.manifest.pod->name);
-  }
-  return names;
-}
-
 // What a manifest may change, or meet, unseen.
 void doubt_changes(const Forecaster& forecaster, std::vector<std::string>& caveats) {
   const Snapshot& snapshot = forecaster.measurer().scene().snapshot();
@@ -205,12 +195,14 @@ void doubt_changes(const Forecaster& forecaster, std::vector<std::string>& cavea
                                     quota.name, pod.name));
     }
   }
-  const std::vector<std::string> alike = unchanged_manifests(forecaster);
+  const std::set<std::size_t> alike = alike_manifests(forecaster);
   if (alike.empty()) return;
+  const bool roll_out = !forecaster.changes()[*alike.begin()].keeps_pods();
+  if (roll_out && alike.size() == 1) return;
   caveats.push_back(
-      fmt::format("the pods of {} look as before and are not rolled out, but a change of env or "
-                  "the like would not show",
-                  listed_names(alike)));
+      fmt::format("the pods of {} look as before and {}", manifest_names(forecaster, alike),
+                  roll_out ? "are all rolled out, but one may free the room that another needs"
+                           : "are not rolled out, but a change of env or the like would not show"));
 }
 
 // The reasons why this forecast is not sure.
@@ -292,49 +284,6 @@ std::vector<std::string> forecast_doubts(const Forecaster& forecaster,
     }
   }
   return all;
-}
-
-// A bound holds only if it does in every run. Configurations are compared by their medians.
-bool fails_in_any_run(const std::vector<Condition>& conditions,
-                      const std::vector<Measure>& measures, const Comparison& comparison) {
-  bool failed = false;
-  for (const Condition& condition : conditions) {
-    Comparison telling = comparison;
-    const std::int64_t than = condition.other == Condition::Other::kNow
-                                  ? comparison.now[condition.measure]
-                                  : condition.number;
-    for (ComparedConfiguration& compared : telling.configurations) {
-      const auto met = std::ranges::find_if(compared.runs, [&](const auto& run) {
-        return condition.holds(run[condition.measure], than);
-      });
-      if (condition.other != Condition::Other::kConfiguration && met != compared.runs.end()) {
-        compared.runs = {*met};
-      }
-    }
-    failed = report_failed({condition}, measures, telling) || failed;
-  }
-  return failed;
-}
-
-// A change that does not show starts a rollout too, so a gate passes only if it holds with those.
-Outcome judge_unchanged_manifests(const Forecaster& forecaster, const ForecastRequest& request,
-                                  const std::vector<Condition>& conditions, std::size_t runs) {
-  const std::vector<std::string> alike = unchanged_manifests(forecaster);
-  if (conditions.empty() || alike.empty()) return ExitCode::kFine;
-  Scenario scenario = forecaster.scenario();
-  scenario.rolls_out_all = true;
-  const Forecaster all(request.measurer, forecaster.cluster(), forecaster.groups(),
-                       std::move(scenario));
-  ComparisonOptions options;
-  options.orders = runs;
-  options.seed = request.seed;
-  const Forecast forecast = make_forecast(all, request.configurations, options);
-  if (!fails_in_any_run(conditions, all.measures(), forecast.comparison)) return ExitCode::kFine;
-  return Failure{
-      ExitCode::kUnreadable,
-      {fmt::format("--fail-on cannot pass: it fails if a change of env or the like rolls "
-                   "out {}; leave out the manifests that have not changed",
-                   listed_names(alike))}};
 }
 
 }  // namespace
@@ -506,10 +455,7 @@ Outcome ForecastOptions::answer(const ForecastRequest& request, Invocation& invo
                    : format == "svg" ? svg_charts(forecast_charts(forecaster, forecast, listing),
                                                   forecast_caveat(forecaster))
                                      : forecast_report(forecaster, forecast, listing);
-  if (fails_in_any_run(conditions, forecaster.measures(), forecast.comparison)) {
-    return ExitCode::kFindings;
-  }
-  return judge_unchanged_manifests(forecaster, request, conditions, options.orders);
+  return judge_forecast(forecaster, forecast, request.configurations, conditions, options);
 }
 
 }  // namespace tightfit::cli

@@ -140,6 +140,25 @@ class Updates(unittest.TestCase):
             done = run([*nodes(hosts), *running], "simulate", "--pods", "new", "--fail-on", "rolloutsStalled > 0", new=new)
             self.assertEqual((done.returncode, "rolls out web" in done.stderr), (status, status == 3), done.stderr)
 
+    def test_a_gate_does_not_count_on_the_rollout_of_an_unchanged_manifest(self):
+        for idle in 0, 5:
+            names = [f"idle{i}" for i in range(idle)]
+            items = [*nodes("a1"), *pods("api", "a1", cpu="2"), *pods("worker", "a1", cpu="2")]
+            items += [each for name in names for each in pods(name, "a1", cpu="0")]
+            new = json.dumps({"apiVersion": "v1", "kind": "List", "items": [
+                manifest("worker", 1, settings={"strategy": {"type": "Recreate"}}, image="app:1", cpu="2"),
+                manifest("api", 1, image="app:1", cpu="2"), *(manifest(name, 1, image="app:1", cpu="0") for name in names)]})
+            self.assertRegex(said(items, "simulate", "--pods", "new", new=new), "^Not sure: .* one may free the room")
+            done = run(items, "simulate", "--pods", "new", "--fail-on", "rolloutsStalled > 0", new=new)
+            self.assertEqual(done.returncode, 3, done.stderr)
+            self.assertRegex(done.stderr, "(?s)rolls out api\n.*team/deployment/api stalls")
+
+    def test_only_a_second_manifest_is_a_repetition(self):
+        items = [*nodes("a1"), *pods("web", "a1"), meta(workload("web", 1), uid="u")]
+        for count in 1, 2:
+            done = run(items, "simulate", "--pods", "new", new=json.dumps(manifest("web", 1)) * count)
+            self.assertEqual((done.returncode, "is also at" in done.stderr), (0, count == 2), done.stderr)
+
     def test_an_injected_sidecar_is_a_doubt(self):
         items = [*nodes("a1"), *pods("web", "a1")]
         items[1]["spec"]["containers"].append({"name": "proxy", "resources": {"requests": {"cpu": "1"}}})

@@ -126,8 +126,13 @@ Forecaster::Forecaster(const Measurer& measurer, const loop::LoadedCluster& clus
       measures_(measurer.measures()) {
   const std::optional<Period>& period = scenario_.period;
   changes_ = find_changes(cluster, period && period->trace ? &*period->trace : nullptr);
-  for (Change& change : changes_) {
-    if (scenario_.rolls_out_all && change.keeps_pods()) change.kind = ChangeKind::kAssumed;
+  for (std::size_t i = 0; scenario_.hidden_changes && i < changes_.size(); ++i) {
+    ChangeKind& kind = changes_[i].kind;
+    if (scenario_.hidden_changes->contains(i)) {
+      kind = ChangeKind::kAssumed;
+    } else if (kind == ChangeKind::kAssumed) {
+      kind = ChangeKind::kNone;
+    }
   }
   std::ranges::copy_if(changes_, std::back_inserter(updates_), &Change::is_update);
 

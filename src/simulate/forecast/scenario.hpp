@@ -50,7 +50,9 @@ struct Scenario {
   loop::Millis pod_stop = 10 * loop::kSecond;
   NodeAdditions additions;
   bool finds_additions = false;  // further ones, so that all pods have a node
-  bool rolls_out_all = false;    // also the manifests whose pods look as before
+  // Of the manifests whose pods look as before, those that roll out, by their place in the input.
+  // If not set: all, unless some manifest shows a change.
+  std::optional<std::set<std::size_t>> hidden_changes;
   Restarts restarts;
   NodeLoss loss;
   std::optional<Period> period;
