@@ -234,8 +234,9 @@ std::string scale_down_text(const ScaleDownAnswer& answer, const Prices& prices,
   for (const auto& [rule, nodes] : answer.others) {
     others.push_back(fmt::format("{} {}", nodes, rule));
   }
-  if (!others.empty())
+  if (!others.empty()) {
     summary += fmt::format(" After that, the rest stay: {}.", fmt::join(others, ", "));
+  }
   std::string text = "\n" + heading_text("Node autoscaling", style.color) + "\n" +
                      doubt_lines(answer.doubts, style) + wrapped("", summary, style.width);
   if (answer.at_higher_threshold) {

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <map>
 #include <optional>
+#include <ranges>
 #include <span>
 
 #include "kube/label_selector.hpp"
@@ -28,13 +29,12 @@ bool has_chance(schedule::Cluster& cluster, const schedule::Profile& profile,
     if (!may_preempt(profile, pod) || !has_room({whole.allocatable, whole.allowed_pods}, pod)) {
       return false;
     }
-    const std::vector<schedule::RankedPod>& ranked = cluster.ranked_pods(node);
-    for (auto other = ranked.rbegin(); other != ranked.rend(); ++other) {
-      if (other->state.priority >= pod.priority) break;
+    for (const schedule::RankedPod& other : std::views::reverse(cluster.ranked_pods(node))) {
+      if (other.state.priority >= pod.priority) break;
       ++room.pods;
-      for (std::size_t resource = 0; resource < other->requested.size(); ++resource) {
+      for (std::size_t resource = 0; resource < other.requested.size(); ++resource) {
         room.free[resource] =
-            schedule::saturated(Int128{room.free[resource]} + other->requested[resource]);
+            schedule::saturated(Int128{room.free[resource]} + other.requested[resource]);
       }
     }
     return has_room(room, pod);
