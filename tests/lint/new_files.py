@@ -4,12 +4,15 @@
 
 Runs clang-tidy, golangci-lint, ruff and mypy on every source file that is not in
 exempt.txt (the files of 002764be), or on the named ones. mypy leaves out tests.
-The last three are installed into the user's cache folder on first use.
+The last three are installed into the user's cache folder on first use. There
+clang-tidy also notes the units that passed, and skips them until something that they read changes.
 """
 
+import hashlib
 import json
 import os
 import re
+import shlex
 import subprocess
 import sys
 from collections import defaultdict
@@ -20,6 +23,7 @@ ROOT = Path(__file__).resolve().parents[2]
 HERE = ROOT / "tests/lint"
 WORK = ROOT / "build/lint"
 CACHE = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "tightfit"
+PASSED = CACHE / "clang-tidy"
 GOLANGCI_LINT = "v2.12.2"
 
 
@@ -76,6 +80,18 @@ def lint_go(files: list[Path]) -> bool:
     return clean
 
 
+def digest(unit: Path, flags: list[str], command: list[str]) -> str | None:
+    """Of all that decides clang-tidy's findings, wherever the clone is. None if a header is missing."""
+    listed = subprocess.run(["gcc", "-M", "-MT", "unit", *flags, unit], capture_output=True, text=True, check=False)
+    if listed.returncode != 0:
+        return None
+    read = [Path(name) for name in shlex.split(listed.stdout.replace("\\\n", ""))[1:]]
+    # Not its line on the host's CPU.
+    version = subprocess.check_output([command[0], "--version"]).splitlines()[0]
+    parts = [version, *map(os.fsencode, command), *(file.read_bytes() for file in [ROOT / ".clang-tidy", *read])]
+    return hashlib.sha256(b"\0".join(parts).replace(os.fsencode(ROOT), b"")).hexdigest()
+
+
 def tidy(files: list[Path]) -> bool:
     """Checks files of one folder as one unit: most of the time goes into the headers that they share."""
     first = files[0]
@@ -87,8 +103,18 @@ def tidy(files: list[Path]) -> bool:
     lines = json.dumps([{"name": str(file)} for file in files])
     flags = ["-std=c99" if is_c else "-std=c++20", '-DTIGHTFIT_TEST_DATA=""', "-DSPDLOG_FMT_EXTERNAL", "-w"]
     flags += [f"-I{ROOT / folder}" for folder in ("include", "src", "tests")]
-    flags += ["-Xclang", "-analyzer-config", "-Xclang", "mode=shallow,max-nodes=10000"]
-    return passes("clang-tidy-19", "--quiet", f"--header-filter={only}", f"--line-filter={lines}", unit, "--", *flags)
+    command = ["clang-tidy-19", "--quiet", f"--header-filter={only}", f"--line-filter={lines}", str(unit), "--", *flags]
+    command += ["-Xclang", "-analyzer-config", "-Xclang", "mode=shallow,max-nodes=10000"]
+    before = digest(unit, flags, command)
+    if before and (PASSED / before).exists():
+        return True
+    if not passes(*command):
+        return False
+    # A file may have been edited meanwhile.
+    if before and before == digest(unit, flags, command):
+        PASSED.mkdir(parents=True, exist_ok=True)
+        (PASSED / before).touch()
+    return True
 
 
 def lint_cpp(files: list[Path]) -> bool:
