@@ -340,7 +340,6 @@ func TestPodGroupCyclesBypassTheMirror(t *testing.T) {
 	}
 }
 
-// The allocations of a cycle must not depend on the number of its nodes.
 // fewestAllocations is no average, because under the race detector a sync.Pool drops its items at random.
 func fewestAllocations(run func()) float64 {
 	fewest := testing.AllocsPerRun(1, run)
@@ -350,6 +349,7 @@ func fewestAllocations(run func()) float64 {
 	return fewest
 }
 
+// The allocations of a cycle must not depend on the number of its nodes.
 func TestNoAllocationPerNode(t *testing.T) {
 	if capi.GCStress {
 		t.Skip("collecting garbage allocates")
