@@ -133,7 +133,7 @@ endif()
 # Reading objects and autoscaling, with a C ABI of its own (hpa.h). Both forms of the library compile
 # the inside with the same command, so that the compiler cache serves the second one.
 if(DESK)
-  file(GLOB_RECURSE HPA_SOURCES CONFIGURE_DEPENDS kube/*.cpp hpa/*.cpp)
+  file(GLOB_RECURSE HPA_SOURCES CONFIGURE_DEPENDS kube/*.cpp hpa/*.cpp threads/*.cpp)
   list(FILTER HPA_SOURCES EXCLUDE REGEX "kube/quantity.cpp$")  # the scoring library has it
   file(GLOB HPA_CAPI CONFIGURE_DEPENDS capi/desk/*.cpp)
   add_library(tightfit_hpa_inside STATIC EXCLUDE_FROM_ALL ${HPA_SOURCES})

@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "base/hash.hpp"
 #include "config/config_schema.hpp"
 #include "config/fit_args.hpp"
 #include "config/profile_reader.hpp"
@@ -13,7 +14,6 @@
 #include "document/findings.hpp"
 #include "kube/object_fields.hpp"
 #include "kube/scheduling_schema.hpp"
-#include "schedule/state/selector.hpp"
 
 namespace tightfit {
 

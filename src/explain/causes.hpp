@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "explain/pod_answer.hpp"
+#include "explain/selector_text.hpp"
 
 namespace tightfit {
 
@@ -27,9 +28,6 @@ bool has_matching_devices(const SnapshotCluster& cluster, const Placement& place
 // The part of find_doubts() that is about devices, but for claims that are in Pod::unmodelled.
 void add_device_doubts(const Snapshot& snapshot, const Placement& placement,
                        std::vector<Doubt>& doubts);
-
-// "zone=a", "zone in (a,b),!spot or pool=big".
-std::string node_terms_text(const std::vector<schedule::NodeSelectorTerm>& terms);
 
 // Sets PodAnswer::missing_spread_keys and missing_affinity_keys.
 void find_missing_keys(SnapshotCluster& cluster, PodAnswer& answer);

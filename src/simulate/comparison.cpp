@@ -8,9 +8,9 @@
 
 #include "base/names.hpp"
 #include "base/text.hpp"
-#include "hpa/sync.hpp"
 #include "kube/resource_list.hpp"
 #include "simulate/drain.hpp"
+#include "threads/for_each_index.hpp"
 
 namespace tightfit {
 
@@ -56,7 +56,7 @@ Comparison compare(const Measurer& measurer, const std::vector<Configuration>& c
     if (!known && run % options.shard.count == options.shard.index) runs.push_back(run);
   }
   if (options.progress != nullptr) options.progress->total = runs.size() * scene.asked_count();
-  hpa::for_each_index(runs.size(), 1, options.threads, [&](std::size_t job) {
+  for_each_index(runs.size(), 1, options.threads, [&](std::size_t job) {
     const std::size_t run = runs[job];
     const std::size_t place = run / options.orders;
     const std::size_t seed = run % options.orders;

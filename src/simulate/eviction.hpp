@@ -10,7 +10,8 @@
 #include <utility>
 #include <vector>
 
-#include "simulate/simulation.hpp"
+#include "simulate/configuration.hpp"
+#include "simulate/scene.hpp"
 
 namespace tightfit {
 

@@ -11,7 +11,7 @@
 #include <unordered_map>
 #include <utility>
 
-#include "explain/causes.hpp"
+#include "explain/selector_text.hpp"
 #include "kube/device_counts.hpp"
 #include "schedule/plugins/plugins.hpp"
 

@@ -9,10 +9,10 @@
 
 #include "base/text.hpp"
 #include "explain/find_pods.hpp"
+#include "explain/not_considered.hpp"
 #include "explain/protection.hpp"
 #include "kube/autoscaler_names.hpp"
 #include "schedule/cycle/decide.hpp"
-#include "simulate/simulation.hpp"
 
 namespace tightfit {
 namespace {

@@ -10,9 +10,9 @@
 #include <unordered_map>
 #include <utility>
 
-#include "explain/causes.hpp"
 #include "explain/find_pods.hpp"
 #include "explain/placement.hpp"
+#include "explain/selector_text.hpp"
 #include "schedule/cycle/decide.hpp"
 
 namespace tightfit {

@@ -4,30 +4,15 @@
 #include <algorithm>
 #include <iterator>
 #include <map>
-#include <numeric>
 #include <optional>
-#include <random>
-#include <unordered_set>
 #include <utility>
 
 #include "explain/find_pods.hpp"
-#include "explain/pod_answer.hpp"
 #include "schedule/cycle/decide.hpp"
 #include "schedule/run/place.hpp"
 #include "simulate/arrivals.hpp"
 
 namespace tightfit {
-
-std::vector<std::size_t> arrival_order(std::size_t pods, std::uint64_t seed) {
-  std::vector<std::size_t> order(pods);
-  std::iota(order.begin(), order.end(), std::size_t{0});
-  if (seed == 0) return order;
-  // std::shuffle gives different results in different standard libraries.
-  std::mt19937_64 random(seed);
-  for (std::size_t left = pods; left > 1; --left)
-    std::swap(order[left - 1], order[random() % left]);
-  return order;
-}
 
 namespace {
 
@@ -86,29 +71,6 @@ class Reasons {
 };
 
 }  // namespace
-
-std::optional<std::size_t> profile_of(const Configuration& configuration,
-                                      const schedule::Pod& pod) {
-  if (configuration.takes_all) return 0;
-  for (std::size_t i = 0; i < configuration.profiles.size(); ++i) {
-    if (configuration.profiles[i].scheduler_name == pod.scheduler_name) return i;
-  }
-  return std::nullopt;
-}
-
-std::string waiting_message(schedule::Cluster& cluster, const schedule::Profile& profile,
-                            const schedule::Pod& pod) {
-  if (pod.gated) return "it has schedulingGates";
-  schedule::Memory memory;
-  schedule::Account account;
-  const schedule::Decision decision = schedule::decide(cluster, profile, pod, memory, &account);
-  if (decision.outcome != schedule::Outcome::kError) {
-    return schedule::failure_text(account, cluster.node_count());
-  }
-  const schedule::Refusal& refusal =
-      account.refused_pod ? *account.refused_pod : account.refusals.back();
-  return "running " + std::string(schedule::plugin_name(refusal.plugin)) + " fails";
-}
 
 SimulationRun run_simulation(const Scene& scene, const Configuration& configuration,
                              std::uint64_t seed, Progress* progress) {
@@ -182,63 +144,6 @@ TieWidth tie_width(const SimulationRun& run) {
   std::sort(ties.begin(), ties.end());
   const auto alone = std::upper_bound(ties.begin(), ties.end(), 1u);
   return {ties.end() - alone, ties[(ties.size() - 1) / 2], ties.back()};
-}
-
-namespace {
-
-std::string of_pods(const std::string& what, std::size_t pods) {
-  return what + " of " + std::to_string(pods) + (pods == 1 ? " pod" : " pods");
-}
-
-}  // namespace
-
-std::vector<std::string> not_considered(const Scene& scene, const Configuration& configuration) {
-  std::vector<const SnapshotPod*> pods;
-  for (const ScenePod& pod : scene.pods()) {
-    if (!pod.stays) pods.push_back(pod.source);
-  }
-  return not_considered(scene.snapshot_cluster(), pods, configuration);
-}
-
-std::vector<std::string> not_considered(const SnapshotCluster& cluster,
-                                        const std::vector<const SnapshotPod*>& pods,
-                                        const Configuration& configuration) {
-  std::vector<std::string> reasons;
-  std::size_t with_devices = 0;
-  std::size_t with_volumes = 0;
-  std::unordered_set<std::string> asked;  // one pod of each controller
-  Placement placement;
-  for (const SnapshotPod* pod : pods) {
-    const SnapshotPod& source = *pod;
-    const auto profile = profile_of(configuration, source);
-    if (!profile) continue;
-    const bool is_new =
-        !source.controller || asked
-                                  .insert(source.namespace_name + "/" + source.controller->kind +
-                                          "/" + source.controller->name)
-                                  .second;
-    if (!is_new && source.unmodelled.empty() && source.claims.empty() && source.devices == 0)
-      continue;
-    placement.pod = &source;
-    placement.asked = source;
-    placement.profile = &configuration.profiles[*profile];
-    bool has_devices = false;
-    bool has_volumes = false;
-    for (const Doubt& doubt : find_doubts(cluster, placement)) {
-      if (doubt.kind == DoubtKind::kDevices) {
-        has_devices = true;
-      } else if (doubt.kind == DoubtKind::kVolumes || doubt.kind == DoubtKind::kClaim) {
-        has_volumes = true;
-      } else if (std::find(reasons.begin(), reasons.end(), doubt.text()) == reasons.end()) {
-        reasons.push_back(doubt.text());
-      }
-    }
-    if (has_devices) ++with_devices;
-    if (has_volumes) ++with_volumes;
-  }
-  if (with_volumes > 0) reasons.insert(reasons.begin(), of_pods("the volumes", with_volumes));
-  if (with_devices > 0) reasons.insert(reasons.begin(), of_pods("the devices", with_devices));
-  return reasons;
 }
 
 }  // namespace tightfit

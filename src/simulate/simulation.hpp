@@ -8,25 +8,15 @@
 #include <vector>
 
 #include "base/status.hpp"
+#include "explain/not_considered.hpp"
 #include "schedule/profile.hpp"
+#include "simulate/configuration.hpp"
 #include "simulate/measures.hpp"
 #include "simulate/scene.hpp"
 
 namespace tightfit {
 
 // Where the pods of a scene go under one configuration.
-
-// A scheduler configuration to try.
-struct Configuration {
-  std::string name;
-  std::vector<schedule::Profile> profiles;
-  // There is one profile, which places all pods whatever their schedulerName.
-  bool takes_all = false;
-  std::uint64_t fingerprint = 0;  // SchedulerConfig's
-};
-
-// The index of the profile that places the pod; nothing if another scheduler does.
-std::optional<std::size_t> profile_of(const Configuration& configuration, const schedule::Pod& pod);
 
 // Pods that get no node for the same reason.
 struct Refused {
@@ -61,25 +51,9 @@ struct TieWidth {
 };
 TieWidth tie_width(const SimulationRun& run);
 
-// The numbers below `pods`: in order with `seed` 0, otherwise shuffled, alike on all platforms.
-std::vector<std::size_t> arrival_order(std::size_t pods, std::uint64_t seed);
-
 // With `seed` 0 the pods are placed in the order of the scene. Any other number shuffles them
 // first; the same seed gives the same result. Progress counts pods.
 SimulationRun run_simulation(const Scene& scene, const Configuration& configuration,
                              std::uint64_t seed, Progress* progress = nullptr);
-
-// Why a preempted pod is not created again, and why a waiting pod has no node.
-inline constexpr char kNotMadeAnew[] = "preempted, and no controller creates it again";
-std::string waiting_message(schedule::Cluster& cluster, const schedule::Profile& profile,
-                            const schedule::Pod& pod);
-
-// What may make kube-scheduler place these pods differently: "the devices of 1 pod", "the volumes
-// of 3 pods", "Coscheduling", "Services, which are not in the input".
-std::vector<std::string> not_considered(const SnapshotCluster& cluster,
-                                        const std::vector<const SnapshotPod*>& pods,
-                                        const Configuration& configuration);
-// The same for the pods of a scene.
-std::vector<std::string> not_considered(const Scene& scene, const Configuration& configuration);
 
 }  // namespace tightfit

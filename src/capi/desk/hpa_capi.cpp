@@ -12,6 +12,7 @@
 #include "hpa/explain.hpp"
 #include "hpa/live_autoscaler.hpp"
 #include "hpa/sync.hpp"
+#include "threads/for_each_index.hpp"
 #include "tightfit/hpa.h"
 
 namespace tightfit::capi {
@@ -371,7 +372,7 @@ tightfit_status tightfit_hpa_decide(tightfit_hpa_fleet* fleet, int64_t now_ms, u
     }
     fleet->recorded = false;
     const bool record = (flags & TIGHTFIT_HPA_RECORD) != 0;
-    hpa::for_each_index(count, kBatch, threads, [=](std::size_t i) {
+    tightfit::for_each_index(count, kBatch, threads, [=](std::size_t i) {
       hpa::LiveAutoscaler& member = fleet->members[i];
       member.decide(fleet->config, record, now_ms);
       out_decisions[i] = to_decision(member.decision);

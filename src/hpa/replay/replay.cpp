@@ -16,6 +16,7 @@
 #include "hpa/input/explain_keda.hpp"
 #include "hpa/input/sync_view.hpp"
 #include "hpa/sync.hpp"
+#include "threads/for_each_index.hpp"
 
 namespace tightfit::hpa {
 

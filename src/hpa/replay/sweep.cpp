@@ -11,6 +11,7 @@
 #include "hpa/input/series.hpp"
 #include "hpa/sync.hpp"
 #include "kube/quantity.hpp"
+#include "threads/for_each_index.hpp"
 
 namespace tightfit::hpa {
 namespace {

@@ -10,15 +10,10 @@
 #include <utility>
 #include <vector>
 
+#include "base/hash.hpp"
 #include "schedule/model.hpp"
 
 namespace tightfit::schedule {
-
-// Folds `value` into a hash.
-constexpr std::uint64_t mix(std::uint64_t hash, std::uint64_t value) noexcept {
-  hash = (hash ^ value) * 0x9E3779B97F4A7C15u;
-  return hash ^ (hash >> 32);
-}
 
 // A set of values, numbered from 0 in the order of insertion. `Hash` must accept every type that a
 // value is looked up by. A copy is independent.

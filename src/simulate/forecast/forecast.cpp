@@ -7,10 +7,10 @@
 #include <tuple>
 #include <utility>
 
-#include "hpa/sync.hpp"
 #include "simulate/forecast/node_addition.hpp"
 #include "simulate/forecast/scenario_run.hpp"
 #include "simulate/loop/pod_specs.hpp"
+#include "threads/for_each_index.hpp"
 
 namespace tightfit {
 namespace {
@@ -206,13 +206,13 @@ Forecast make_forecast(const Forecaster& forecaster,
     }
   }
   if (options.progress != nullptr) options.progress->total = jobs.size();
-  hpa::for_each_index(all.size(), 1, options.threads, [&](std::size_t i) { all[i].plan(); });
-  hpa::for_each_index(jobs.size(), 1, options.threads, [&](std::size_t job) {
+  for_each_index(all.size(), 1, options.threads, [&](std::size_t i) { all[i].plan(); });
+  for_each_index(jobs.size(), 1, options.threads, [&](std::size_t job) {
     all[jobs[job].first].make(jobs[job].second);
     if (options.progress != nullptr) ++options.progress->done;
   });
   if (options.shard.count > 1) return forecast;
-  hpa::for_each_index(all.size(), 1, options.threads, [&](std::size_t i) { all[i].explain(); });
+  for_each_index(all.size(), 1, options.threads, [&](std::size_t i) { all[i].explain(); });
   return forecast;
 }
 

@@ -3,6 +3,7 @@
 
 #include "hpa/explain.hpp"
 #include "hpa/sync.hpp"
+#include "threads/for_each_index.hpp"
 
 namespace tightfit::hpa::parallel_sync_test {
 namespace {

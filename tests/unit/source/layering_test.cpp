@@ -26,6 +26,7 @@ struct Folder {
 const std::map<std::string, Folder> kFolders = {
     {"base", {0, {}}},
     {"core", {1, {}}},
+    {"threads", {1, {}}},
     {"table", {2, {}}},
     {"kernels", {2, {"table"}}},
     {"schedule", {2, {}}},
