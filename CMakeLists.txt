@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 cmake_minimum_required(VERSION 3.25)
-file(STRINGS src/base/version.hpp VERSION_LINE REGEX "kVersion")
-string(REGEX MATCH "[0-9.]+[0-9]" TIGHTFIT_VERSION "${VERSION_LINE}")
+include(src/lib/cmake/TightfitVersion.cmake)
 project(tightfit VERSION ${TIGHTFIT_VERSION} DESCRIPTION "kube-scheduler's NodeResourcesFit scoring" LANGUAGES C CXX)
 
 # The cache is shared with a parent project, whose choices these are.
@@ -20,8 +19,9 @@ option(TIGHTFIT_WERROR "Treat warnings as errors" OFF)
 set(TIGHTFIT_SIMDJSON "" CACHE FILEPATH "simdjson.cpp; links the command line statically, and needs no libsimdjson")
 set(TIGHTFIT_SANITIZE "" CACHE STRING "Value for -fsanitize=")
 
-list(APPEND CMAKE_MODULE_PATH "${PROJECT_SOURCE_DIR}/src/cmake")
-include(TightfitFlags)
+include(src/lib/cmake/TightfitFlags.cmake)
+# The library's headers are named from src/lib, so that the folder can be taken alone.
+set(TIGHTFIT_INCLUDE_ROOTS ${PROJECT_SOURCE_DIR}/src ${PROJECT_SOURCE_DIR}/src/lib)
 
 add_subdirectory(src)
 

@@ -11,7 +11,8 @@ import (
 	"io/fs"
 )
 
-//go:embed include/tightfit/tightfit.h src/base src/core src/table src/kernels src/schedule src/capi/*.?pp src/capi/cycle
+//go:embed include/tightfit/tightfit.h src/schedule
+//go:embed src/lib/api src/lib/base src/lib/capi src/lib/core src/lib/kernels src/lib/table
 var sources embed.FS
 
 // SourceDigest is a sha256 of the library's sources and their names, in hexadecimal. It tells builds of one

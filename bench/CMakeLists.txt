@@ -3,7 +3,7 @@ function(tightfit_bench name)
   add_executable(${name} ${ARGN} scenario.cpp)
   tightfit_flags(${name})
   # Not this folder: a file "compare" on the include path would replace <compare>.
-  target_include_directories(${name} PRIVATE ${PROJECT_SOURCE_DIR}/src)
+  target_include_directories(${name} PRIVATE ${TIGHTFIT_INCLUDE_ROOTS})
 endfunction()
 
 # For instructions.py. Needs only the library.

@@ -12,8 +12,8 @@
 #include <optional>
 #include <string>
 
-#include "kube/pod_request.hpp"
-#include "kube/snapshot.hpp"
+#include "kube/objects/pod_request.hpp"
+#include "kube/objects/snapshot.hpp"
 
 namespace {
 

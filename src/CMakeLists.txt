@@ -2,105 +2,18 @@
 include(GNUInstallDirs)
 include(CMakePackageConfigHelpers)
 find_package(nlohmann_json 3.11 REQUIRED)
-find_path(TIGHTFIT_YAML_INCLUDE yaml.h REQUIRED)
-if(TIGHTFIT_SIMDJSON)
-  find_library(TIGHTFIT_YAML_ARCHIVE libyaml.a REQUIRED)
-  set(TIGHTFIT_YAML ${TIGHTFIT_YAML_ARCHIVE})
-else()
-  find_library(TIGHTFIT_YAML yaml REQUIRED)
-endif()
-add_library(tightfit::yaml UNKNOWN IMPORTED GLOBAL)
-set_target_properties(tightfit::yaml PROPERTIES IMPORTED_LOCATION ${TIGHTFIT_YAML}
-  INTERFACE_INCLUDE_DIRECTORIES ${TIGHTFIT_YAML_INCLUDE})
-# Installed files may be used on another machine, so they have no path of this one.
-set(YAML $<BUILD_INTERFACE:tightfit::yaml> $<INSTALL_INTERFACE:yaml>)
 
-# What the C++ compiler links and the C compiler does not: libstdc++ or libc++, and libm.
-set(TIGHTFIT_CXX_RUNTIME ${CMAKE_CXX_IMPLICIT_LINK_LIBRARIES})
-list(REMOVE_ITEM TIGHTFIT_CXX_RUNTIME ${CMAKE_C_IMPLICIT_LINK_LIBRARIES})
-list(REMOVE_DUPLICATES TIGHTFIT_CXX_RUNTIME)
-
-# A new file belongs to the layer of its folder.
-file(GLOB TIGHTFIT_SOURCES CONFIGURE_DEPENDS base/*.cpp core/*.cpp table/*.cpp kernels/*.cpp
-     document/*.cpp config/*.cpp capi/*.cpp schedule/profile.cpp
-     kube/quantity.cpp)  # configurations have quantities, and name plugins
-
-# Each kernel's file is compiled for its own instruction set, and the rest for the baseline CPU. The
-# kernel is chosen at runtime.
-if(CMAKE_SYSTEM_PROCESSOR MATCHES "^(x86_64|AMD64)$")
-  # GCC 12 warns about "undefined" vectors in its own headers (GCC bug 105593).
-  set(VECTORS "$<$<CXX_COMPILER_ID:GNU>:-Wno-uninitialized;-Wno-maybe-uninitialized>")
-  # Under its address sanitizer GCC 12 keeps 64-byte vectors at stack addresses that are not aligned
-  # to 64 bytes and then stores to them as if they were (GCC bug 110027). Accesses outside
-  # the stack stay checked.
-  if(TIGHTFIT_SANITIZE MATCHES "address" AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-    list(APPEND VECTORS "--param=asan-stack=0")
-  endif()
-  set(AVX512 "${VECTORS};-mavx512f;-mavx512bw")
-  set_source_files_properties(kernels/avx2.cpp PROPERTIES COMPILE_OPTIONS "${VECTORS};-mavx2")
-  set_source_files_properties(kernels/avx512.cpp PROPERTIES COMPILE_OPTIONS "${AVX512}")
-  set_source_files_properties(kernels/avx512_vbmi.cpp PROPERTIES
-    COMPILE_OPTIONS "${AVX512};-mavx512vbmi")
-  list(FILTER TIGHTFIT_SOURCES EXCLUDE REGEX "kernels/neon")
-else()
-  list(FILTER TIGHTFIT_SOURCES EXCLUDE REGEX "kernels/avx")
-endif()
-if(NOT CMAKE_SYSTEM_PROCESSOR MATCHES "^(x86_64|AMD64|aarch64|arm64)$")
-  list(FILTER TIGHTFIT_SOURCES EXCLUDE REGEX "kernels/neon")
-endif()
-# Other files could get the templates that such a file instantiates, so it gets no precompiled
-# headers.
-set_source_files_properties(kernels/avx2.cpp kernels/avx512.cpp kernels/avx512_vbmi.cpp
-  kernels/neon.cpp PROPERTIES SKIP_PRECOMPILE_HEADERS ON)
-
-# So a third-party header affects no other file.
-set_source_files_properties(document/json_reader.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-
-add_library(tightfit ${TIGHTFIT_SOURCES})
-add_library(tightfit::tightfit ALIAS tightfit)
-tightfit_flags(tightfit)
-tightfit_precompile(tightfit)
-
-target_include_directories(tightfit
-  PUBLIC $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}/include> $<INSTALL_INTERFACE:include>
-  PRIVATE ${CMAKE_CURRENT_SOURCE_DIR})
-target_link_libraries(tightfit PRIVATE ${YAML} $<BUILD_INTERFACE:nlohmann_json::nlohmann_json>)
-if(NOT BUILD_SHARED_LIBS AND NOT PROJECT_IS_TOP_LEVEL)
-  # A parent without C++ links with the C compiler.
-  foreach(library ${TIGHTFIT_CXX_RUNTIME})
-    target_link_libraries(tightfit INTERFACE $<BUILD_INTERFACE:$<$<LINK_LANGUAGE:C>:${library}>>)
-  endforeach()
-endif()
-set_target_properties(tightfit PROPERTIES VERSION ${PROJECT_VERSION} SOVERSION ${PROJECT_VERSION_MAJOR}
-  # A fixed path per preset: the Go module links build/release/libtightfit.a.
-  ARCHIVE_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR} LIBRARY_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
-
-# tightfit_export(LIBRARY NAMES): a shared library with only these symbols. The version script keeps
-# templates of the standard library out of the symbol table; hidden visibility alone is not enough.
-function(tightfit_export library names)
-  target_compile_definitions(${library} PRIVATE TIGHTFIT_BUILDING_SHARED)
-  if(APPLE)
-    target_link_options(${library} PRIVATE LINKER:-exported_symbol,_${names} LINKER:-dead_strip_dylibs)
-    return()
-  endif()
-  set(script ${CMAKE_CURRENT_BINARY_DIR}/${library}.map)
-  file(CONFIGURE OUTPUT ${script} CONTENT "{ global: ${names}; local: *; };\n")
-  target_link_options(${library} PRIVATE -Wl,--version-script=${script}
-    -Wl,--exclude-libs,ALL -Wl,-z,defs -Wl,-z,relro -Wl,-z,now)
-  set_target_properties(${library} PROPERTIES LINK_DEPENDS ${script})
-endfunction()
-if(BUILD_SHARED_LIBS)
-  tightfit_export(tightfit tightfit_*)
-endif()
+# A target is a set of folders, so a new file needs no line here. Included, not added as a
+# subdirectory: the rest of this file uses its variables.
+include(lib/CMakeLists.txt)
 
 # kube-scheduler's cycle over a whole cluster: without files, JSON and third-party code.
 if(NOT BUILD_SHARED_LIBS)
-  file(GLOB_RECURSE SCHEDULE_SOURCES CONFIGURE_DEPENDS schedule/*.cpp capi/cycle/*.cpp)
-  list(FILTER SCHEDULE_SOURCES EXCLUDE REGEX "schedule/profile.cpp$")  # configurations name plugins
+  file(GLOB_RECURSE SCHEDULE_SOURCES CONFIGURE_DEPENDS schedule/*.cpp)
   add_library(tightfit_schedule STATIC EXCLUDE_FROM_ALL ${SCHEDULE_SOURCES})
   tightfit_flags(tightfit_schedule)
   tightfit_precompile(tightfit_schedule)
-  target_include_directories(tightfit_schedule PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
+  target_include_directories(tightfit_schedule PUBLIC ${TIGHTFIT_INCLUDE_ROOTS})
   target_link_libraries(tightfit_schedule PUBLIC tightfit)
 endif()
 
@@ -133,13 +46,14 @@ endif()
 # Reading objects and autoscaling, with a C ABI of its own (hpa.h). Both forms of the library compile
 # the inside with the same command, so that the compiler cache serves the second one.
 if(DESK)
-  file(GLOB_RECURSE HPA_SOURCES CONFIGURE_DEPENDS kube/*.cpp hpa/*.cpp threads/*.cpp)
-  list(FILTER HPA_SOURCES EXCLUDE REGEX "kube/quantity.cpp$")  # the scoring library has it
-  file(GLOB HPA_CAPI CONFIGURE_DEPENDS capi/desk/*.cpp)
+  # A program that links the archive but nothing of kube/source needs neither simdjson nor zlib.
+  file(GLOB HPA_SOURCES CONFIGURE_DEPENDS threads/*.cpp kube/*/*.cpp hpa/*.cpp hpa/input/*.cpp
+    hpa/lint/*.cpp hpa/replay/*.cpp)
+  file(GLOB HPA_CAPI CONFIGURE_DEPENDS hpa/capi/*.cpp)
   add_library(tightfit_hpa_inside STATIC EXCLUDE_FROM_ALL ${HPA_SOURCES})
   tightfit_flags(tightfit_hpa_inside)
   tightfit_precompile(tightfit_hpa_inside)
-  target_include_directories(tightfit_hpa_inside PUBLIC ${CMAKE_CURRENT_SOURCE_DIR}
+  target_include_directories(tightfit_hpa_inside PUBLIC ${TIGHTFIT_INCLUDE_ROOTS}
     ${PROJECT_SOURCE_DIR}/include)
   target_link_libraries(tightfit_hpa_inside PRIVATE ${YAML} nlohmann_json::nlohmann_json
     tightfit::fmt simdjson::simdjson Threads::Threads ZLIB::ZLIB)
@@ -156,23 +70,13 @@ if(DESK)
   else()
     add_library(tightfit_hpa STATIC ${HPA_CAPI} $<TARGET_OBJECTS:tightfit_hpa_inside>)
     target_include_directories(tightfit_hpa
-      PUBLIC $<BUILD_INTERFACE:${CMAKE_CURRENT_SOURCE_DIR}> $<INSTALL_INTERFACE:include>)
+      PUBLIC "$<BUILD_INTERFACE:${TIGHTFIT_INCLUDE_ROOTS}>" $<INSTALL_INTERFACE:include>)
     target_link_libraries(tightfit_hpa PUBLIC tightfit PRIVATE ${YAML}
       $<BUILD_INTERFACE:nlohmann_json::nlohmann_json> $<BUILD_INTERFACE:simdjson::simdjson>
       $<BUILD_INTERFACE:ZLIB::ZLIB> $<BUILD_INTERFACE:Threads::Threads>)
   endif()
   add_library(tightfit::hpa ALIAS tightfit_hpa)
   tightfit_flags(tightfit_hpa)
-  # Programs that link an archive but read no input need neither simdjson nor zlib.
-  set_source_files_properties(kube/byte_source.cpp kube/complete_objects.cpp kube/object_dom.cpp
-    kube/object_parts.cpp kube/object_reader.cpp kube/object_stream.cpp kube/snapshot.cpp
-    kube/cluster_release.cpp kube/input_gaps.cpp kube/kubectl_errors.cpp kube/left_out_objects.cpp
-    kube/list_ledger.cpp kube/live_cluster.cpp kube/pseudonyms.cpp kube/redaction.cpp
-    kube/stored_record.cpp kube/trace_table.cpp kube/well_known.cpp
-    PROPERTIES UNITY_GROUP kube_input)
-  set_source_files_properties(kube/cel_evaluation.cpp kube/cel_parser.cpp kube/device_counts.cpp
-    kube/device_inventory.cpp kube/device_redaction.cpp kube/resolve_devices.cpp
-    kube/semantic_version.cpp PROPERTIES UNITY_GROUP kube_devices)
   if(NOT TIGHTFIT_HPA)
     set_target_properties(tightfit_hpa PROPERTIES EXCLUDE_FROM_ALL ON)
   endif()
@@ -183,8 +87,8 @@ endif()
 
 # The rest of it: simulating, advising, reporting.
 if(DESK AND NOT BUILD_SHARED_LIBS)
-  file(GLOB_RECURSE DESK_SOURCES CONFIGURE_DEPENDS lint/*.cpp explain/*.cpp
-    simulate/*.cpp report/*.cpp)
+  file(GLOB_RECURSE DESK_SOURCES CONFIGURE_DEPENDS lint/*.cpp cluster/*.cpp prices/*.cpp
+    explain/*.cpp disruption/*.cpp simulate/*.cpp report/*.cpp)
   add_library(tightfit_desk STATIC EXCLUDE_FROM_ALL ${DESK_SOURCES})
   tightfit_flags(tightfit_desk)
   tightfit_precompile(tightfit_desk)

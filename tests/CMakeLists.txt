@@ -21,7 +21,7 @@ add_compile_options(-fPIE)
 # Simple implementations of the same functions, which tests and fuzz targets compare with.
 add_library(test_oracle STATIC support/oracle.cpp support/quantity_oracle.cpp)
 tightfit_flags(test_oracle)
-target_include_directories(test_oracle PUBLIC ${PROJECT_SOURCE_DIR}/src ${CMAKE_CURRENT_SOURCE_DIR})
+target_include_directories(test_oracle PUBLIC ${TIGHTFIT_INCLUDE_ROOTS} ${CMAKE_CURRENT_SOURCE_DIR})
 
 # Tests of internal functions cannot use the shared library, which hides them.
 if(NOT BUILD_SHARED_LIBS)
@@ -48,7 +48,7 @@ find_package(nlohmann_json 3.11 REQUIRED)
 add_library(test_support STATIC support/adversarial_nodes.cpp support/golden.cpp
   support/random.cpp support/repository.cpp)
 tightfit_flags(test_support)
-target_include_directories(test_support PUBLIC ${PROJECT_SOURCE_DIR}/src ${CMAKE_CURRENT_SOURCE_DIR})
+target_include_directories(test_support PUBLIC ${TIGHTFIT_INCLUDE_ROOTS} ${CMAKE_CURRENT_SOURCE_DIR})
 # Only for one file, so that the compiler cache is useful for the others in every clone.
 set_source_files_properties(support/repository.cpp PROPERTIES
   COMPILE_DEFINITIONS TIGHTFIT_REPO="${PROJECT_SOURCE_DIR}")

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # usage: tests/coverage.sh [FOLDER...]
 # Runs the C++ tests with the preset `coverage` and prints line and branch coverage of the folders
-# below src/ (core, config and capi unless named), file by file and in all. Branches that only an
+# below src/ (lib/core, lib/config, lib/capi unless named), file by file and in all. Branches that only an
 # exception takes are left out. Exit status 1 when a folder has less than 95 % of its lines or 90 %
 # of its branches.
 # shellcheck disable=SC2317 # run_logged calls the functions.
@@ -15,7 +15,7 @@ source "$root/tests/support/progress.sh"
 source "$root/tests/support/setup.sh"
 
 folders=("$@")
-[[ ${#folders[@]} -gt 0 ]] || folders=(core config capi)
+[[ ${#folders[@]} -gt 0 ]] || folders=(lib/core lib/config lib/capi)
 for folder in "${folders[@]}"; do
   if [[ ! -d "$root/src/$folder" ]]; then
     echo "coverage.sh: there is no src/$folder" >&2

@@ -44,7 +44,7 @@ trap progress_stop EXIT
 setup_packages "$logs/setup.log" "${SETUP_BUILD[@]}" "${SETUP_CLI[@]}" "${SETUP_RELEASE[@]}"
 setup_go "$logs/setup.log"
 cd "$root"
-version="$(sed -n 's/.*kVersion.*"\(.*\)".*/\1/p' src/base/version.hpp)"
+version="$(sed -n 's/.*kVersion.*"\(.*\)".*/\1/p' src/lib/base/version.hpp)"
 SOURCE_DATE_EPOCH="$(git log -1 --format=%ct)"
 export SOURCE_DATE_EPOCH
 maintainer="${DEBFULLNAME:-The tightfit maintainers} <${DEBEMAIL:-$(git log -1 --format=%ae)}>"

@@ -17,7 +17,7 @@
 #include "cli/text_file.hpp"
 #include "config/embedded_config.hpp"
 #include "explain/request_explanation.hpp"
-#include "kube/input_gaps.hpp"
+#include "kube/source/input_gaps.hpp"
 #include "lint/lint.hpp"
 #include "report/explain_words.hpp"
 

@@ -6,13 +6,13 @@
 #include <utility>
 #include <vector>
 
+#include "api/profile.hpp"
 #include "cli/command.hpp"
 #include "cli/input_policy.hpp"
+#include "cluster/find_pods.hpp"
+#include "cluster/snapshot_cluster.hpp"
 #include "config/scheduler_config.hpp"
-#include "explain/find_pods.hpp"
-#include "explain/snapshot_cluster.hpp"
-#include "kube/snapshot.hpp"
-#include "schedule/profile.hpp"
+#include "kube/objects/snapshot.hpp"
 
 // Options shared by commands that read a cluster: where nodes and pods come from, which pods are
 // selected, and the configuration.

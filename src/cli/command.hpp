@@ -11,8 +11,8 @@
 
 #include "base/status.hpp"
 #include "core/semantics.hpp"
-#include "kube/input_record.hpp"
-#include "report/table.hpp"
+#include "kube/objects/input_record.hpp"
+#include "report/render/table.hpp"
 
 namespace tightfit {
 

@@ -10,7 +10,7 @@
 #include "cli/log.hpp"
 #include "cli/simulate_options.hpp"
 #include "cli/text_file.hpp"
-#include "kube/byte_source.hpp"
+#include "kube/source/byte_source.hpp"
 #include "report/cluster_report.hpp"
 #include "simulate/comparison.hpp"
 #include "simulate/shard.hpp"

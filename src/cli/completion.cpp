@@ -4,7 +4,7 @@
 
 #include "cli/command.hpp"
 #include "cli/program.hpp"
-#include "kube/snapshot.hpp"
+#include "kube/objects/snapshot.hpp"
 #include "report/explain_words.hpp"
 
 namespace tightfit::cli {

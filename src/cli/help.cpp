@@ -6,7 +6,7 @@
 
 #include "cli/command.hpp"
 #include "cli/program.hpp"
-#include "report/table.hpp"
+#include "report/render/table.hpp"
 #include "tightfit/tightfit.h"
 
 namespace tightfit::cli {

@@ -10,7 +10,7 @@
 #include "hpa/lint/autoscaler_lint.hpp"
 #include "hpa/replay/sweep.hpp"
 #include "report/hpa_report.hpp"
-#include "report/table.hpp"
+#include "report/render/table.hpp"
 
 namespace tightfit::cli {
 namespace {

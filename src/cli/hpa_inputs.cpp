@@ -21,8 +21,8 @@
 #include "hpa/autoscaler_model.hpp"
 #include "hpa/input/cluster_reader.hpp"
 #include "hpa/input/sync_view.hpp"
-#include "kube/live_cluster.hpp"
-#include "kube/object_stream.hpp"
+#include "kube/source/live_cluster.hpp"
+#include "kube/source/object_stream.hpp"
 
 namespace tightfit::cli {
 namespace {

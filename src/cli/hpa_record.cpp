@@ -8,9 +8,9 @@
 #include "cli/hpa_inputs.hpp"
 #include "cli/log.hpp"
 #include "hpa/record_replay.hpp"
-#include "kube/byte_source.hpp"
+#include "kube/source/byte_source.hpp"
 #include "report/hpa_report.hpp"
-#include "report/table.hpp"
+#include "report/render/table.hpp"
 
 namespace tightfit::cli {
 namespace {

@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "cli/log.hpp"
-#include "kube/cluster_release.hpp"
-#include "kube/input_gaps.hpp"
+#include "kube/objects/cluster_release.hpp"
+#include "kube/source/input_gaps.hpp"
 #include "report/input_notice.hpp"
 #include "schedule/device_model.hpp"
 

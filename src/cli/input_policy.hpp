@@ -5,7 +5,7 @@
 #include <optional>
 
 #include "cli/command.hpp"
-#include "kube/snapshot.hpp"
+#include "kube/objects/snapshot.hpp"
 
 // What a command may answer if its input is incomplete. docs/cli/input.md has the rules.
 

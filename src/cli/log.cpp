@@ -17,7 +17,7 @@
 #include <utility>
 
 #include "base/text.hpp"
-#include "report/amount_text.hpp"
+#include "report/render/amount_text.hpp"
 
 namespace tightfit::cli {
 namespace {

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "cli/command.hpp"
-#include "explain/node_autoscaler.hpp"
+#include "disruption/autoscaler/node_autoscaler.hpp"
 
 namespace tightfit::cli {
 

@@ -7,8 +7,8 @@
 #include "cli/doubt_warning.hpp"
 #include "cli/log.hpp"
 #include "explain/causes.hpp"
-#include "kube/device_counts.hpp"
-#include "kube/pod_request.hpp"
+#include "kube/devices/device_counts.hpp"
+#include "kube/objects/pod_request.hpp"
 #include "report/cluster_report.hpp"
 #include "report/explain_words.hpp"
 

@@ -10,9 +10,9 @@
 #include "cli/log.hpp"
 #include "cli/text_file.hpp"
 #include "cli/time_format_option.hpp"
-#include "kube/input_gaps.hpp"
+#include "kube/source/input_gaps.hpp"
+#include "prices/price_text.hpp"
 #include "report/cluster_report.hpp"
-#include "simulate/price_text.hpp"
 
 namespace tightfit::cli {
 namespace {

@@ -7,8 +7,8 @@
 
 #include "cli/cluster_input.hpp"
 #include "cli/command.hpp"
+#include "prices/price_table.hpp"
 #include "simulate/comparison.hpp"
-#include "simulate/price_table.hpp"
 #include "simulate/shard.hpp"
 #include "simulate/trace.hpp"
 

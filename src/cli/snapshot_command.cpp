@@ -3,7 +3,7 @@
 
 #include "cli/cluster_input.hpp"
 #include "cli/command.hpp"
-#include "kube/object_reader.hpp"
+#include "kube/source/object_reader.hpp"
 
 namespace tightfit::cli {
 namespace {

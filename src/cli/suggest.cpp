@@ -15,11 +15,11 @@
 #include "cli/log.hpp"
 #include "cli/simulate_options.hpp"
 #include "cli/suggest_candidates.hpp"
-#include "kube/device_counts.hpp"
+#include "kube/devices/device_counts.hpp"
 #include "report/crowding_text.hpp"
 #include "report/explain_words.hpp"
 #include "report/input_notice.hpp"
-#include "report/table.hpp"
+#include "report/render/table.hpp"
 
 namespace tightfit::cli {
 namespace suggesting {

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "cli/command.hpp"
-#include "kube/snapshot.hpp"
+#include "kube/objects/snapshot.hpp"
 #include "lint/lint.hpp"
 
 namespace tightfit::cli {

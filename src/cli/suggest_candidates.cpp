@@ -12,7 +12,7 @@
 #include <utility>
 
 #include "cli/named_config.hpp"
-#include "report/amount_text.hpp"
+#include "report/render/amount_text.hpp"
 
 namespace tightfit::cli {
 namespace candidates {

@@ -14,8 +14,8 @@
 #include <vector>
 
 #include "document/document.hpp"
-#include "kube/byte_source.hpp"
-#include "kube/object_stream.hpp"
+#include "kube/source/byte_source.hpp"
+#include "kube/source/object_stream.hpp"
 
 namespace tightfit::cli {
 namespace {

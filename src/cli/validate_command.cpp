@@ -11,7 +11,7 @@
 #include "cli/suggest.hpp"
 #include "cli/text_file.hpp"
 #include "config/embedded_config.hpp"
-#include "kube/byte_source.hpp"
+#include "kube/source/byte_source.hpp"
 #include "lint/lint.hpp"
 #include "lint/migrate.hpp"
 #include "report/lint_report.hpp"

@@ -8,10 +8,10 @@
 #include <unordered_map>
 #include <utility>
 
+#include "cluster/kubelet.hpp"
 #include "core/arithmetic.hpp"
-#include "explain/kubelet.hpp"
-#include "kube/device_counts.hpp"
-#include "kube/pod_request.hpp"
+#include "kube/devices/device_counts.hpp"
+#include "kube/objects/pod_request.hpp"
 #include "schedule/cycle/decide.hpp"
 #include "schedule/cycle/scheduler.hpp"
 #include "schedule/device_model.hpp"

@@ -8,11 +8,11 @@
 #include <string>
 #include <vector>
 
+#include "api/label_selector.hpp"
+#include "cluster/creation.hpp"
+#include "cluster/placement.hpp"
 #include "core/semantics.hpp"
-#include "explain/creation.hpp"
-#include "explain/placement.hpp"
-#include "kube/label_selector.hpp"
-#include "kube/snapshot.hpp"
+#include "kube/objects/snapshot.hpp"
 
 namespace tightfit {
 

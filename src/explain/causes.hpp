@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
+#include "cluster/selector_text.hpp"
 #include "explain/pod_answer.hpp"
-#include "explain/selector_text.hpp"
 
 namespace tightfit {
 

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
+#include "cluster/placement.hpp"
 #include "core/policy.hpp"
-#include "explain/placement.hpp"
 
 namespace tightfit {
 

@@ -6,10 +6,10 @@
 #include <utility>
 #include <vector>
 
+#include "cluster/find_pods.hpp"
 #include "explain/causes.hpp"
-#include "explain/find_pods.hpp"
 #include "explain/pod_answer.hpp"
-#include "kube/object_kinds.hpp"
+#include "kube/schema/object_kinds.hpp"
 #include "schedule/plugins/plugins.hpp"
 
 namespace tightfit {

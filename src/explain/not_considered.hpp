@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "simulate/configuration.hpp"
-#include "simulate/scene.hpp"
+#include "cluster/configuration.hpp"
+#include "cluster/scene.hpp"
 
 namespace tightfit {
 

@@ -8,10 +8,10 @@
 #include <utility>
 #include <vector>
 
+#include "api/label_selector.hpp"
 #include "base/names.hpp"
 #include "explain/causes.hpp"
 #include "explain/pod_answer.hpp"
-#include "kube/label_selector.hpp"
 #include "schedule/cycle/decide.hpp"
 #include "schedule/plugins/plugins.hpp"
 

@@ -6,10 +6,10 @@
 #include <utility>
 #include <vector>
 
+#include "cluster/kubelet.hpp"
 #include "core/arithmetic.hpp"
 #include "core/balanced_allocation.hpp"
 #include "explain/causes.hpp"
-#include "explain/kubelet.hpp"
 #include "schedule/cycle/scheduler.hpp"
 #include "schedule/plugins/node_pressure.hpp"
 #include "schedule/plugins/resource_columns.hpp"

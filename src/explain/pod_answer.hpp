@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
+#include "cluster/creation.hpp"
+#include "cluster/placement.hpp"
 #include "core/node_score.hpp"
-#include "explain/creation.hpp"
-#include "explain/placement.hpp"
 #include "schedule/cycle/decide.hpp"
 #include "schedule/plugins/plugins.hpp"
 

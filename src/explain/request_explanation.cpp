@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "base/names.hpp"
-#include "kube/pod_request.hpp"
+#include "kube/objects/pod_request.hpp"
 
 namespace tightfit {
 

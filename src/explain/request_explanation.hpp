@@ -6,9 +6,9 @@
 #include <vector>
 
 #include "core/semantics.hpp"
-#include "kube/pod.hpp"
-#include "kube/pod_request.hpp"
-#include "kube/snapshot.hpp"
+#include "kube/objects/pod.hpp"
+#include "kube/objects/pod_request.hpp"
+#include "kube/objects/snapshot.hpp"
 
 namespace tightfit {
 

@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "kube/snapshot.hpp"
+#include "kube/objects/snapshot.hpp"
 
 namespace tightfit {
 

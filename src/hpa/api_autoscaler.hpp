@@ -10,13 +10,13 @@
 #include <string_view>
 #include <vector>
 
+#include "api/model.hpp"
+#include "api/quantity.hpp"
 #include "core/semantics.hpp"
 #include "document/document.hpp"
 #include "document/findings.hpp"
 #include "document/schema.hpp"
 #include "hpa/controller_config.hpp"
-#include "kube/quantity.hpp"
-#include "schedule/model.hpp"
 
 namespace tightfit::hpa {
 

@@ -6,13 +6,13 @@
 #include <optional>
 #include <string_view>
 
+#include "api/label_selector.hpp"
 #include "base/text.hpp"
 #include "core/semantics.hpp"
 #include "document/document.hpp"
 #include "document/findings.hpp"
 #include "hpa/api_autoscaler.hpp"
-#include "kube/label_selector.hpp"
-#include "kube/object_document.hpp"
+#include "kube/schema/object_document.hpp"
 
 namespace tightfit::hpa {
 

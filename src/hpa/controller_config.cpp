@@ -12,7 +12,7 @@
 #include "core/arithmetic.hpp"
 #include "hpa/autoscaler_model.hpp"
 #include "hpa/replica_calculator.hpp"
-#include "kube/pod_request.hpp"
+#include "kube/objects/pod_request.hpp"
 
 namespace tightfit::hpa {
 

@@ -5,11 +5,11 @@
 #include <charconv>
 #include <cmath>
 
+#include "api/quantity.hpp"
 #include "base/text.hpp"
 #include "hpa/autoscaler_model.hpp"
 #include "hpa/messages.hpp"
 #include "hpa/sync.hpp"
-#include "kube/quantity.hpp"
 
 namespace tightfit::hpa {
 namespace {

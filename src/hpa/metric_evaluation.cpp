@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "kube/label_selector.hpp"
+#include "api/label_selector.hpp"
 
 namespace tightfit::hpa {
 namespace {

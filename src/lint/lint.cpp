@@ -9,8 +9,8 @@
 #include "base/names.hpp"
 #include "config/embedded_config.hpp"
 #include "core/semantics.hpp"
-#include "kube/device_counts.hpp"
-#include "kube/pod_request.hpp"
+#include "kube/devices/device_counts.hpp"
+#include "kube/objects/pod_request.hpp"
 #include "lint/deployment_rules.hpp"
 #include "lint/rules.hpp"
 

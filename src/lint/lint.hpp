@@ -13,7 +13,7 @@
 
 #include "config/scheduler_config.hpp"
 #include "core/semantics.hpp"
-#include "kube/snapshot.hpp"
+#include "kube/objects/snapshot.hpp"
 #include "lint/problems.hpp"
 
 namespace tightfit {

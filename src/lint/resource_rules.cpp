@@ -9,12 +9,12 @@
 #include <utility>
 #include <vector>
 
+#include "api/quantity.hpp"
+#include "api/resource_list.hpp"
 #include "base/names.hpp"
 #include "config/enabled_plugins.hpp"
 #include "config/fit_args.hpp"
 #include "document/findings.hpp"
-#include "kube/quantity.hpp"
-#include "kube/resource_list.hpp"
 #include "lint/edits.hpp"
 #include "lint/lint.hpp"
 #include "lint/rules.hpp"

@@ -10,7 +10,7 @@
 #include <tuple>
 
 #include "base/names.hpp"
-#include "kube/device_counts.hpp"
+#include "kube/devices/device_counts.hpp"
 #include "lint/lint.hpp"
 
 namespace tightfit {

@@ -5,11 +5,11 @@
 #include <string>
 #include <string_view>
 
+#include "api/resource_list.hpp"
 #include "base/names.hpp"
 #include "config/fit_args.hpp"
 #include "core/node_score.hpp"
 #include "document/findings.hpp"
-#include "kube/resource_list.hpp"
 #include "lint/lint.hpp"
 #include "lint/rules.hpp"
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "explain/pod_answer.hpp"
-#include "report/document_text.hpp"
+#include "report/render/document_text.hpp"
 
 namespace tightfit {
 

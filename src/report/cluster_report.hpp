@@ -5,14 +5,14 @@
 #include <string>
 #include <vector>
 
+#include "cluster/placement.hpp"
 #include "core/semantics.hpp"
 #include "explain/capacity.hpp"
-#include "explain/placement.hpp"
 #include "explain/pod_answer.hpp"
-#include "report/amount_text.hpp"
-#include "report/chart.hpp"
-#include "report/document_text.hpp"
-#include "report/table.hpp"
+#include "report/render/amount_text.hpp"
+#include "report/render/chart.hpp"
+#include "report/render/document_text.hpp"
+#include "report/render/table.hpp"
 #include "simulate/comparison.hpp"
 #include "simulate/forecast/timeline.hpp"
 #include "simulate/measures.hpp"

@@ -10,8 +10,8 @@
 #include "base/text.hpp"
 #include "explain/capacity.hpp"
 #include "report/cluster_report.hpp"
-#include "report/document_text.hpp"
 #include "report/explain_words.hpp"
+#include "report/render/document_text.hpp"
 
 namespace tightfit {
 namespace {

@@ -12,7 +12,7 @@
 #include <string_view>
 #include <vector>
 
-#include "explain/protection.hpp"
+#include "cluster/protection.hpp"
 #include "report/cluster_report.hpp"
 #include "report/crowding_text.hpp"
 #include "report/explain_words.hpp"

@@ -6,8 +6,8 @@
 #include <utility>
 #include <vector>
 
-#include "report/amount_text.hpp"
 #include "report/explain_words.hpp"
+#include "report/render/amount_text.hpp"
 
 namespace tightfit {
 

@@ -3,8 +3,8 @@
 // them, so they keep their meaning; docs/upgrade.md names their successors.
 #pragma once
 
-#include "explain/fit_ranking.hpp"
-#include "report/document_text.hpp"
+#include "explain/compat/fit_ranking.hpp"
+#include "report/render/document_text.hpp"
 
 namespace tightfit {
 

@@ -9,12 +9,12 @@
 #include <utility>
 
 #include "base/names.hpp"
-#include "explain/protection.hpp"
+#include "cluster/protection.hpp"
 #include "report/cluster_report.hpp"
-#include "report/document_text.hpp"
 #include "report/explain_words.hpp"
+#include "report/render/document_text.hpp"
+#include "report/render/table.hpp"
 #include "report/scale_down_report.hpp"
-#include "report/table.hpp"
 #include "schedule/device_model.hpp"
 
 namespace tightfit {

@@ -6,9 +6,9 @@
 #include <vector>
 
 #include "core/semantics.hpp"
-#include "report/table.hpp"
-#include "simulate/drain.hpp"
-#include "simulate/scale_down.hpp"
+#include "disruption/autoscaler/scale_down.hpp"
+#include "disruption/drain/drain.hpp"
+#include "report/render/table.hpp"
 
 namespace tightfit {
 

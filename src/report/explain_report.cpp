@@ -12,13 +12,13 @@
 #include "base/names.hpp"
 #include "base/text.hpp"
 #include "explain/status_message.hpp"
-#include "kube/pod_request.hpp"
-#include "report/amount_text.hpp"
+#include "kube/objects/pod_request.hpp"
 #include "report/cause_words.hpp"
 #include "report/cluster_report.hpp"
 #include "report/deprecated_members.hpp"
 #include "report/explain_words.hpp"
-#include "report/table.hpp"
+#include "report/render/amount_text.hpp"
+#include "report/render/table.hpp"
 
 namespace tightfit {
 

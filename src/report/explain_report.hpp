@@ -7,14 +7,14 @@
 #include <utility>
 #include <vector>
 
+#include "cluster/placement.hpp"
 #include "explain/curve.hpp"
-#include "explain/placement.hpp"
 #include "explain/pod_answer.hpp"
 #include "explain/request_explanation.hpp"
-#include "report/amount_text.hpp"
-#include "report/chart.hpp"
-#include "report/document_text.hpp"
-#include "report/table.hpp"
+#include "report/render/amount_text.hpp"
+#include "report/render/chart.hpp"
+#include "report/render/document_text.hpp"
+#include "report/render/table.hpp"
 
 namespace tightfit {
 

@@ -8,8 +8,8 @@
 #include "base/text.hpp"
 #include "core/policy.hpp"
 #include "explain/status_message.hpp"
-#include "report/amount_text.hpp"
 #include "report/cause_words.hpp"
+#include "report/render/amount_text.hpp"
 
 namespace tightfit {
 namespace {

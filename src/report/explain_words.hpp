@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "explain/pod_answer.hpp"
-#include "report/table.hpp"
+#include "report/render/table.hpp"
 
 namespace tightfit {
 

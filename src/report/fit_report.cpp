@@ -9,10 +9,10 @@
 
 #include "core/arithmetic.hpp"
 #include "core/policy.hpp"
-#include "report/amount_text.hpp"
-#include "report/document_text.hpp"
 #include "report/explain_report.hpp"
 #include "report/explain_words.hpp"
+#include "report/render/amount_text.hpp"
+#include "report/render/document_text.hpp"
 
 namespace tightfit {
 

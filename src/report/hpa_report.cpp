@@ -10,8 +10,8 @@
 
 #include "hpa/autoscaler_model.hpp"
 #include "hpa/explain.hpp"
-#include "report/document_text.hpp"
-#include "report/table.hpp"
+#include "report/render/document_text.hpp"
+#include "report/render/table.hpp"
 
 namespace tightfit {
 

@@ -10,9 +10,9 @@
 #include "hpa/lint/autoscaler_lint.hpp"
 #include "hpa/replay/replay.hpp"
 #include "hpa/replay/sweep.hpp"
-#include "report/chart.hpp"
 #include "report/lint_report.hpp"
-#include "report/table.hpp"
+#include "report/render/chart.hpp"
+#include "report/render/table.hpp"
 
 namespace tightfit {
 

@@ -7,9 +7,9 @@
 #include <charconv>
 
 #include "base/text.hpp"
-#include "kube/input_gaps.hpp"
-#include "report/document_text.hpp"
-#include "report/table.hpp"
+#include "kube/source/input_gaps.hpp"
+#include "report/render/document_text.hpp"
+#include "report/render/table.hpp"
 
 namespace tightfit {
 namespace {

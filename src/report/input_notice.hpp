@@ -5,7 +5,7 @@
 #include <string_view>
 
 #include "core/semantics.hpp"
-#include "kube/input_record.hpp"
+#include "kube/objects/input_record.hpp"
 
 // What an answer says first if its input is incomplete, or of a release whose rules are not known.
 // It is added to the finished answer, so that no report can forget it. These functions keep no

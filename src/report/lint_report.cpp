@@ -5,7 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "base/text.hpp"
-#include "report/document_text.hpp"
+#include "report/render/document_text.hpp"
 
 namespace tightfit {
 

@@ -4,15 +4,15 @@
 #include <map>
 #include <utility>
 
+#include "api/resource_list.hpp"
 #include "base/text.hpp"
 #include "explain/capacity.hpp"
-#include "kube/resource_list.hpp"
-#include "report/amount_text.hpp"
 #include "report/cause_words.hpp"
 #include "report/cluster_report.hpp"
-#include "report/document_text.hpp"
 #include "report/explain_words.hpp"
-#include "report/table.hpp"
+#include "report/render/amount_text.hpp"
+#include "report/render/document_text.hpp"
+#include "report/render/table.hpp"
 
 namespace tightfit {
 

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "lint/policy_file.hpp"
-#include "report/document_text.hpp"
+#include "report/render/document_text.hpp"
 
 namespace tightfit {
 

@@ -4,9 +4,9 @@
 #include <utility>
 
 #include "base/text.hpp"
-#include "report/document_text.hpp"
 #include "report/explain_report.hpp"
 #include "report/explain_words.hpp"
+#include "report/render/document_text.hpp"
 
 namespace tightfit {
 namespace {

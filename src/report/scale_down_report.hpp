@@ -4,10 +4,10 @@
 
 #include <string>
 
-#include "report/document_text.hpp"
-#include "report/table.hpp"
-#include "simulate/prices.hpp"
-#include "simulate/scale_down.hpp"
+#include "disruption/autoscaler/scale_down.hpp"
+#include "prices/prices.hpp"
+#include "report/render/document_text.hpp"
+#include "report/render/table.hpp"
 
 namespace tightfit {
 

@@ -5,16 +5,16 @@
 #include <unordered_map>
 #include <utility>
 
+#include "api/resource_list.hpp"
 #include "base/text.hpp"
 #include "base/time.hpp"
 #include "core/policy.hpp"
 #include "hpa/autoscaler_model.hpp"
-#include "kube/resource_list.hpp"
 #include "report/cause_words.hpp"
 #include "report/cluster_report.hpp"
-#include "report/document_text.hpp"
 #include "report/explain_words.hpp"
-#include "report/table.hpp"
+#include "report/render/document_text.hpp"
+#include "report/render/table.hpp"
 
 namespace tightfit {
 

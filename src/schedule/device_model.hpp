@@ -13,7 +13,7 @@
 #include <string_view>
 #include <vector>
 
-#include "schedule/model.hpp"
+#include "api/model.hpp"
 
 namespace tightfit::schedule {
 

@@ -6,10 +6,10 @@
 #include <utility>
 #include <variant>
 
+#include "api/resource_list.hpp"
 #include "base/names.hpp"
 #include "base/text.hpp"
-#include "kube/resource_list.hpp"
-#include "simulate/drain.hpp"
+#include "disruption/drain/drain.hpp"
 #include "threads/for_each_index.hpp"
 
 namespace tightfit {

@@ -6,7 +6,7 @@
 #include <span>
 #include <vector>
 
-#include "simulate/scene.hpp"
+#include "cluster/scene.hpp"
 
 namespace tightfit {
 

@@ -12,10 +12,10 @@
 #include <vector>
 
 #include "base/status.hpp"
-#include "kube/snapshot.hpp"
+#include "cluster/scene.hpp"
+#include "kube/objects/snapshot.hpp"
+#include "prices/prices.hpp"
 #include "simulate/fitting_pods.hpp"
-#include "simulate/prices.hpp"
-#include "simulate/scene.hpp"
 
 namespace tightfit {
 

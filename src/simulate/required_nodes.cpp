@@ -11,8 +11,8 @@
 #include <unordered_map>
 #include <utility>
 
-#include "explain/selector_text.hpp"
-#include "kube/device_counts.hpp"
+#include "cluster/selector_text.hpp"
+#include "kube/devices/device_counts.hpp"
 #include "schedule/plugins/plugins.hpp"
 
 namespace tightfit {

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "simulate/scene.hpp"
+#include "cluster/scene.hpp"
 
 namespace tightfit {
 

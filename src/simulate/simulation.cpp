@@ -7,10 +7,10 @@
 #include <optional>
 #include <utility>
 
-#include "explain/find_pods.hpp"
+#include "cluster/arrivals.hpp"
+#include "cluster/find_pods.hpp"
 #include "schedule/cycle/decide.hpp"
 #include "schedule/run/place.hpp"
-#include "simulate/arrivals.hpp"
 
 namespace tightfit {
 

@@ -7,12 +7,12 @@
 #include <string>
 #include <vector>
 
+#include "api/profile.hpp"
 #include "base/status.hpp"
+#include "cluster/configuration.hpp"
+#include "cluster/scene.hpp"
 #include "explain/not_considered.hpp"
-#include "schedule/profile.hpp"
-#include "simulate/configuration.hpp"
 #include "simulate/measures.hpp"
-#include "simulate/scene.hpp"
 
 namespace tightfit {
 

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "kube/snapshot.hpp"
+#include "kube/objects/snapshot.hpp"
 
 namespace tightfit {
 

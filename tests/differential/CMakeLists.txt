@@ -2,9 +2,9 @@
 # Answers the quantities of plugins/test/differential, which expects it beside the library; of the
 # desk library it needs only these, and none of the tests' packages.
 add_executable(quantity_reader EXCLUDE_FROM_ALL quantity_reader.cpp
-  ${PROJECT_SOURCE_DIR}/src/kube/quantity.cpp)
+  ${PROJECT_SOURCE_DIR}/src/lib/api/quantity.cpp)
 tightfit_flags(quantity_reader)
-target_include_directories(quantity_reader PRIVATE ${PROJECT_SOURCE_DIR}/src
+target_include_directories(quantity_reader PRIVATE ${TIGHTFIT_INCLUDE_ROOTS}
   ${PROJECT_SOURCE_DIR}/tests)
 set_target_properties(quantity_reader PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
 
@@ -15,7 +15,7 @@ if(yaml-cpp_FOUND AND NOT BUILD_SHARED_LIBS)
   find_package(nlohmann_json 3.11 REQUIRED)
   add_executable(yaml_reader EXCLUDE_FROM_ALL yaml_reader.cpp)
   tightfit_flags(yaml_reader)
-  target_include_directories(yaml_reader PRIVATE ${PROJECT_SOURCE_DIR}/src ${PROJECT_SOURCE_DIR}/tests)
+  target_include_directories(yaml_reader PRIVATE ${TIGHTFIT_INCLUDE_ROOTS} ${PROJECT_SOURCE_DIR}/tests)
   target_link_libraries(yaml_reader PRIVATE tightfit yaml-cpp nlohmann_json::nlohmann_json)
   set_target_properties(yaml_reader PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
 endif()

@@ -10,9 +10,9 @@
 #include <string>
 #include <variant>
 
+#include "api/quantity.hpp"
 #include "core/semantics.hpp"
 #include "differential/read_text.hpp"
-#include "kube/quantity.hpp"
 
 namespace {
 

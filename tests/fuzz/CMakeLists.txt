@@ -20,7 +20,7 @@ foreach(source ${FUZZ_TARGETS})
 
   add_executable(${name} ${source})
   tightfit_flags(${name})
-  target_include_directories(${name} PRIVATE ${PROJECT_SOURCE_DIR}/src ${PROJECT_SOURCE_DIR}/tests)
+  target_include_directories(${name} PRIVATE ${TIGHTFIT_INCLUDE_ROOTS} ${PROJECT_SOURCE_DIR}/tests)
   set(library tightfit_desk)
   if(target MATCHES "^(capi|kernels|loader)$")
     set(library tightfit)

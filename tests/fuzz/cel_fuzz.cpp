@@ -9,7 +9,7 @@
 #include <string>
 #include <string_view>
 
-#include "kube/cel_selector.hpp"
+#include "kube/devices/cel_selector.hpp"
 
 namespace {
 

@@ -11,9 +11,9 @@
 
 #include "document/document.hpp"
 #include "fuzz/fuzz_input.hpp"
-#include "kube/byte_source.hpp"
-#include "kube/object_reader.hpp"
-#include "kube/pod_request.hpp"
+#include "kube/objects/pod_request.hpp"
+#include "kube/source/byte_source.hpp"
+#include "kube/source/object_reader.hpp"
 
 namespace {
 

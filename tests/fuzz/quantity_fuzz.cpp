@@ -7,7 +7,7 @@
 #include <string>
 #include <variant>
 
-#include "kube/quantity.hpp"
+#include "api/quantity.hpp"
 #include "support/quantity_names.hpp"
 #include "support/quantity_oracle.hpp"
 

@@ -2,8 +2,8 @@
 // Whole sequences of syncs: replicas, scale writes, status, conditions and events at every step.
 #include <gtest/gtest.h>
 
+#include "api/quantity.hpp"
 #include "golden/hpa_sync_world.hpp"
-#include "kube/quantity.hpp"
 #include "support/golden.hpp"
 
 namespace tightfit::testing::hpa_sync_test {

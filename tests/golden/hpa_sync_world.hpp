@@ -10,12 +10,12 @@
 #include <string>
 #include <vector>
 
+#include "api/label_selector.hpp"
 #include "base/names.hpp"
 #include "golden/hpa_vectors.hpp"
 #include "hpa/autoscaler_loader.hpp"
 #include "hpa/messages.hpp"
 #include "hpa/sync.hpp"
-#include "kube/label_selector.hpp"
 
 namespace tightfit::testing {
 

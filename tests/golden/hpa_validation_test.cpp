@@ -4,9 +4,9 @@
 
 #include <algorithm>
 
+#include "api/label_selector.hpp"
 #include "golden/hpa_vectors.hpp"
 #include "hpa/autoscaler_loader.hpp"
-#include "kube/label_selector.hpp"
 #include "support/golden.hpp"
 
 namespace tightfit::testing::hpa_validation_test {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Every recorded result of upstream's ParseQuantity.
-#include "kube/quantity.hpp"
+#include "api/quantity.hpp"
 
 #include <gtest/gtest.h>
 

@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "kube/pod_request.hpp"
+#include "kube/objects/pod_request.hpp"
 #include "support/desk_rows.hpp"
 #include "support/golden.hpp"
 

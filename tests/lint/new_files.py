@@ -102,7 +102,7 @@ def tidy(files: list[Path]) -> bool:
     only = "/(" + "|".join(re.escape(str(file)) for file in files) + ")$"
     lines = json.dumps([{"name": str(file)} for file in files])
     flags = ["-std=c99" if is_c else "-std=c++20", '-DTIGHTFIT_TEST_DATA=""', "-DSPDLOG_FMT_EXTERNAL", "-w"]
-    flags += [f"-I{ROOT / folder}" for folder in ("include", "src", "tests")]
+    flags += [f"-I{ROOT / folder}" for folder in ("include", "src", "src/lib", "tests")]
     command = ["clang-tidy-19", "--quiet", f"--header-filter={only}", f"--line-filter={lines}", str(unit), "--", *flags]
     command += ["-Xclang", "-analyzer-config", "-Xclang", "mode=shallow,max-nodes=10000"]
     before = digest(unit, flags, command)

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""Changes src/core in one place at a time (every comparison, operator, constant, condition, rounding
+"""Changes src/lib/core in one place at a time (every comparison, operator, constant, condition, rounding
 and saturation, see mutants.py) and runs its tests: one of them has to fail. Mutants that no test can
 tell apart stand in survivors.txt, each with the reason why it is equivalent.
 
@@ -24,7 +24,7 @@ from mutants import mutants  # noqa: E402
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 KNOWN = ROOT / "tests/mutation/survivors.txt"
-COPIED = ("src/base", "src/core", "tests/unit/core", "tests/golden/scorer_raw_test.cpp",
+COPIED = ("src/lib/base", "src/lib/core", "tests/unit/core", "tests/golden/scorer_raw_test.cpp",
           "tests/golden/data/scorer_raw.jsonl", "tests/property", "tests/support", "tests/mutation")
 # CPU seconds that a mutant's tests may take: several times what the unchanged ones do.
 MAX_CPU_SECONDS = 120
@@ -126,12 +126,12 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__,
                                      formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("files", nargs="*", metavar="FILE",
-                        help="only these, relative to the repository: src/core/node_score.cpp")
+                        help="only these, relative to the repository: src/lib/core/node_score.cpp")
     paths = parser.parse_args().files
-    everything = sorted(str(path.relative_to(ROOT)) for path in (ROOT / "src/core").glob("*.?pp"))
+    everything = sorted(str(path.relative_to(ROOT)) for path in (ROOT / "src/lib/core").glob("*.?pp"))
     for path in paths:
         if path not in everything:
-            parser.error(f"{path} is not in src/core")
+            parser.error(f"{path} is not in src/lib/core")
     paths = paths or everything
     known = {entry for entry in read_known() if entry[0] in paths}
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(130))

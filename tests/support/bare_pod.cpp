@@ -3,7 +3,7 @@
 
 #include <utility>
 
-#include "kube/pod_schema.hpp"
+#include "kube/schema/pod_schema.hpp"
 
 namespace tightfit {
 

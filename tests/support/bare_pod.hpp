@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "kube/object_document.hpp"
+#include "kube/schema/object_document.hpp"
 
 namespace tightfit {
 

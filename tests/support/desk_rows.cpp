@@ -8,9 +8,9 @@
 #include <vector>
 
 #include "core/arithmetic.hpp"
-#include "kube/object_reader.hpp"
-#include "kube/object_stream.hpp"
-#include "kube/pod_request.hpp"
+#include "kube/objects/pod_request.hpp"
+#include "kube/source/object_reader.hpp"
+#include "kube/source/object_stream.hpp"
 #include "schedule/plugins/plugins.hpp"
 #include "schedule/plugins/resource_columns.hpp"
 #include "support/bare_pod.hpp"

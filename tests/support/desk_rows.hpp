@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "core/semantics.hpp"
-#include "kube/pod.hpp"
+#include "kube/objects/pod.hpp"
 #include "schedule/plugins/plugins.hpp"
 
 namespace tightfit::testing {

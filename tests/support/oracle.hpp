@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // A second, simple implementation of scoring: everything in 128 bits, exact fractions, no
-// shortcuts. It shares only the structs of a policy with src/core.
+// shortcuts. It shares only the structs of a policy with src/lib/core.
 #pragma once
 
 #include <cstdint>

@@ -3,7 +3,7 @@
 
 #include <string_view>
 
-#include "kube/quantity.hpp"
+#include "api/quantity.hpp"
 
 namespace tightfit::testing {
 

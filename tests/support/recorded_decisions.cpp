@@ -7,7 +7,7 @@
 #include <sstream>
 #include <stdexcept>
 
-#include "kube/byte_source.hpp"
+#include "kube/source/byte_source.hpp"
 #include "support/repository.hpp"
 
 namespace tightfit::testing {

@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "kube/snapshot.hpp"
+#include "kube/objects/snapshot.hpp"
 
 namespace tightfit::testing {
 

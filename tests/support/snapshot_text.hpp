@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "kube/object_reader.hpp"
+#include "kube/source/object_reader.hpp"
 
 namespace tightfit::testing {
 

@@ -6,7 +6,7 @@ package capi
 // docs/security.md apply to every executable with this package.
 
 /*
-#cgo CPPFLAGS: -I${SRCDIR}/../../../src -I${SRCDIR}/../../../include -D_FORTIFY_SOURCE=2
+#cgo CPPFLAGS: -I${SRCDIR}/../../../src -I${SRCDIR}/../../../src/lib -I${SRCDIR}/../../../include -D_FORTIFY_SOURCE=2
 #cgo CXXFLAGS: -std=c++20 -O3 -g0 -DNDEBUG -fvisibility=hidden -fvisibility-inlines-hidden -fstack-protector-strong
 #cgo linux LDFLAGS: -static-libstdc++ -static-libgcc -Wl,-z,relro -Wl,-z,now -Wl,-z,noexecstack
 */

@@ -5,8 +5,8 @@
 package engine
 
 /*
-#cgo CPPFLAGS: -I${SRCDIR}/../../../src -I${SRCDIR}/../../../include
-#include "capi/cycle/cycle.h"
+#cgo CPPFLAGS: -I${SRCDIR}/../../../src -I${SRCDIR}/../../../src/lib -I${SRCDIR}/../../../include
+#include "schedule/capi/cycle.h"
 #include <stdlib.h>
 #ifdef __GLIBC__
 #include <malloc.h>
@@ -149,7 +149,7 @@ func (e *Engine) Close() {
 	e.counter = nil
 }
 
-// The kinds of changes, as in src/capi/cycle/mirror.cpp.
+// The kinds of changes, as in src/schedule/capi/mirror.cpp.
 const (
 	setNode byte = iota
 	removeNode

@@ -13,8 +13,8 @@ import (
 	fwk "k8s.io/kube-scheduler/framework"
 )
 
-// flat is values one after another, as src/capi/cycle/flat_values.hpp reads them. The order of their fields is
-// that of src/capi/cycle/flat_values.cpp.
+// flat is values one after another, as src/schedule/capi/flat_values.hpp reads them. The order of their fields is
+// that of src/schedule/capi/flat_values.cpp.
 type flat []byte
 
 func (f *flat) byte(value byte) { *f = append(*f, value) }

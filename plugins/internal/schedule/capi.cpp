@@ -1,4 +1,4 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "capi/cycle/cycle_capi.cpp"
-#include "capi/cycle/flat_values.cpp"
-#include "capi/cycle/mirror.cpp"
+#include "schedule/capi/cycle_capi.cpp"
+#include "schedule/capi/flat_values.cpp"
+#include "schedule/capi/mirror.cpp"

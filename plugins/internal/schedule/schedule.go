@@ -6,7 +6,7 @@
 package schedule
 
 /*
-#cgo CPPFLAGS: -I${SRCDIR}/../../../src -I${SRCDIR}/../../../include -D_FORTIFY_SOURCE=2
+#cgo CPPFLAGS: -I${SRCDIR}/../../../src -I${SRCDIR}/../../../src/lib -I${SRCDIR}/../../../include -D_FORTIFY_SOURCE=2
 #cgo arm64 amd64.v3 CPPFLAGS: -DTIGHTFIT_GO_FUSES
 #cgo CXXFLAGS: -std=c++20 -O3 -g0 -DNDEBUG -fvisibility=hidden -fvisibility-inlines-hidden -fstack-protector-strong
 */

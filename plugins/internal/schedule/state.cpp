@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "schedule/profile.cpp"
+#include "api/profile.cpp"
 #include "schedule/state/cluster.cpp"
 #include "schedule/state/objects.cpp"
 #include "schedule/state/pod_counters.cpp"

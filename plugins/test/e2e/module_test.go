@@ -67,7 +67,7 @@ func TestSchedulerOfAnotherModule(t *testing.T) {
 		if compiles() {
 			t.Error("the sources are compiled again without a change")
 		}
-		header := filepath.Join(dir, "vendor/tightfit.dev/src/base/version.hpp")
+		header := filepath.Join(dir, "vendor/tightfit.dev/src/lib/base/version.hpp")
 		text, err := os.ReadFile(header)
 		if err != nil {
 			t.Fatal(err)
@@ -168,7 +168,8 @@ func publish(t *testing.T) (proxy, version string) {
 // wantAllIncluded checks that every file is there that the C++ files of the Go packages include.
 func wantAllIncluded(t *testing.T, module string) {
 	t.Helper()
-	arguments := []string{"-std=c++20", "-M", "-I", filepath.Join(module, "src"), "-I", filepath.Join(module, "include")}
+	arguments := []string{"-std=c++20", "-M", "-I", filepath.Join(module, "src"), "-I", filepath.Join(module, "src/lib"),
+		"-I", filepath.Join(module, "include")}
 	sources := 0
 	err := filepath.WalkDir(filepath.Join(module, "plugins"), func(path string, _ fs.DirEntry, err error) error {
 		if strings.HasSuffix(path, ".cpp") {

@@ -5,13 +5,13 @@
 #include <map>
 #include <utility>
 
+#include "api/label_selector.hpp"
+#include "api/object_fields.hpp"
+#include "api/scheduling_schema.hpp"
 #include "base/names.hpp"
 #include "base/text.hpp"
 #include "hpa/sync.hpp"
-#include "kube/label_selector.hpp"
-#include "kube/object_fields.hpp"
-#include "kube/scheduling_schema.hpp"
-#include "kube/snapshot.hpp"
+#include "kube/objects/snapshot.hpp"
 
 namespace tightfit::hpa {
 

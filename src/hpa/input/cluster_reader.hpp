@@ -15,9 +15,9 @@
 #include "hpa/autoscaler_loader.hpp"
 #include "hpa/autoscaler_model.hpp"
 #include "hpa/keda_operator.hpp"
-#include "kube/object_reader.hpp"
-#include "kube/object_stream.hpp"
-#include "kube/snapshot.hpp"
+#include "kube/objects/snapshot.hpp"
+#include "kube/source/object_reader.hpp"
+#include "kube/source/object_stream.hpp"
 
 namespace tightfit::hpa {
 

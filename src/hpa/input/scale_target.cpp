@@ -7,9 +7,9 @@
 #include <string_view>
 #include <utility>
 
+#include "api/label_selector.hpp"
 #include "base/names.hpp"
 #include "base/text.hpp"
-#include "kube/label_selector.hpp"
 
 namespace tightfit::hpa {
 namespace {

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "hpa/autoscaler_model.hpp"
-#include "kube/snapshot.hpp"
+#include "kube/objects/snapshot.hpp"
 
 namespace tightfit::hpa {
 

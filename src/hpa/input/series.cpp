@@ -8,14 +8,14 @@
 #include <string_view>
 #include <utility>
 
+#include "api/object_fields.hpp"
+#include "api/quantity.hpp"
 #include "base/text.hpp"
 #include "document/document.hpp"
 #include "document/findings.hpp"
 #include "document/table_text.hpp"
 #include "hpa/autoscaler_model.hpp"
 #include "hpa/input/series_value.hpp"
-#include "kube/object_fields.hpp"
-#include "kube/quantity.hpp"
 
 namespace tightfit::hpa {
 

@@ -12,7 +12,7 @@
 #include "core/semantics.hpp"
 #include "document/document.hpp"
 #include "hpa/autoscaler_model.hpp"
-#include "kube/snapshot.hpp"
+#include "kube/objects/snapshot.hpp"
 
 namespace tightfit::hpa {
 

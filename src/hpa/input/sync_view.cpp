@@ -13,11 +13,11 @@
 #include <unordered_set>
 #include <utility>
 
+#include "api/label_selector.hpp"
 #include "base/names.hpp"
 #include "base/text.hpp"
 #include "hpa/controller_config.hpp"
 #include "hpa/sync.hpp"
-#include "kube/label_selector.hpp"
 
 namespace tightfit::hpa {
 

@@ -6,10 +6,10 @@
 #include <string>
 #include <utility>
 
+#include "api/label_selector.hpp"
 #include "base/text.hpp"
 #include "hpa/input/sync_view.hpp"
 #include "hpa/sync.hpp"
-#include "kube/label_selector.hpp"
 
 namespace tightfit::hpa {
 namespace {

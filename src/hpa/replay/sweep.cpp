@@ -4,13 +4,13 @@
 #include <algorithm>
 #include <limits>
 
+#include "api/quantity.hpp"
 #include "document/document.hpp"
 #include "document/scalar_parsers.hpp"
 #include "hpa/api_autoscaler.hpp"
 #include "hpa/autoscaler_loader.hpp"
 #include "hpa/input/series.hpp"
 #include "hpa/sync.hpp"
-#include "kube/quantity.hpp"
 #include "threads/for_each_index.hpp"
 
 namespace tightfit::hpa {

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "report/chart.hpp"
-#include "report/table.hpp"
+#include "report/render/chart.hpp"
+#include "report/render/table.hpp"
 
 namespace tightfit {
 

@@ -9,10 +9,10 @@
 #include <string>
 #include <vector>
 
+#include "api/profile.hpp"
 #include "schedule/cycle/spare_room.hpp"
 #include "schedule/plugins/plugin.hpp"
 #include "schedule/plugins/plugins.hpp"
-#include "schedule/profile.hpp"
 #include "schedule/state/cluster.hpp"
 
 namespace tightfit::schedule {

@@ -10,11 +10,11 @@
 #include <span>
 #include <vector>
 
+#include "api/profile.hpp"
 #include "schedule/plugins/node_pressure.hpp"
 #include "schedule/plugins/plugin.hpp"
 #include "schedule/plugins/plugins.hpp"
 #include "schedule/plugins/resource_columns.hpp"
-#include "schedule/profile.hpp"
 #include "schedule/state/cluster.hpp"
 #include "schedule/state/selector.hpp"
 #include "table/node_table.hpp"

@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "schedule/model.hpp"
+#include "api/model.hpp"
 
 namespace tightfit::schedule {
 

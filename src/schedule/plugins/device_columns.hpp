@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
+#include "api/profile.hpp"
 #include "core/policy.hpp"
-#include "schedule/profile.hpp"
 #include "schedule/state/cluster.hpp"
 
 namespace tightfit::schedule {

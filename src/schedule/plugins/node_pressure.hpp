@@ -7,8 +7,8 @@
 #include <cstdint>
 #include <vector>
 
+#include "api/profile.hpp"
 #include "core/policy.hpp"
-#include "schedule/profile.hpp"
 #include "schedule/state/cluster.hpp"
 
 namespace tightfit::schedule {

@@ -10,8 +10,8 @@
 #include <utility>
 #include <vector>
 
+#include "api/profile.hpp"
 #include "core/policy.hpp"
-#include "schedule/profile.hpp"
 #include "schedule/state/cluster.hpp"
 
 namespace tightfit::schedule {

@@ -7,9 +7,9 @@
 #include <optional>
 #include <vector>
 
+#include "api/model.hpp"
 #include "base/status.hpp"
 #include "schedule/cycle/scheduler.hpp"
-#include "schedule/model.hpp"
 
 namespace tightfit::schedule {
 

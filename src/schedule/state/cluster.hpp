@@ -16,8 +16,8 @@
 #include <utility>
 #include <vector>
 
+#include "api/model.hpp"
 #include "schedule/devices/device_use.hpp"
-#include "schedule/model.hpp"
 #include "schedule/state/node_state.hpp"
 #include "schedule/state/objects.hpp"
 #include "schedule/state/pod_counters.hpp"

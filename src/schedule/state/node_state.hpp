@@ -11,8 +11,8 @@
 #include <string>
 #include <vector>
 
+#include "api/model.hpp"
 #include "core/arithmetic.hpp"
-#include "schedule/model.hpp"
 #include "schedule/state/pod_facts.hpp"
 #include "schedule/state/selector.hpp"
 #include "table/aligned_column.hpp"

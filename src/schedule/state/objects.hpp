@@ -12,7 +12,7 @@
 #include <utility>
 #include <vector>
 
-#include "schedule/model.hpp"
+#include "api/model.hpp"
 #include "schedule/state/selector.hpp"
 
 namespace tightfit::schedule {

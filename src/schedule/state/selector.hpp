@@ -10,8 +10,8 @@
 #include <utility>
 #include <vector>
 
+#include "api/model.hpp"
 #include "base/hash.hpp"
-#include "schedule/model.hpp"
 
 namespace tightfit::schedule {
 

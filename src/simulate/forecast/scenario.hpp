@@ -9,8 +9,8 @@
 #include <string>
 #include <vector>
 
-#include "explain/node_autoscaler.hpp"
-#include "kube/label_selector.hpp"
+#include "api/label_selector.hpp"
+#include "disruption/autoscaler/node_autoscaler.hpp"
 #include "simulate/forecast/timeline.hpp"
 #include "simulate/loop/live_objects.hpp"
 

@@ -5,8 +5,8 @@
 
 #include <algorithm>
 
-#include "kube/object_kinds.hpp"
-#include "kube/pod_request.hpp"
+#include "kube/objects/pod_request.hpp"
+#include "kube/schema/object_kinds.hpp"
 
 namespace tightfit {
 namespace {

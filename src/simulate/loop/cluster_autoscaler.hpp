@@ -12,9 +12,9 @@
 #include <unordered_map>
 #include <vector>
 
+#include "disruption/autoscaler/scale_down_rules.hpp"
 #include "simulate/loop/event_loop.hpp"
 #include "simulate/loop/node_groups.hpp"
-#include "simulate/scale_down_rules.hpp"
 
 namespace tightfit::loop {
 

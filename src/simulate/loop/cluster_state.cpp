@@ -5,8 +5,8 @@
 
 #include <algorithm>
 
-#include "explain/kubelet.hpp"
-#include "explain/protection.hpp"
+#include "cluster/kubelet.hpp"
+#include "cluster/protection.hpp"
 #include "schedule/plugins/plugins.hpp"
 #include "simulate/loop/pod_specs.hpp"
 

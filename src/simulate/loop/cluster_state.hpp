@@ -17,10 +17,10 @@
 #include <utility>
 #include <vector>
 
-#include "explain/creation.hpp"
-#include "schedule/profile.hpp"
+#include "api/profile.hpp"
+#include "cluster/creation.hpp"
+#include "cluster/scene.hpp"
 #include "simulate/loop/live_objects.hpp"
-#include "simulate/scene.hpp"
 
 namespace tightfit::loop {
 

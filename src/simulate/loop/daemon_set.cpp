@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <algorithm>
 
-#include "explain/snapshot_cluster.hpp"
+#include "cluster/snapshot_cluster.hpp"
 #include "simulate/loop/controllers.hpp"
 #include "simulate/loop/node_fit.hpp"
 

@@ -10,10 +10,10 @@
 #include <unordered_map>
 
 #include "base/text.hpp"
-#include "explain/find_pods.hpp"
-#include "explain/protection.hpp"
-#include "kube/object_kinds.hpp"
-#include "simulate/eviction.hpp"
+#include "cluster/find_pods.hpp"
+#include "cluster/protection.hpp"
+#include "disruption/drain/eviction.hpp"
+#include "kube/schema/object_kinds.hpp"
 #include "simulate/loop/pod_specs.hpp"
 
 namespace tightfit::loop {

@@ -10,9 +10,9 @@
 #include <string>
 #include <vector>
 
-#include "kube/snapshot.hpp"
+#include "kube/objects/snapshot.hpp"
+#include "prices/prices.hpp"
 #include "schedule/state/node_state.hpp"
-#include "simulate/prices.hpp"
 
 namespace tightfit::loop {
 

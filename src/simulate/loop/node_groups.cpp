@@ -8,9 +8,9 @@
 #include <set>
 #include <tuple>
 
-#include "explain/node_autoscaler.hpp"
-#include "explain/protection.hpp"
-#include "kube/autoscaler_names.hpp"
+#include "cluster/protection.hpp"
+#include "disruption/autoscaler/node_autoscaler.hpp"
+#include "kube/objects/autoscaler_names.hpp"
 #include "simulate/loop/pod_specs.hpp"
 
 namespace tightfit::loop {

@@ -6,8 +6,8 @@
 #include <string_view>
 #include <vector>
 
+#include "cluster/scene.hpp"
 #include "simulate/loop/live_objects.hpp"
-#include "simulate/scene.hpp"
 
 namespace tightfit::loop {
 

@@ -5,9 +5,9 @@
 
 #include <algorithm>
 
-#include "explain/protection.hpp"
-#include "explain/snapshot_cluster.hpp"
-#include "kube/object_kinds.hpp"
+#include "cluster/protection.hpp"
+#include "cluster/snapshot_cluster.hpp"
+#include "kube/schema/object_kinds.hpp"
 
 namespace tightfit::loop {
 namespace {

@@ -7,7 +7,7 @@
 #include <ranges>
 #include <span>
 
-#include "kube/label_selector.hpp"
+#include "api/label_selector.hpp"
 #include "simulate/loop/node_fit.hpp"
 
 namespace tightfit::loop {

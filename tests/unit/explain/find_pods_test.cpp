@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "explain/find_pods.hpp"
+#include "cluster/find_pods.hpp"
 
 #include <gtest/gtest.h>
 

@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-#include "kube/label_selector.hpp"
+#include "api/label_selector.hpp"
 
 namespace tightfit::hpa::autoscaler_loader_test {
 namespace {

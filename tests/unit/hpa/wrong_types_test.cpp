@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "kube/object_kinds.hpp"
+#include "kube/schema/object_kinds.hpp"
 #include "support/cluster_text.hpp"
 #include "support/snapshot_text.hpp"
 

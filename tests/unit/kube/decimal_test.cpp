@@ -4,7 +4,7 @@
 #include <limits>
 #include <string>
 
-#include "kube/quantity.hpp"
+#include "api/quantity.hpp"
 
 namespace tightfit::decimal_test {
 namespace {

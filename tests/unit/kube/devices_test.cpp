@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "kube/cel_selector.hpp"
+#include "kube/devices/cel_selector.hpp"
 #include "schedule/state/cluster.hpp"
 #include "support/snapshot_text.hpp"
 

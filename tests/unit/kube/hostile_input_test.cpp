@@ -6,7 +6,7 @@
 #include <cstring>
 #include <string>
 
-#include "kube/object_stream.hpp"
+#include "kube/source/object_stream.hpp"
 #include "support/snapshot_text.hpp"
 
 namespace tightfit::hostile_input_test {

@@ -10,10 +10,10 @@
 #include <variant>
 #include <vector>
 
-#include "kube/object_reader.hpp"
-#include "kube/object_stream.hpp"
-#include "kube/pod_request.hpp"
-#include "kube/quantity.hpp"
+#include "api/quantity.hpp"
+#include "kube/objects/pod_request.hpp"
+#include "kube/source/object_reader.hpp"
+#include "kube/source/object_stream.hpp"
 #include "support/bare_pod.hpp"
 
 namespace tightfit::huge_exponent_test {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "kube/label_selector.hpp"
+#include "api/label_selector.hpp"
 
 #include <gtest/gtest.h>
 

@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "kube/quantity.hpp"
+#include "api/quantity.hpp"
 
 namespace tightfit::limbs_test {
 namespace {

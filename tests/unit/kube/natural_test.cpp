@@ -5,7 +5,7 @@
 #include <limits>
 #include <random>
 
-#include "kube/quantity.hpp"
+#include "api/quantity.hpp"
 
 namespace tightfit::natural_test {
 namespace {

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "config/scheduler_config.hpp"
-#include "kube/pod_request.hpp"
+#include "kube/objects/pod_request.hpp"
 #include "support/desk_rows.hpp"
 
 namespace tightfit::node_resources_fit_test {

@@ -3,8 +3,8 @@
 
 #include <string>
 
-#include "kube/object_reader.hpp"
-#include "kube/object_stream.hpp"
+#include "kube/source/object_reader.hpp"
+#include "kube/source/object_stream.hpp"
 #include "support/bare_pod.hpp"
 
 namespace tightfit::object_document_test {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "kube/object_reader.hpp"
+#include "kube/source/object_reader.hpp"
 
 #include <gtest/gtest.h>
 

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "kube/pod.hpp"
+#include "kube/objects/pod.hpp"
 #include "support/snapshot_text.hpp"
 
 namespace tightfit::pod_defaults_test {

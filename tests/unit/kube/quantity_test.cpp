@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "kube/quantity.hpp"
+#include "api/quantity.hpp"
 
 #include <gtest/gtest.h>
 

@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "kube/object_reader.hpp"
+#include "kube/source/object_reader.hpp"
 #include "support/snapshot_text.hpp"
 
 namespace tightfit::scheduled_objects_test {

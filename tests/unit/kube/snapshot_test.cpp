@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "kube/snapshot.hpp"
+#include "kube/objects/snapshot.hpp"
 
 #include <gtest/gtest.h>
 #include <unistd.h>
@@ -11,7 +11,7 @@
 #include <iterator>
 #include <string>
 
-#include "kube/input_gaps.hpp"
+#include "kube/source/input_gaps.hpp"
 #include "support/snapshot_text.hpp"
 
 namespace tightfit::snapshot_test {

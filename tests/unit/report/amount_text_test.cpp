@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "report/amount_text.hpp"
+#include "report/render/amount_text.hpp"
 
 #include <gtest/gtest.h>
 

@@ -5,7 +5,7 @@
 #include <limits>
 
 #include "hpa/autoscaler_model.hpp"
-#include "report/chart.hpp"
+#include "report/render/chart.hpp"
 
 namespace tightfit {
 namespace {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "report/chart.hpp"
+#include "report/render/chart.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <gtest/gtest.h>
 
-#include "report/amount_text.hpp"
+#include "report/render/amount_text.hpp"
 
 namespace tightfit {
 namespace {

@@ -2,7 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "document/document.hpp"
-#include "report/document_text.hpp"
+#include "report/render/document_text.hpp"
 
 namespace tightfit {
 namespace {

@@ -13,8 +13,8 @@
 #include <utility>
 #include <vector>
 
-#include "capi/cycle/cycle.h"
-#include "capi/cycle/mirror.hpp"
+#include "schedule/capi/cycle.h"
+#include "schedule/capi/mirror.hpp"
 
 namespace {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "simulate/drain.hpp"
+#include "disruption/drain/drain.hpp"
 
 #include <gtest/gtest.h>
 

@@ -3,10 +3,10 @@
 
 #include "base/time.hpp"
 #include "config/scheduler_config.hpp"
+#include "prices/price_table.hpp"
 #include "simulate/comparison.hpp"
 #include "simulate/forecast/timeline.hpp"
 #include "simulate/loop/input_workloads.hpp"
-#include "simulate/price_table.hpp"
 #include "support/snapshot_text.hpp"
 
 namespace tightfit {

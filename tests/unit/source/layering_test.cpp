@@ -5,7 +5,7 @@
 
 #include <filesystem>
 #include <fstream>
-#include <map>
+#include <optional>
 #include <regex>
 #include <set>
 #include <string>
@@ -17,57 +17,63 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// The layers from the bottom up. A folder (without its subfolders) may include itself and
-// everything in lower layers. `beside` names folders of the same layer that it may include.
-struct Folder {
-  int layer;
-  std::set<std::string> beside;
+// The layers of src/ from the bottom up. A folder (without its subfolders) may include itself and
+// the folders of lower layers. All of lib/ comes first, so it includes nothing outside itself.
+const std::vector<std::set<std::string>> kLayers = {
+    {"lib/base"},
+    {"lib/core"},
+    {"lib/table", "lib/document"},
+    {"lib/api"},
+    {"lib/kernels", "lib/config"},
+    {"lib/capi"},
+    {"schedule", "threads"},
+    {"schedule/devices"},
+    {"schedule/state"},
+    {"schedule/plugins"},
+    {"schedule/cycle"},
+    {"schedule/run", "schedule/capi"},
+    {"kube/objects"},
+    {"kube/devices", "kube/schema"},
+    {"kube/redact"},
+    {"kube/source"},
+    {"hpa", "cluster", "prices", "lint"},
+    {"hpa/input", "hpa/capi", "explain"},
+    {"hpa/lint", "hpa/replay", "explain/compat", "disruption/drain", "disruption/autoscaler"},
+    {"simulate"},
+    {"simulate/loop"},
+    {"simulate/forecast"},
+    {"report/render"},
+    {"report"},
+    {"report/forecast"},
+    {"cli"},
 };
-const std::map<std::string, Folder> kFolders = {
-    {"base", {0, {}}},
-    {"core", {1, {}}},
-    {"threads", {1, {}}},
-    {"table", {2, {}}},
-    {"kernels", {2, {"table"}}},
-    {"schedule", {2, {}}},
-    {"schedule/devices", {2, {"schedule"}}},
-    {"schedule/state", {2, {"schedule", "schedule/devices", "table"}}},
-    {"schedule/plugins", {2, {"schedule", "schedule/devices", "schedule/state"}}},
-    {"schedule/cycle", {2, {"schedule", "schedule/state", "schedule/plugins", "table", "kernels"}}},
-    {"schedule/run", {2, {"schedule", "schedule/state", "schedule/plugins", "schedule/cycle"}}},
-    {"document", {4, {}}},
-    {"config", {5, {"kube"}}},
-    {"kube", {5, {}}},
-    {"hpa", {6, {}}},
-    {"hpa/input", {6, {"hpa"}}},
-    {"hpa/lint", {6, {"hpa", "hpa/input"}}},
-    {"hpa/replay", {6, {"hpa", "hpa/input"}}},
-    {"lint", {7, {}}},
-    {"explain", {7, {}}},
-    {"simulate", {7, {"explain"}}},
-    {"simulate/loop", {7, {"explain", "simulate"}}},
-    {"simulate/forecast", {7, {"explain", "simulate", "simulate/loop"}}},
-    {"report", {8, {}}},
-    {"report/forecast", {8, {"report"}}},
-    {"capi", {9, {}}},
-    {"capi/cycle", {9, {"capi"}}},
-    {"capi/desk", {9, {"capi"}}},
-    {"cli", {9, {}}},
-};
-// The base depends on nothing.
-const std::set<std::string> kSelfContained = {"base"};
 
-// Where a third-party header may be included: folders, or single files.
+std::optional<std::size_t> layer_of(const std::string& folder) {
+  for (std::size_t layer = 0; layer < kLayers.size(); ++layer) {
+    if (kLayers[layer].contains(folder)) return layer;
+  }
+  return std::nullopt;
+}
+
+// Where a header that is not of the C++ standard may be included: folders, or single files.
 const std::vector<std::pair<std::regex, std::vector<std::string>>> kThirdParty = {
-    {std::regex("yaml[.]h"), {"document/", "config/", "kube/", "report/"}},
-    {std::regex("nlohmann/.*"),
-     {"document/", "config/", "kube/", "hpa/", "lint/", "explain/", "simulate/", "report/",
-      "cli/"}},
-    {std::regex("fmt/.*"), {"kube/", "hpa/", "lint/", "explain/", "simulate/", "report/", "cli/"}},
-    {std::regex("(simdjson|zlib)[.]h"), {"kube/"}},
+    {std::regex("yaml[.]h"), {"lib/document/", "report/render/"}},
+    {std::regex("nlohmann/.*"), {"lib/document/", "kube/", "report/", "cli/"}},
+    {std::regex("fmt/.*"),
+     {"kube/", "hpa/", "lint/", "cluster/", "prices/", "explain/", "disruption/", "simulate/",
+      "report/", "cli/"}},
+    {std::regex("(simdjson|zlib)[.]h"), {"kube/source/"}},
     {std::regex("spdlog/.*"), {"cli/log.cpp"}},
     {std::regex("CLI/.*"), {"cli/"}},
+    {std::regex("(arm_neon|immintrin)[.]h"), {"lib/kernels/"}},
+    {std::regex("xlocale[.]h"), {"lib/document/"}},
+    {std::regex("(fcntl|poll|unistd|sys/[a-z]+)[.]h"), {"kube/source/", "cli/"}},
 };
+
+bool is_standard(const std::string& header) {
+  static const std::regex kStandard("[a-z_]+|(stdbool|stddef|stdint|limits|float)[.]h");
+  return std::regex_match(header, kStandard);
+}
 
 struct Include {
   std::string from;  // path below src/
@@ -106,20 +112,18 @@ std::string finding(const Include& include) {
     }
     return "a third-party header has no place here";
   }
-  if (target.find('/') == std::string::npos) {
-    return include.quoted ? "project headers are included by their path below src/" : "";
-  }
-  const std::string to = folder_of(target);
-  if (to == "sys" || to == "tightfit") return "";
-  const auto source = kFolders.find(folder_of(include.from));
-  const auto destination = kFolders.find(to);
-  if (source == kFolders.end()) return "the folder belongs to no layer";
-  if (destination == kFolders.end()) return "the included folder belongs to no layer";
-  if (source->first == destination->first) return "";
-  if (kSelfContained.count(source->first) != 0) return "this folder includes none of its peers";
-  if (destination->second.layer < source->second.layer) return "";
-  if (source->second.beside.count(to) != 0) return "";
-  return "the arrow points up or sideways";
+  if (!include.quoted) return is_standard(target) ? "" : "the header is not listed";
+  if (target.find('/') == std::string::npos)
+    return "project headers are included with their folder";
+  std::string to = folder_of(target);
+  if (to == "tightfit") return "";
+  if (layer_of("lib/" + to)) to = "lib/" + to;  // src/lib is an include root
+  const std::string from = folder_of(include.from);
+  const auto source = layer_of(from);
+  const auto destination = layer_of(to);
+  if (!source) return "the folder belongs to no layer";
+  if (!destination) return "the included folder belongs to no layer";
+  return from == to || *destination < *source ? "" : "the arrow points up or sideways";
 }
 
 TEST(Layering, IncludesPointDown) {
@@ -148,11 +152,6 @@ TEST(Sources, PrintNoFractionsByLocale) {
   }
 }
 
-bool is_standard(const std::string& header) {
-  static const std::regex kStandard("[a-z_]+|(stdbool|stddef|stdint|limits|float)[.]h");
-  return std::regex_match(header, kStandard);
-}
-
 // The C header needs the standard library alone; the C++ ones may show our own types.
 TEST(Layering, PublicHeadersIncludeNoThirdParty) {
   const auto includes = includes_below(tightfit::testing::repository() / "include");
@@ -160,7 +159,7 @@ TEST(Layering, PublicHeadersIncludeNoThirdParty) {
   for (const Include& include : includes) {
     const bool is_c = fs::path(include.from).extension() == ".h";
     const bool standard = is_standard(include.target) || include.target == "tightfit.h";
-    const bool own = kFolders.count(folder_of(include.target)) != 0;
+    const bool own = layer_of("lib/" + folder_of(include.target)).has_value();
     EXPECT_TRUE(standard || (own && !is_c))
         << "include/" << include.from << ":" << include.line << ": includes " << include.target;
   }
@@ -169,20 +168,22 @@ TEST(Layering, PublicHeadersIncludeNoThirdParty) {
 TEST(Layering, TheRulesSeeAWrongInclude) {
   EXPECT_FALSE(is_standard("yaml.h"));
   EXPECT_NE(finding({"schedule/x.hpp", 1, "fmt/format.h", false}), "");
-  EXPECT_NE(finding({"core/x.hpp", 1, "document/document.hpp", true}), "");
-  EXPECT_NE(finding({"base/x.hpp", 1, "core/policy.hpp", true}), "");
-  EXPECT_NE(finding({"table/x.hpp", 1, "kernels/kernel.hpp", true}), "");
-  EXPECT_NE(finding({"kube/x.hpp", 1, "config/profile_reader.hpp", true}), "");
+  EXPECT_NE(finding({"lib/core/x.hpp", 1, "document/document.hpp", true}), "");
+  EXPECT_NE(finding({"lib/base/x.hpp", 1, "core/policy.hpp", true}), "");
+  EXPECT_NE(finding({"lib/table/x.hpp", 1, "kernels/kernel.hpp", true}), "");
+  EXPECT_NE(finding({"lib/config/x.hpp", 1, "kube/objects/pod.hpp", true}), "");
+  EXPECT_NE(finding({"lib/core/x.hpp", 1, "gmp.h", false}), "");
+  EXPECT_NE(finding({"cluster/x.hpp", 1, "boost/any.hpp", false}), "");
   EXPECT_NE(finding({"hpa/x.cpp", 1, "hpa/input/series.hpp", true}), "");
   EXPECT_NE(finding({"hpa/input/x.cpp", 1, "hpa/replay/replay.hpp", true}), "");
-  EXPECT_NE(finding({"core/x.hpp", 1, "nlohmann/json.hpp", false}), "");
-  EXPECT_NE(finding({"base/text.cpp", 1, "spdlog/spdlog.h", false}), "");
-  EXPECT_NE(finding({"core/x.hpp", 1, "policy.hpp", true}), "");
+  EXPECT_NE(finding({"lib/core/x.hpp", 1, "nlohmann/json.hpp", false}), "");
+  EXPECT_NE(finding({"lib/base/text.cpp", 1, "spdlog/spdlog.h", false}), "");
+  EXPECT_NE(finding({"lib/core/x.hpp", 1, "policy.hpp", true}), "");
   EXPECT_NE(finding({"other/x.hpp", 1, "core/policy.hpp", true}), "");
-  EXPECT_EQ(finding({"kernels/x.hpp", 1, "table/node_table.hpp", true}), "");
+  EXPECT_EQ(finding({"lib/kernels/x.hpp", 1, "table/node_table.hpp", true}), "");
   EXPECT_EQ(finding({"hpa/replay/x.hpp", 1, "hpa/input/series.hpp", true}), "");
   EXPECT_EQ(finding({"cli/log.cpp", 1, "spdlog/spdlog.h", false}), "");
-  EXPECT_EQ(finding({"core/x.hpp", 1, "vector", false}), "");
+  EXPECT_EQ(finding({"lib/core/x.hpp", 1, "vector", false}), "");
 }
 
 }  // namespace

@@ -7,7 +7,7 @@
 package avx2
 
 /*
-#cgo CPPFLAGS: -I${SRCDIR}/../../../../src -D_FORTIFY_SOURCE=2
+#cgo CPPFLAGS: -I${SRCDIR}/../../../../src -I${SRCDIR}/../../../../src/lib -D_FORTIFY_SOURCE=2
 #cgo CXXFLAGS: -std=c++20 -O3 -g0 -DNDEBUG -fvisibility=hidden -fvisibility-inlines-hidden -fstack-protector-strong
 #cgo CXXFLAGS: -mavx2
 */

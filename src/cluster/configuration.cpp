@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "cluster/configuration.hpp"
+
+#include <numeric>
+#include <random>
+#include <utility>
+
+#include "schedule/cycle/decide.hpp"
+
+namespace tightfit {
+
+std::vector<std::size_t> arrival_order(std::size_t pods, std::uint64_t seed) {
+  std::vector<std::size_t> order(pods);
+  std::iota(order.begin(), order.end(), std::size_t{0});
+  if (seed == 0) return order;
+  // std::shuffle gives different results in different standard libraries.
+  std::mt19937_64 random(seed);
+  for (std::size_t left = pods; left > 1; --left)
+    std::swap(order[left - 1], order[random() % left]);
+  return order;
+}
+
+std::optional<std::size_t> profile_of(const Configuration& configuration,
+                                      const schedule::Pod& pod) {
+  if (configuration.takes_all) return 0;
+  for (std::size_t i = 0; i < configuration.profiles.size(); ++i) {
+    if (configuration.profiles[i].scheduler_name == pod.scheduler_name) return i;
+  }
+  return std::nullopt;
+}
+
+std::string waiting_message(schedule::Cluster& cluster, const schedule::Profile& profile,
+                            const schedule::Pod& pod) {
+  if (pod.gated) return "it has schedulingGates";
+  schedule::Memory memory;
+  schedule::Account account;
+  const schedule::Decision decision = schedule::decide(cluster, profile, pod, memory, &account);
+  if (decision.outcome != schedule::Outcome::kError) {
+    return schedule::failure_text(account, cluster.node_count());
+  }
+  const schedule::Refusal& refusal =
+      account.refused_pod ? *account.refused_pod : account.refusals.back();
+  return "running " + std::string(schedule::plugin_name(refusal.plugin)) + " fails";
+}
+
+}  // namespace tightfit

@@ -1,0 +1,301 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "cluster/creation.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <string_view>
+
+#include "kube/objects/pod_request.hpp"
+#include "schedule/state/cluster.hpp"
+
+namespace tightfit {
+namespace {
+
+constexpr std::string_view kQuotaRequests = "requests.";
+constexpr std::string_view kQuotaLimits = "limits.";
+
+Int128 thousandths(const Quantity& quantity) {
+  return quantity.milli_fits() ? Int128{quantity.milli_value()} : Int128{quantity.value()} * 1000;
+}
+
+std::vector<const Container*> every_container(const Pod& pod) {
+  std::vector<const Container*> all;
+  for (const auto* list : {&pod.containers, &pod.init_containers}) {
+    for (const Container& container : *list) all.push_back(&container);
+  }
+  return all;
+}
+
+// The requests and limits of the pod as a whole.
+Container pod_totals(const Pod& pod, Semantics semantics, bool with_overhead) {
+  PodResourcesOptions options;
+  options.semantics = semantics;
+  options.exclude_overhead = !with_overhead;
+  return {.requests = pod_requests(pod, options), .limits = pod_limits(pod, options)};
+}
+
+// "a maximum of cpu 500m ..., but its limit is 1"; "" if the amounts are within the bounds.
+std::string broken_bound(const LimitBounds& bounds, const Container& own, Semantics semantics) {
+  const auto say = [&](std::string_view bound, const ResourceList::Entry& entry,
+                       std::string_view field, const Quantity* value) {
+    return fmt::format("sets a {} {} of {}, but {} has {}", bound, entry.first,
+                       entry.second.text(semantics),
+                       bounds.of_pod ? "the pod" : "container " + own.name,
+                       value != nullptr ? fmt::format("a {} of {}", field, value->text(semantics))
+                                        : fmt::format("no {}", field));
+  };
+  for (const auto& min : bounds.min) {
+    const Quantity* const request = own.requests.find(min.first);
+    const Quantity* const limit = own.limits.find(min.first);
+    const Int128 least = thousandths(min.second);
+    if (request == nullptr || thousandths(*request) < least) {
+      return say("minimum", min, "request", request);
+    }
+    if (limit != nullptr && thousandths(*limit) < least) return say("minimum", min, "limit", limit);
+  }
+  for (const auto& max : bounds.max) {
+    const Quantity* const request = own.requests.find(max.first);
+    const Quantity* const limit = own.limits.find(max.first);
+    const Int128 most = thousandths(max.second);
+    if (request != nullptr && thousandths(*request) > most) {
+      return say("maximum", max, "request", request);
+    }
+    if (limit == nullptr || thousandths(*limit) > most) return say("maximum", max, "limit", limit);
+  }
+  for (const auto& ratio : bounds.max_ratio) {
+    constexpr std::string_view kBound = "maxLimitRequestRatio for";
+    const Quantity* const request = own.requests.find(ratio.first);
+    const Quantity* const limit = own.limits.find(ratio.first);
+    if (request == nullptr || request->is_zero()) return say(kBound, ratio, "request", request);
+    if (limit == nullptr || limit->is_zero()) return say(kBound, ratio, "limit", limit);
+    // In floating point, because the API server's rounding decides at the bound.
+    const auto real = [](const Quantity& value) { return static_cast<double>(thousandths(value)); };
+    if (real(*limit) / real(*request) * 1000 > real(ratio.second)) {
+      return say(kBound, ratio, "limit", limit) + " and a request of " + request->text(semantics);
+    }
+  }
+  return "";
+}
+
+// A default limit below the container's own request makes the pod invalid.
+std::string broken_default(const LimitRange& range, const Container& own, Semantics semantics) {
+  for (const auto& [name, given] : range.limits) {
+    const Quantity* const request = own.requests.find(name);
+    const Quantity* const limit = own.limits.find(name);
+    if (request == nullptr || limit == nullptr) continue;
+    if (thousandths(*limit) != thousandths(given) || thousandths(*request) <= thousandths(given)) {
+      continue;
+    }
+    return fmt::format("sets a default {} limit of {}, but container {} has a request of {}", name,
+                       given.text(semantics), own.name, request->text(semantics));
+  }
+  return "";
+}
+
+std::optional<CreationRefusal> range_refusal(const LimitRange& range, const Pod& pod,
+                                             Semantics semantics) {
+  const std::vector<const Container*> containers = every_container(pod);
+  const Container whole = pod_totals(pod, semantics, /*with_overhead=*/false);
+  std::string broken;
+  for (const LimitBounds& bounds : range.bounds) {
+    for (const Container* each : bounds.of_pod ? std::vector{&whole} : containers) {
+      if (broken.empty()) broken = broken_bound(bounds, *each, semantics);
+    }
+  }
+  for (const Container* each : containers) {
+    if (broken.empty()) broken = broken_default(range, *each, semantics);
+  }
+  if (broken.empty()) return std::nullopt;
+  return CreationRefusal{
+      "LimitRange", range.name, fmt::format("LimitRange {} {}", range.name, broken),
+      fmt::format("Change the pod's requests and limits, or LimitRange {}.", range.name)};
+}
+
+bool is_best_effort(const Pod& pod) {
+  const auto counts = [](const ResourceList& list) {
+    return std::any_of(list.begin(), list.end(), [](const ResourceList::Entry& entry) {
+      return (entry.first == kCpu || entry.first == kMemory) && !entry.second.is_zero();
+    });
+  };
+  const std::vector<const Container*> all = every_container(pod);
+  return !counts(pod.requests) && !counts(pod.limits) &&
+         std::none_of(all.begin(), all.end(), [&](const Container* container) {
+           return counts(container->requests) || counts(container->limits);
+         });
+}
+
+bool crosses_namespaces(const schedule::PodAffinity& affinity) {
+  const auto crosses = [](const schedule::PodAffinityTerm& term) {
+    return !term.namespaces.empty() || term.namespace_selector.has_value();
+  };
+  return std::any_of(affinity.required.begin(), affinity.required.end(), crosses) ||
+         std::any_of(affinity.preferred.begin(), affinity.preferred.end(),
+                     [&](const auto& preferred) { return crosses(preferred.term); });
+}
+
+// `spec`: the pod's resources, with the defaults of LimitRanges.
+bool is_in_scope(const ResourceQuota& quota, const SnapshotPod& pod, const Pod& spec) {
+  using schedule::SelectorOperator;
+  return std::all_of(
+      quota.scopes.begin(), quota.scopes.end(), [&](const schedule::SelectorRequirement& scope) {
+        if (scope.key == "Terminating") return pod.has_deadline;
+        if (scope.key == "NotTerminating") return !pod.has_deadline;
+        if (scope.key == "BestEffort") return is_best_effort(spec);
+        if (scope.key == "NotBestEffort") return !is_best_effort(spec);
+        if (scope.key == "CrossNamespacePodAffinity") {
+          return crosses_namespaces(pod.pod_affinity) || crosses_namespaces(pod.pod_anti_affinity);
+        }
+        if (scope.key != "PriorityClass") return false;
+        const bool named = !pod.priority_class.empty();
+        if (scope.op == SelectorOperator::kExists) return named;
+        if (scope.op == SelectorOperator::kDoesNotExist) return !named;
+        const bool listed =
+            named && std::count(scope.values.begin(), scope.values.end(), pod.priority_class) > 0;
+        return listed == (scope.op == SelectorOperator::kIn);
+      });
+}
+
+// The request or limit that a quota's entry, such as "requests.cpu", counts; null if there is none.
+const Quantity* counted_by(std::string_view entry, const Container& own) {
+  const bool of_limits = entry.starts_with(kQuotaLimits);
+  const bool of_requests = entry.starts_with(kQuotaRequests);
+  if (of_limits || of_requests) entry.remove_prefix(entry.find('.') + 1);
+  const bool is_basic = entry == kCpu || entry == kMemory || entry == kEphemeralStorage;
+  if (of_limits) return is_basic ? own.limits.find(entry) : nullptr;
+  return is_basic || of_requests || entry.starts_with("hugepages-") ? own.requests.find(entry)
+                                                                    : nullptr;
+}
+
+Int128 quota_use(std::string_view entry, const Container& totals) {
+  if (entry == kPods || entry == "count/pods") return 1000;
+  const Quantity* const amount = counted_by(entry, totals);
+  return amount != nullptr ? thousandths(*amount) : 0;
+}
+
+// A quota on cpu or memory requires every container to state it.
+std::optional<CreationRefusal> unstated(const ResourceQuota& quota, std::string_view entry,
+                                        const Pod& pod) {
+  const std::string_view resource = entry.substr(entry.find('.') + 1);
+  if (resource != kCpu && resource != kMemory) return std::nullopt;
+  if (has_pod_level_resource(pod.requests) || has_pod_level_resource(pod.limits)) {
+    return std::nullopt;
+  }
+  for (const Container* container : every_container(pod)) {
+    if (counted_by(entry, *container) != nullptr) continue;
+    return CreationRefusal{
+        "ResourceQuota", quota.name,
+        fmt::format("ResourceQuota {} limits {}, which container {} does not set", quota.name,
+                    entry, container->name),
+        fmt::format("Set {} in every container, or add a LimitRange with a default.", entry)};
+  }
+  return std::nullopt;
+}
+
+// What the quota's controller would count, for a quota without a status.
+Int128 use_of_pods(const Snapshot& snapshot, const ResourceQuota& quota, std::string_view entry,
+                   Semantics semantics) {
+  Int128 used = 0;
+  for (const SnapshotPod& pod : snapshot.pods) {
+    if (pod.namespace_name != quota.namespace_name || is_to_be_created(pod)) continue;
+    if (pod.state == PodState::kTerminal && entry != "count/pods") continue;
+    if (!is_in_scope(quota, pod, pod.pod)) continue;
+    used += quota_use(entry, pod_totals(pod.pod, semantics, /*with_overhead=*/true));
+  }
+  return used;
+}
+
+}  // namespace
+
+bool is_to_be_created(const SnapshotPod& pod) {
+  // Only an API server writes a status.
+  return pod.is_new && pod.pod.status.phase == PodPhase::kUnknown;
+}
+
+PodCreation::PodCreation(const Snapshot& snapshot, Semantics semantics)
+    : snapshot_(snapshot), semantics_(semantics) {}
+
+std::vector<PodCreation::Allowance>& PodCreation::allowances_of(const std::string& namespace_name) {
+  const auto [known, is_new] = allowances_.try_emplace(namespace_name);
+  if (!is_new) return known->second;
+  for (const ResourceQuota& quota : snapshot_.quotas) {
+    if (quota.namespace_name != namespace_name) continue;
+    for (const ResourceList::Entry& hard : quota.hard) {
+      const Quantity* const used = quota.used.find(hard.first);
+      known->second.push_back({&quota, &hard,
+                               used != nullptr
+                                   ? thousandths(*used)
+                                   : use_of_pods(snapshot_, quota, hard.first, semantics_)});
+    }
+  }
+  return known->second;
+}
+
+const PodCreation::Demand& PodCreation::demand_of(const SnapshotPod& pod) {
+  const auto [known, is_new] = demands_.try_emplace(&pod);
+  Demand& demand = known->second;
+  if (!is_new) return demand;
+  if (pod.suspended) {
+    demand.refusal = {pod.workload_kind, pod.name,
+                      fmt::format("{} {} is suspended", pod.workload_kind, pod.name),
+                      "Set suspend to false, or wait until its queue admits it."};
+  }
+  // A running pod may be older than a LimitRange, whose defaults a copy of it gets.
+  Pod spec = pod.pod;
+  for (const LimitRange& range : snapshot_.limit_ranges) {
+    if (range.namespace_name != pod.namespace_name || pod.is_new) continue;
+    set_default_requests(spec, semantics_, range.requests, range.limits);
+  }
+  for (const LimitRange& range : snapshot_.limit_ranges) {
+    if (range.namespace_name != pod.namespace_name || demand.refusal) continue;
+    demand.refusal = range_refusal(range, spec, semantics_);
+  }
+  const Container totals = pod_totals(spec, semantics_, /*with_overhead=*/true);
+  for (Allowance& allowance : allowances_of(pod.namespace_name)) {
+    if (!is_in_scope(*allowance.quota, pod, spec)) continue;
+    const std::string& entry = allowance.hard->first;
+    if (!demand.refusal) demand.refusal = unstated(*allowance.quota, entry, spec);
+    // A quota that is overdrawn still admits pods that need none of it.
+    const Int128 amount = quota_use(entry, totals);
+    if (amount > 0) demand.amounts.emplace_back(&allowance, amount);
+  }
+  return demand;
+}
+
+std::optional<CreationRefusal> PodCreation::create(const SnapshotPod& pod) {
+  if (!pod.suspended && snapshot_.quotas.empty() && snapshot_.limit_ranges.empty()) {
+    return std::nullopt;
+  }
+  const Demand& demand = demand_of(pod);
+  if (demand.refusal) return demand.refusal;
+  for (const auto& [allowance, amount] : demand.amounts) {
+    const std::string& entry = allowance->hard->first;
+    const Quantity& hard = allowance->hard->second;
+    if (allowance->used + amount <= thousandths(hard)) continue;
+    const auto text = [&](Int128 value) {
+      const bool whole = value % 1000 == 0;
+      const Natural digits(
+          static_cast<std::uint64_t>(schedule::saturated(whole ? value / 1000 : value)));
+      return Quantity(Decimal(false, digits, whole ? 0 : -3), hard.format()).text(semantics_);
+    };
+    const std::string& name = allowance->quota->name;
+    return CreationRefusal{
+        "ResourceQuota", name,
+        fmt::format("ResourceQuota {} has {} of {} {} in use, and the pod needs {}", name,
+                    text(allowance->used), hard.text(semantics_), entry, text(amount)),
+        fmt::format(
+            "Raise {} of ResourceQuota {} to at least {}, or remove other pods of namespace {}.",
+            entry, name, text(allowance->used + amount), pod.namespace_name)};
+  }
+  for (const auto& [allowance, amount] : demand.amounts) allowance->used += amount;
+  return std::nullopt;
+}
+
+void PodCreation::remove(const SnapshotPod& pod) {
+  if (snapshot_.quotas.empty()) return;
+  for (const auto& [allowance, amount] : demand_of(pod).amounts) {
+    allowance->used -= std::min(amount, allowance->used);
+  }
+}
+
+}  // namespace tightfit

@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+// Whether a pod would be created at all: suspended Jobs, LimitRanges and ResourceQuotas.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <unordered_map>
+#include <utility>
+#include <vector>
+
+#include "core/arithmetic.hpp"
+#include "core/semantics.hpp"
+#include "kube/objects/snapshot.hpp"
+
+namespace tightfit {
+
+struct CreationRefusal {
+  std::string kind;  // of the object that refuses the pod: "ResourceQuota", "LimitRange", "Job"
+  std::string name;
+  std::string message;  // names the object; without a full stop
+  std::string change;   // what would help, as a sentence
+};
+
+// Whether the pod is a template or a manifest, and not one that the API server has already.
+bool is_to_be_created(const SnapshotPod& pod);
+
+// Admits copies of pods and keeps track of the quota that they use. Refers to the snapshot and to
+// the pods that it is given. Not thread-safe.
+// Source: the admission plugins LimitRanger and ResourceQuota, and pkg/quota/v1/evaluator/core.
+class PodCreation {
+ public:
+  PodCreation(const Snapshot& snapshot, Semantics semantics);
+  // The copy has its own quotas.
+  PodCreation(const PodCreation& other)
+      : snapshot_(other.snapshot_), semantics_(other.semantics_), allowances_(other.allowances_) {}
+  PodCreation(PodCreation&&) = default;
+
+  // Creates one more pod like this one, or says why that fails.
+  std::optional<CreationRefusal> create(const SnapshotPod& pod);
+  // Frees the quota of such a pod.
+  void remove(const SnapshotPod& pod);
+
+ private:
+  // One resource of one quota, in thousandths.
+  struct Allowance {
+    const ResourceQuota* quota = nullptr;
+    const ResourceList::Entry* hard = nullptr;
+    Int128 used = 0;
+  };
+  struct Demand {
+    std::optional<CreationRefusal> refusal;  // however much quota is left
+    std::vector<std::pair<Allowance*, Int128>> amounts;
+  };
+
+  std::vector<Allowance>& allowances_of(const std::string& namespace_name);
+  const Demand& demand_of(const SnapshotPod& pod);
+
+  const Snapshot& snapshot_;
+  Semantics semantics_;
+  std::unordered_map<std::string, std::vector<Allowance>> allowances_;  // by namespace
+  std::unordered_map<const SnapshotPod*, Demand> demands_;
+};
+
+}  // namespace tightfit

@@ -1,0 +1,284 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "cluster/scene.hpp"
+
+#include <algorithm>
+#include <limits>
+#include <map>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <unordered_map>
+#include <utility>
+
+#include "cluster/find_pods.hpp"
+#include "cluster/placement.hpp"
+#include "cluster/selector_text.hpp"
+#include "schedule/cycle/decide.hpp"
+
+namespace tightfit {
+
+namespace {
+
+std::vector<const SnapshotPod*> all_pods(const Snapshot& snapshot) {
+  std::vector<const SnapshotPod*> pods;
+  for (const SnapshotPod& pod : snapshot.pods) pods.push_back(&pod);
+  return pods;
+}
+
+// Whether the pod waits for a node, or is a template from one of the given manifests.
+bool is_asked(const SnapshotPod& pod, bool is_new) {
+  return pod.state == PodState::kPending ? !pod.terminating
+                                         : pod.state == PodState::kTemplate && is_new;
+}
+
+// The highest priority of pods that may preempt others.
+std::int32_t highest_priority(const Snapshot& snapshot, const SceneOptions& options) {
+  std::int32_t highest = std::numeric_limits<std::int32_t>::min();
+  for (const SnapshotPod& pod : snapshot.pods) {
+    const bool is_placed = is_asked(pod, is_from_manifests(pod, options.manifests)) ||
+                           (options.from_empty && pod.state == PodState::kBound);
+    if (is_placed && !pod.never_preempts) highest = std::max(highest, pod.priority);
+  }
+  return highest;
+}
+
+}  // namespace
+
+bool is_from_manifests(const SnapshotPod& pod, const std::vector<std::string>& manifests) {
+  return std::any_of(manifests.begin(), manifests.end(), [&](const std::string& input) {
+    const std::string_view file = pod.place.file;
+    return file == input || (file.starts_with(input) && file.size() > input.size() &&
+                             (input.ends_with('/') || file[input.size()] == '/'));
+  });
+}
+
+bool replaces_pods(const SnapshotPod& manifest, const SceneOptions& options) {
+  const std::string& kind = manifest.workload_kind;
+  return (kind == "Deployment" || kind == "StatefulSet" || kind == "DaemonSet") &&
+         !options.replicas && is_from_manifests(manifest, options.manifests);
+}
+
+std::unordered_set<const SnapshotPod*> replaced_pods(const Snapshot& snapshot,
+                                                     const SceneOptions& options) {
+  std::unordered_multimap<std::string_view, std::string> workloads;  // by namespace
+  for (const SnapshotPod& pod : snapshot.pods) {
+    if (!replaces_pods(pod, options)) continue;
+    workloads.emplace(pod.namespace_name,
+                      pod.namespace_name + "/" + pod.workload_kind + "/" + pod.name);
+  }
+  std::unordered_set<const SnapshotPod*> replaced;
+  for (const SnapshotPod& pod : snapshot.pods) {
+    if (pod.state != PodState::kBound && pod.state != PodState::kPending) continue;
+    for (auto [each, end] = workloads.equal_range(pod.namespace_name); each != end; ++each) {
+      if (is_of_workload(pod, each->second)) replaced.insert(&pod);
+    }
+  }
+  return replaced;
+}
+
+std::int64_t count_pods(const Snapshot& snapshot, const SceneOptions& options) {
+  Int128 count = 0;
+  for (const SnapshotPod& pod : snapshot.pods) {
+    const bool is_new = is_from_manifests(pod, options.manifests);
+    if (is_new && is_daemon(pod)) {
+      count += snapshot.nodes.size();
+    } else if (is_new || pod.state != PodState::kTemplate) {
+      count += is_new ? options.replicas.value_or(pod.replicas) : 1;
+    }
+  }
+  return schedule::saturated(count);
+}
+
+bool is_control_plane(const SnapshotNode& node) {
+  return std::any_of(node.labels.begin(), node.labels.end(), [](const schedule::Label& label) {
+    return label.key == "node-role.kubernetes.io/control-plane" ||
+           label.key == "node-role.kubernetes.io/master" ||
+           // RKE and k3s
+           label.key == "node-role.kubernetes.io/controlplane" ||
+           label.key == "node-role.kubernetes.io/etcd";
+  });
+}
+
+Scene::Scene(const Snapshot& snapshot, const SceneOptions& options)
+    : cluster_(snapshot, all_pods(snapshot)),
+      mix_(cluster_),
+      tenants_(cluster_.scheduled().nodes().size()) {
+  schedule::Cluster& cluster = cluster_.scheduled();
+  const auto bound = static_cast<schedule::PodId>(cluster.pods().size());
+  const std::int32_t highest = options.preemption ? highest_priority(snapshot, options)
+                                                  : std::numeric_limits<std::int32_t>::min();
+  std::unordered_set<const SnapshotPod*> replaced;
+  if (options.from_empty && !options.manifests.empty()) replaced = replaced_pods(snapshot, options);
+  for (schedule::PodId id = 0; id < bound; ++id) {
+    const SnapshotPod& pod = cluster_.pod(id);
+    const schedule::NodeId node = cluster.pods()[id].node;
+    if (node == schedule::kNoNode) continue;
+    if (replaced.contains(&pod)) {
+      cluster.remove_pod(id);
+      continue;
+    }
+    if (!options.from_empty || belongs_to_node(pod)) {
+      if (pod.priority < highest) {
+        cluster.remove_pod(id);
+        add_running(pod, node, /*stays=*/true);
+      } else if (!belongs_to_node(pod)) {
+        ++tenants_[node];
+      }
+      continue;
+    }
+    cluster.remove_pod(id);
+    if (!pod.terminating) add_running(pod, node, /*stays=*/false);
+  }
+  for (const SnapshotPod& pod : snapshot.pods) {
+    const bool is_new = is_from_manifests(pod, options.manifests);
+    const std::int64_t copies = is_new ? options.replicas.value_or(pod.replicas) : 1;
+    if (pod.state == PodState::kPending) cluster.end_nomination(pod);
+    if (!is_asked(pod, is_new) || replaced.contains(&pod)) continue;
+    if (is_daemon(pod)) {
+      add_daemons(pod);
+    } else if (pod.node_name.empty()) {
+      add({&pod, &pod}, copies);
+    } else {
+      add({&pod, &asked_.emplace_back(waiting_pod(pod))}, copies);
+    }
+  }
+  // Pods that have not started come last.
+  const auto started = [](const ScenePod& pod) {
+    return pod.source->start_time == 0 ? std::numeric_limits<std::int64_t>::max()
+                                       : pod.source->start_time;
+  };
+  std::stable_sort(pods_.begin(), pods_.end(),
+                   [&](const ScenePod& a, const ScenePod& b) { return started(a) < started(b); });
+}
+
+// One for each node that may have it, and for no other.
+// Source: ReplaceDaemonSetPodNodeNameNodeAffinity of pkg/controller/daemon/util.
+void Scene::add_daemons(const SnapshotPod& pod) {
+  for (const schedule::NodeId node : open_nodes(cluster_, pod)) {
+    if (pod.pinned && cluster_.node(node).name != pod.node_name) continue;
+    schedule::NodeSelectorTerm own;
+    own.match_fields = {{"metadata.name",
+                         schedule::SelectorOperator::kIn,
+                         {std::string(cluster_.scheduled().node_name(node))}}};
+    schedule::Pod& asked = asked_.emplace_back(waiting_pod(pod));
+    asked.node_affinity.required = {std::move(own)};
+    add({&pod, &asked}, 1);
+  }
+}
+
+void Scene::add_running(const SnapshotPod& pod, schedule::NodeId node, bool stays) {
+  schedule::Pod& asked = asked_.emplace_back(waiting_pod(pod));
+  asked.nominated_node_name.clear();
+  ScenePod running{&pod, &asked};
+  running.before = node;
+  running.stays = stays;
+  add(running, 1);
+}
+
+void Scene::add(ScenePod pod, std::int64_t copies) {
+  pod.load = cluster_.scheduled().facts().load_of(*pod.asked);
+  pods_.insert(pods_.end(), static_cast<std::size_t>(copies), pod);
+  if (!pod.stays) asked_count_ += static_cast<std::size_t>(copies);
+}
+
+namespace {
+
+struct Controlled {
+  const SnapshotPod* first = nullptr;
+  std::int64_t pods = 0;
+};
+
+std::vector<Controlled> controlled_pods(const Snapshot& snapshot) {
+  std::vector<Controlled> all;
+  std::unordered_map<std::string, std::size_t> places;
+  for (const SnapshotPod& pod : snapshot.pods) {
+    const bool counts = pod.state == PodState::kBound || pod.state == PodState::kPending;
+    if (!counts || pod.terminating || belongs_to_node(pod)) continue;
+    std::string owner = pod.namespace_name + "/";
+    owner += pod.controller ? pod.controller->kind + "/" + pod.controller->name : pod.name;
+    const auto [place, is_new] = places.emplace(std::move(owner), all.size());
+    if (is_new) all.push_back({&pod, 0});
+    ++all[place->second].pods;
+  }
+  return all;
+}
+
+// Equal for pods with the same tolerations, selector and required affinity, and for few others.
+std::string node_rules_key(const schedule::Pod& pod) {
+  std::string key = pod.node_affinity.required ? node_terms_text(*pod.node_affinity.required) : "";
+  for (const schedule::Label& label : pod.node_selector) key.append(label.key).append(label.value);
+  for (const schedule::Toleration& each : pod.tolerations) key.append(each.key).append(each.value);
+  return key;
+}
+
+}  // namespace
+
+std::vector<schedule::NodeId> open_nodes(SnapshotCluster& cluster, const schedule::Pod& pod) {
+  using schedule::Plugin;
+  const schedule::Profile profile;
+  const schedule::Cycle cycle = make_cycle(cluster, profile, pod);
+  std::vector<std::unique_ptr<schedule::NodeFilter>> filters;
+  for (const Plugin plugin :
+       {Plugin::kNodeUnschedulable, Plugin::kTaintToleration, Plugin::kNodeAffinity}) {
+    schedule::FilterPlan plan = schedule::prepare_filter(plugin, cycle);
+    if (!plan.verdict.ok()) return {};
+    if (plan.filter != nullptr) filters.push_back(std::move(plan.filter));
+  }
+  std::vector<schedule::NodeId> nodes;
+  for (schedule::NodeId node = 0; node < cluster.scheduled().nodes().size(); ++node) {
+    const bool is_open = std::all_of(filters.begin(), filters.end(),
+                                     [&](const auto& filter) { return filter->filter(node).ok(); });
+    if (is_open) nodes.push_back(node);
+  }
+  return nodes;
+}
+
+PodMix::PodMix(SnapshotCluster& cluster)
+    : devices_(cluster), open_(cluster.scheduled().nodes().size()) {
+  // Thousands of workloads share a few rules and sizes, and measuring takes time for each kind.
+  std::unordered_map<std::string, std::vector<std::pair<const SnapshotPod*, std::size_t>>> rules;
+  std::map<std::vector<std::int64_t>, std::size_t> places;  // in kinds_
+  for (const Controlled& controlled : controlled_pods(cluster.snapshot())) {
+    const SnapshotPod& pod = *controlled.first;
+    auto& known = rules[node_rules_key(pod)];
+    auto open = std::find_if(known.begin(), known.end(), [&](const auto& other) {
+      return other.first->tolerations == pod.tolerations &&
+             other.first->node_selector == pod.node_selector &&
+             other.first->node_affinity.required == pod.node_affinity.required;
+    });
+    if (open == known.end()) {
+      open = known.insert(open, {&pod, allowed_.size()});
+      std::vector<bool>& allowed = allowed_.emplace_back(open_.size());
+      for (const schedule::NodeId node : open_nodes(cluster, waiting_pod(pod))) {
+        allowed[node] = open_[node] = true;
+      }
+    }
+    PodKind kind{0, cluster.scheduled().facts().amounts_of(pod.filter_request), open->second};
+    merge_amounts(devices_.claimed(pod.devices), kind.requests);
+    std::vector<std::int64_t> key = {static_cast<std::int64_t>(kind.nodes)};
+    for (const schedule::Amount& request : kind.requests) {
+      key.push_back(request.resource);
+      key.push_back(request.amount);
+    }
+    const auto [place, is_new] = places.try_emplace(std::move(key), kinds_.size());
+    if (is_new) kinds_.push_back(std::move(kind));
+    kinds_[place->second].pods += controlled.pods;
+  }
+}
+
+std::int64_t PodMix::total(schedule::ResourceId resource) const {
+  Int128 total = 0;
+  for (const PodKind& kind : kinds_) {
+    for (const schedule::Amount& request : kind.requests) {
+      if (request.resource == resource) total += Int128{request.amount} * kind.pods;
+    }
+  }
+  return schedule::saturated(total);
+}
+
+bool belongs_to_node(const SnapshotPod& pod) {
+  return is_daemon(pod) || is_static(pod) ||
+         (pod.controller && pod.controller->kind == "DaemonSet");
+}
+
+}  // namespace tightfit

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <cstddef>
+#include <vector>
+
+#include "kube/objects/snapshot.hpp"
+#include "schedule/state/cluster.hpp"
+
+namespace tightfit {
+
+// The cluster of a snapshot as in kube-scheduler's cache, and the mapping between its ids and the
+// objects of the snapshot. Finished pods do not count, bound ones count on their node, and
+// nominated ones on their nominated node. Refers to the snapshot.
+class SnapshotCluster {
+ public:
+  // `asked`: the pods that will be placed. If the snapshot has only nodes and pods, the labels that
+  // all pods of a controller have in common are used as its selector.
+  SnapshotCluster(const Snapshot& snapshot, const std::vector<const SnapshotPod*>& asked);
+
+  schedule::Cluster& scheduled() { return cluster_; }
+  const schedule::Cluster& scheduled() const { return cluster_; }
+  const Snapshot& snapshot() const { return snapshot_; }
+
+  const SnapshotNode& node(schedule::NodeId node) const { return *nodes_[node]; }
+  const SnapshotPod& pod(schedule::PodId pod) const { return *pods_[pod]; }
+
+  // Pods that run on nodes that are not in the snapshot.
+  std::size_t lost_pods() const { return lost_pods_; }
+
+ private:
+  friend class PodAside;
+  const Snapshot& snapshot_;
+  schedule::Cluster cluster_;
+  std::vector<const SnapshotNode*> nodes_;  // by id
+  std::vector<const SnapshotPod*> pods_;    // by id
+  std::size_t lost_pods_ = 0;
+};
+
+// Whether this stands for the pods of a DaemonSet. Each of them has a node of its own.
+bool is_daemon(const SnapshotPod& pod);
+
+// Whether this stands for a static pod: the kubelet of a node runs it, without a scheduler.
+bool is_static(const SnapshotPod& pod);
+
+// Takes a pod off its node, and puts it back at the end of its lifetime. For a DaemonSet: all pods
+// that it has, because each of them leaves when a new one comes in its place.
+class PodAside {
+ public:
+  PodAside(SnapshotCluster& cluster, const SnapshotPod& pod);
+  PodAside(const PodAside&) = delete;
+  PodAside& operator=(const PodAside&) = delete;
+  ~PodAside();
+
+ private:
+  SnapshotCluster& cluster_;
+  std::vector<const SnapshotPod*> pods_;
+};
+
+// The pod as the scheduler gets it: without a node.
+schedule::Pod waiting_pod(const SnapshotPod& pod);
+
+}  // namespace tightfit

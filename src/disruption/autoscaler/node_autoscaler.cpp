@@ -1,0 +1,238 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "disruption/autoscaler/node_autoscaler.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <charconv>
+#include <utility>
+
+#include "base/text.hpp"
+#include "cluster/protection.hpp"
+#include "document/scalar_parsers.hpp"
+#include "kube/objects/autoscaler_names.hpp"
+
+namespace tightfit {
+namespace {
+
+constexpr int kOldestAutoscaler = 34;
+
+// These set the value and return "", or return what they expected.
+
+std::string_view read_flag_value(std::string_view text, bool& value) {
+  const std::string word = lower_case(text);
+  const bool yes = word == "true" || word == "t" || word == "1";
+  if (!yes && word != "false" && word != "f" && word != "0") return "true or false";
+  value = yes;
+  return "";
+}
+
+std::string_view read_flag_value(std::string_view text, std::int64_t& value) {
+  std::int64_t read = 0;
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), read);
+  if (error != std::errc() || end != text.data() + text.size()) return "an integer";
+  value = read;
+  return "";
+}
+
+std::string_view read_flag_value(std::string_view text, double& value) {
+  const double read = parse_real(text).value_or(-1);
+  if (read < 0 || read > 1) return "a number from 0 to 1";
+  value = read;
+  return "";
+}
+
+std::string_view read_group_size(std::string_view text, ClusterAutoscalerFlags& flags) {
+  const std::size_t first = text.find(':');
+  const std::size_t second = text.find(':', first + 1);
+  std::int64_t least = 0;
+  std::int64_t most = 0;
+  if (second == std::string_view::npos || second + 1 == text.size() ||
+      !read_flag_value(text.substr(0, first), least).empty() ||
+      !read_flag_value(text.substr(first + 1, second - first - 1), most).empty()) {
+    return "MIN:MAX:GROUP";
+  }
+  flags.min_sizes[std::string(text.substr(second + 1))] = least;
+  flags.max_sizes[std::string(text.substr(second + 1))] = most;
+  return "";
+}
+
+// `name` is one of kAutoscalerFlags.
+std::string_view read_autoscaler_flag(std::string_view name, std::string_view text,
+                                      ClusterAutoscalerFlags& flags) {
+  const std::pair<std::string_view, bool*> switches[] = {
+      {"scale-down-enabled", &flags.scale_down_enabled},
+      {"scale-down-unready-enabled", &flags.scale_down_unready},
+      {"ignore-daemonsets-utilization", &flags.ignore_daemon_sets},
+      {"ignore-mirror-pods-utilization", &flags.ignore_mirror_pods},
+      {"skip-nodes-with-system-pods", &flags.skip_system_pods},
+      {"skip-nodes-with-local-storage", &flags.skip_local_storage},
+      {"skip-nodes-with-custom-controller-pods", &flags.skip_custom_controllers}};
+  for (const auto& [known, value] : switches) {
+    if (name == known) return read_flag_value(text, *value);
+  }
+  if (name == "scale-down-utilization-threshold") return read_flag_value(text, flags.threshold);
+  if (name == "scale-down-gpu-utilization-threshold") {
+    return read_flag_value(text, flags.gpu_threshold);
+  }
+  if (name == "min-replica-count") return read_flag_value(text, flags.min_replica_count);
+  if (name == "expendable-pods-priority-cutoff") {
+    return read_flag_value(text, flags.expendable_priority);
+  }
+  if (name.ends_with("-total")) {
+    flags.has_min_total = flags.has_min_total || !text.starts_with("0:");
+    return "";
+  }
+  if (name == "nodes") return read_group_size(text, flags);
+  const std::optional<std::int64_t> nanos = parse_duration(text);
+  if (!nanos) return "a duration such as 1h";
+  flags.system_pod_seconds = *nanos / 1'000'000'000;
+  return "";
+}
+
+// 34 for "v1.34.2" and "k8s-1.34"; 0 for other texts.
+int minor_of_version(std::string_view version) {
+  if (version.starts_with("k8s-")) version.remove_prefix(4);
+  if (version.starts_with('v')) version.remove_prefix(1);
+  int minor = 0;
+  if (version.starts_with("1.")) {
+    std::from_chars(version.data() + 2, version.data() + version.size(), minor);
+  }
+  return minor;
+}
+
+// cluster-autoscaler is released with Kubernetes, and has to match the cluster's minor version.
+int autoscaler_version(const Snapshot& snapshot, const SnapshotPod* pod, Semantics semantics) {
+  if (pod != nullptr) {
+    std::string_view image = pod->autoscaler_image;
+    image = image.substr(0, image.find('@'));
+    if (const int minor = minor_of_version(image.substr(image.rfind(':') + 1))) return minor;
+  }
+  const int own = minor_of_version(snapshot.record.version);
+  return own > 0 && own < kOldestAutoscaler ? own : minor_of_version(semantics_name(semantics));
+}
+
+// A manifest says what the user is about to apply, so it goes before the running pod.
+const SnapshotPod* autoscaler_pod(const Snapshot& snapshot) {
+  const auto rank = [](const SnapshotPod& pod) {
+    if (pod.state == PodState::kTemplate) return pod.has_workload ? 0 : 2;
+    return pod.state == PodState::kBound && !pod.terminating ? 1 : 0;
+  };
+  const SnapshotPod* best = nullptr;
+  for (const SnapshotPod& pod : snapshot.pods) {
+    if (pod.autoscaler_image.empty() || pod.state == PodState::kTerminal) continue;
+    if (best == nullptr || rank(pod) > rank(*best)) best = &pod;
+  }
+  return best;
+}
+
+std::int64_t latest_time(const Snapshot& snapshot) {
+  std::int64_t latest = 0;
+  for (const SnapshotNode& node : snapshot.nodes) latest = std::max(latest, node.heartbeat_time);
+  for (const SnapshotPod& pod : snapshot.pods) {
+    latest = std::max(
+        {latest, pod.creation_time, pod.start_time, pod.pod.status.ready_since.value_or(0) / 1000});
+  }
+  return latest;
+}
+
+void read_pod_flags(const SnapshotPod& pod, bool overridden, NodeAutoscaling& found) {
+  for (const std::string& flag : pod.autoscaler_flags) {
+    const std::string problem = found.flags.set(flag);
+    if (!problem.empty()) {
+      found.doubts.push_back("a flag of cluster-autoscaler's pod is ignored: " + problem);
+    }
+  }
+  if (pod.autoscaler_flags.empty() && !overridden) {
+    found.doubts.emplace_back(
+        "cluster-autoscaler's pod shows no flags for scale-down, so this assumes the defaults "
+        "(a shell command is not read: use --autoscaler-flag)");
+  }
+  if (pod.state == PodState::kPending || pod.replicas == 0 ||
+      pod.pod.status.ready == ReadyStatus::kFalse) {
+    found.doubts.emplace_back("cluster-autoscaler is not ready, and removes no node until it is");
+  }
+}
+
+}  // namespace
+
+std::string_view autoscaler_name(NodeAutoscaler autoscaler) {
+  return autoscaler == NodeAutoscaler::kKarpenter ? "Karpenter" : "cluster-autoscaler";
+}
+
+std::string ClusterAutoscalerFlags::set(std::string_view flag) {
+  if (flag.starts_with("--")) flag.remove_prefix(2);
+  const std::string_view name = flag.substr(0, flag.find('='));
+  if (!is_autoscaler_flag(name)) {
+    return fmt::format("unknown flag {}; expected one of: {}", tightfit::quoted(name),
+                       fmt::join(kAutoscalerFlags, ", "));
+  }
+  std::string_view text = is_boolean_autoscaler_flag(name) ? "true" : "";
+  if (name.size() < flag.size()) text = flag.substr(name.size() + 1);
+  const std::string_view expected = read_autoscaler_flag(name, text, *this);
+  if (expected.empty()) return "";
+  return fmt::format("{} must be {}, got {}", name, expected, tightfit::quoted(text));
+}
+
+NodeAutoscaler NodeAutoscaling::of(const SnapshotNode& node) const {
+  if (chosen) return *chosen;
+  const bool karpenter = !value_at(node.labels, kNodePoolLabel).empty() ||
+                         (shows_karpenter && !shows_cluster_autoscaler);
+  return karpenter ? NodeAutoscaler::kKarpenter : NodeAutoscaler::kClusterAutoscaler;
+}
+
+NodeAutoscaling find_node_autoscaling(const Snapshot& snapshot, Semantics semantics,
+                                      std::optional<NodeAutoscaler> chosen,
+                                      const std::vector<std::string>& flags) {
+  NodeAutoscaling found;
+  found.chosen = chosen;
+  found.now = latest_time(snapshot);
+  found.pod = autoscaler_pod(snapshot);
+  found.minor_version = autoscaler_version(snapshot, found.pod, semantics);
+  found.shows_karpenter = !snapshot.node_pools.empty();
+  found.shows_cluster_autoscaler = found.pod != nullptr || !flags.empty();
+  // Annotations of pods tell nothing: charts set them for whatever cluster they come to.
+  for (const SnapshotNode& node : snapshot.nodes) {
+    if (!value_at(node.labels, kNodePoolLabel).empty()) found.shows_karpenter = true;
+    if (!value_at(node.annotations, kScaleDownDisabled).empty() ||
+        has_taint(node, "ToBeDeletedByClusterAutoscaler") ||
+        has_taint(node, "DeletionCandidateOfClusterAutoscaler")) {
+      found.shows_cluster_autoscaler = true;
+    }
+  }
+  if (found.pod != nullptr) {
+    read_pod_flags(*found.pod, !flags.empty(), found);
+  } else if (found.is_assumed()) {
+    found.doubts.emplace_back(
+        "the input shows no node autoscaler, so this assumes cluster-autoscaler with its default "
+        "flags");
+  } else if (flags.empty()) {
+    found.doubts.emplace_back(
+        "cluster-autoscaler's pod is not in the input, so this assumes its default flags");
+  }
+  for (const std::string& flag : flags) found.flags.set(flag);
+  if (found.minor_version < kOldestAutoscaler) {
+    found.doubts.push_back(fmt::format(
+        "cluster-autoscaler 1.{} may differ from 1.{}, the oldest release whose rules are known",
+        found.minor_version, kOldestAutoscaler));
+  }
+  return found;
+}
+
+std::string_view node_group(const SnapshotNode& node) {
+  for (const std::string_view key :
+       {"eks.amazonaws.com/nodegroup", "alpha.eksctl.io/nodegroup-name",
+        "cloud.google.com/gke-nodepool", "kubernetes.azure.com/agentpool", "agentpool",
+        "kops.k8s.io/instancegroup"}) {
+    if (const std::string_view group = value_at(node.labels, key); !group.empty()) return group;
+  }
+  return {};
+}
+
+bool has_taint(const SnapshotNode& node, std::string_view key) {
+  return std::any_of(node.taints.begin(), node.taints.end(),
+                     [key](const schedule::Taint& taint) { return taint.key == key; });
+}
+
+}  // namespace tightfit

@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+// Which node autoscaler a cluster has, and how it is configured.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/semantics.hpp"
+#include "kube/objects/snapshot.hpp"
+
+namespace tightfit {
+
+enum class NodeAutoscaler : std::uint8_t { kClusterAutoscaler, kKarpenter };
+
+// "cluster-autoscaler", "Karpenter".
+std::string_view autoscaler_name(NodeAutoscaler autoscaler);
+
+// cluster-autoscaler's flags, with its defaults.
+struct ClusterAutoscalerFlags {
+  bool scale_down_enabled = true;
+  bool scale_down_unready = true;
+  double threshold = 0.5;
+  double gpu_threshold = 0.5;
+  bool ignore_daemon_sets = false;
+  bool ignore_mirror_pods = false;
+  bool skip_system_pods = true;
+  bool skip_local_storage = true;
+  bool skip_custom_controllers = true;
+  std::int64_t system_pod_seconds = 3600;
+  std::int64_t min_replica_count = 0;
+  std::int64_t expendable_priority = -10;
+  std::map<std::string, std::int64_t, std::less<>> min_sizes;  // by node group
+  std::map<std::string, std::int64_t, std::less<>> max_sizes;  // the same
+  bool has_min_total = false;  // --cores-total or --memory-total has a minimum
+
+  // Applies "name=value", with or without dashes. Returns what is wrong with it, or "".
+  std::string set(std::string_view flag);
+};
+
+// Refers to the snapshot. Many threads can read it.
+struct NodeAutoscaling {
+  std::optional<NodeAutoscaler> chosen;  // by the user, for all nodes
+  bool shows_karpenter = false;
+  bool shows_cluster_autoscaler = false;
+  ClusterAutoscalerFlags flags;
+  const SnapshotPod* pod = nullptr;  // cluster-autoscaler's, which the flags were read from
+  int minor_version = 0;             // of cluster-autoscaler: 37 for 1.37
+  // Why the real cluster-autoscaler may have other rules or flags.
+  std::vector<std::string> doubts;
+  // The latest time in the input, in seconds since 1970. A dump does not say when it was made.
+  std::int64_t now = 0;
+
+  // Whose rules apply to the node. A cluster may have both.
+  NodeAutoscaler of(const SnapshotNode& node) const;
+  // Whether nothing tells that the cluster has an autoscaler at all.
+  bool is_assumed() const { return !chosen && !shows_karpenter && !shows_cluster_autoscaler; }
+};
+
+// `flags` override those of cluster-autoscaler's pod; each must be one that set() accepts.
+NodeAutoscaling find_node_autoscaling(const Snapshot& snapshot, Semantics semantics,
+                                      std::optional<NodeAutoscaler> chosen,
+                                      const std::vector<std::string>& flags);
+
+// The node's group by the labels of EKS, GKE, AKS and kops; "" if it has none.
+std::string_view node_group(const SnapshotNode& node);
+
+bool has_taint(const SnapshotNode& node, std::string_view key);
+
+}  // namespace tightfit

@@ -1,0 +1,374 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "disruption/autoscaler/scale_down.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <set>
+#include <tuple>
+
+#include "base/text.hpp"
+#include "cluster/find_pods.hpp"
+#include "cluster/protection.hpp"
+#include "explain/not_considered.hpp"
+#include "kube/objects/autoscaler_names.hpp"
+#include "schedule/cycle/decide.hpp"
+
+namespace tightfit {
+namespace {
+
+using schedule::NodeId;
+using schedule::PodId;
+
+void merge_doubts(const std::vector<std::string>& added, std::vector<std::string>& doubts) {
+  for (const std::string& doubt : added) {
+    if (std::find(doubts.begin(), doubts.end(), doubt) == doubts.end()) doubts.push_back(doubt);
+  }
+}
+
+// The rule that keeps the node whatever its pods are; "" if there is none.
+std::string_view rule_of_node(const RuleFindings& found) {
+  return found.blockers.empty() || found.blockers.front().pod != nullptr
+             ? ""
+             : found.blockers.front().rule;
+}
+
+// Removes nodes from a copy of a cluster, as an autoscaler simulates it. A copy is independent.
+class NodeRemoval {
+ public:
+  struct Moves {
+    std::vector<std::pair<const SnapshotPod*, const SnapshotNode*>> done;
+    const SnapshotPod* stuck = nullptr;  // fits nowhere: nothing has changed then
+    std::string why;
+  };
+
+  NodeRemoval(const SnapshotCluster& source, const schedule::Profile& profile,
+              const NodeAutoscaling& autoscaling)
+      : source_(source),
+        profile_(profile),
+        autoscaling_(autoscaling),
+        cluster_(source.scheduled()),
+        shows_initialized_(std::ranges::any_of(source.snapshot().nodes, has_initialized_label)) {
+    for (PodId pod = 0; pod < cluster_.pods().size(); ++pod) pods_.push_back(&source.pod(pod));
+    const ScaleDownFacts facts(source.snapshot(), autoscaling);
+    std::vector<std::tuple<bool, bool, bool, double, NodeId>> ranks;
+    for (NodeId id = 0; id < cluster_.nodes().size(); ++id) {
+      const SnapshotNode& node = source.node(id);
+      if (!is_karpenters(id)) drop_expendable(id);
+      const NodePods pods = pods_on(id);
+      RuleFindings& found =
+          findings_.emplace_back(is_karpenters(id) ? karpenter::check(facts, node, pods)
+                                                   : cluster_autoscaler::check(facts, node, pods));
+      if (is_karpenters(id) && is_unregistered(node)) {
+        found.blockers.insert(found.blockers.begin(),
+                              {"NotInitialized", nullptr, "Karpenter has not registered it yet",
+                               "Look at the conditions of its NodeClaim."});
+      }
+      if (!found.being_deleted) ++group_sizes_[node_group(node)];
+      const bool stays =
+          !rule_of_node(found).empty() || check_threshold(id, autoscaling.flags.threshold);
+      ranks.emplace_back(stays, !found.blockers.empty(), !leaving(id).empty(),
+                         utilization(id).share, id);
+    }
+    std::sort(ranks.begin(), ranks.end());
+    for (const auto& rank : ranks) order_.push_back(std::get<NodeId>(rank));
+  }
+
+  // The likeliest to go first: empty nodes, then by utilization.
+  const std::vector<NodeId>& order() const { return order_; }
+  const RuleFindings& findings(NodeId node) const { return findings_[node]; }
+  bool is_karpenters(NodeId node) const {
+    return autoscaling_.of(source_.node(node)) == NodeAutoscaler::kKarpenter;
+  }
+  NodeUtilization utilization(NodeId node) const {
+    return cluster_autoscaler::utilization(autoscaling_, source_.node(node), pods_on(node));
+  }
+
+  // `threshold`: for nodes without GPUs.
+  std::optional<Blocker> check_threshold(NodeId node, double threshold) const {
+    if (is_karpenters(node)) return std::nullopt;
+    const NodeUtilization used = utilization(node);
+    return cluster_autoscaler::check_threshold(
+        autoscaling_, used, used.of_gpus ? autoscaling_.flags.gpu_threshold : threshold);
+  }
+
+  std::optional<Blocker> check_group(NodeId node) {
+    const std::string_view group = node_group(source_.node(node));
+    const auto least = autoscaling_.flags.min_sizes.find(group);
+    if (is_karpenters(node) || least == autoscaling_.flags.min_sizes.end() ||
+        group_sizes_[group] > least->second) {
+      return std::nullopt;
+    }
+    return Blocker{"NodeGroupMinSizeReached", nullptr,
+                   fmt::format("its node group {} has a minimum size of {}", group, least->second),
+                   "Lower the minimum size."};
+  }
+
+  // Removes the node if its pods fit on the others. `explain`: Moves::why is wanted.
+  Moves move_pods(NodeId node, bool explain) {
+    const NodePods pods = leaving(node);
+    schedule::Trial trial(cluster_);
+    for (const PodId pod : std::vector<PodId>(cluster_.node(node).pods)) cluster_.remove_pod(pod);
+    cluster_.remove_node(node);
+    Moves moves;
+    std::vector<PodId> added;
+    for (const SnapshotPod* pod : pods) {
+      schedule::Pod asked = waiting_pod(*pod);
+      asked.nominated_node_name.clear();
+      const NodeId to = first_fit(asked);
+      if (to == schedule::kNoNode) return {{}, pod, explain ? why_nowhere(asked) : ""};
+      added.push_back(cluster_.place_pod(asked, to));
+      moves.done.emplace_back(pod, &source_.node(to));
+    }
+    trial.commit();
+    pods_.resize(cluster_.pods().size());
+    for (std::size_t i = 0; i < added.size(); ++i) pods_[added[i]] = pods[i];
+    moved_.insert(moved_.end(), pods.begin(), pods.end());
+    merge_doubts(findings_[node].doubts, doubts_);
+    if (!findings_[node].being_deleted) --group_sizes_[node_group(source_.node(node))];
+    return moves;
+  }
+
+  // Removes the node as if no pod blocked, or returns the rule that keeps it.
+  std::string_view remove(NodeId node, double threshold) {
+    if (!findings_[node].being_deleted) {
+      if (const std::string_view rule = rule_of_node(findings_[node]); !rule.empty()) return rule;
+      if (const auto blocker = check_threshold(node, threshold)) return blocker->rule;
+      if (const auto blocker = check_group(node)) return blocker->rule;
+    }
+    return move_pods(node, /*explain=*/false).stuck != nullptr ? kNoPlaceRule : "";
+  }
+
+  // What may keep the nodes that were removed here.
+  std::vector<std::string> doubts() const {
+    std::vector<std::string> all = doubts_;
+    if (!moved_.empty() && !source_.snapshot().present.disruption_budgets) {
+      all.emplace_back("PodDisruptionBudgets are missing from the input");
+    }
+    Configuration configuration;
+    configuration.profiles = {profile_};
+    configuration.profiles.front().spread.system = false;  // default spreading only scores
+    configuration.takes_all = true;
+    NodePods open = moved_;
+    std::erase_if(open, [](const SnapshotPod* pod) {
+      return pod->unmodelled.empty() && pod->claims.empty() && pod->devices == 0;
+    });
+    for (const std::string& what : not_considered(source_, open, configuration)) {
+      all.push_back("this does not consider " + what);
+    }
+    return all;
+  }
+
+ private:
+  NodePods pods_on(NodeId node) const {
+    std::vector<PodId> ids = cluster_.node(node).pods;
+    std::sort(ids.begin(), ids.end());
+    NodePods pods;
+    pods.reserve(ids.size());
+    for (const PodId pod : ids) pods.push_back(pods_[pod]);
+    return pods;
+  }
+
+  // The pods that need another node, the largest first.
+  NodePods leaving(NodeId node) const {
+    const auto moves = is_karpenters(node) ? karpenter::moves : cluster_autoscaler::moves;
+    NodePods pods = pods_on(node);
+    std::erase_if(pods, [&](const SnapshotPod* pod) { return !moves(*pod); });
+    std::stable_sort(pods.begin(), pods.end(), [](const SnapshotPod* a, const SnapshotPod* b) {
+      return std::pair(a->filter_request.milli_cpu, a->filter_request.memory) >
+             std::pair(b->filter_request.milli_cpu, b->filter_request.memory);
+    });
+    return pods;
+  }
+
+  void drop_expendable(NodeId node) {
+    for (const PodId pod : std::vector<PodId>(cluster_.node(node).pods)) {
+      if (pods_[pod]->priority < autoscaling_.flags.expendable_priority) cluster_.remove_pod(pod);
+    }
+  }
+
+  // Hand-written inputs omit Karpenter's labels of progress. Where other nodes have them, their
+  // absence means something.
+  bool is_unregistered(const SnapshotNode& node) const {
+    return shows_initialized_ && !value_at(node.labels, kNodePoolLabel).empty() &&
+           !has_initialized_label(node) && karpenter::is_initialized(node);
+  }
+  static bool has_initialized_label(const SnapshotNode& node) {
+    return value_at(node.labels, "karpenter.sh/initialized") == "true";
+  }
+
+  bool takes_pods(NodeId id) const {
+    const SnapshotNode& node = source_.node(id);
+    return !findings_[id].being_deleted && !node.not_ready && karpenter::is_initialized(node) &&
+           !is_unregistered(node);
+  }
+
+  // Nodes that stay anyway come first, so that pods do not land on the next one to go.
+  NodeId first_fit(const schedule::Pod& pod) {
+    schedule::PodFacts& facts = cluster_.facts();
+    const schedule::Cycle cycle{cluster_, profile_, pod, facts.labels(facts.labels_of(pod))};
+    schedule::NodeFilters filters(cycle);
+    if (filters.refused_pod()) return schedule::kNoNode;
+    const schedule::FitRequest request(cycle);
+    const auto found = std::find_if(order_.rbegin(), order_.rend(), [&](NodeId node) {
+      return request.fits_common(cluster_.room(node)) && cluster_.node(node).exists &&
+             !filters.refuse(node) && takes_pods(node);
+    });
+    return found != order_.rend() ? *found : schedule::kNoNode;
+  }
+
+  // Call it within a trial.
+  std::string why_nowhere(const schedule::Pod& pod) {
+    for (const NodeId node : order_) {
+      if (cluster_.node(node).exists && !takes_pods(node)) cluster_.remove_node(node);
+    }
+    std::string why = waiting_message(cluster_, profile_, pod);
+    if (why.ends_with('.')) why.pop_back();
+    return why;
+  }
+
+  const SnapshotCluster& source_;
+  const schedule::Profile& profile_;
+  const NodeAutoscaling& autoscaling_;
+  schedule::Cluster cluster_;
+  bool shows_initialized_;
+  NodePods pods_;                       // by PodId
+  std::vector<RuleFindings> findings_;  // by NodeId
+  std::vector<NodeId> order_;
+  std::map<std::string_view, std::int64_t> group_sizes_;
+  NodePods moved_;
+  std::vector<std::string> doubts_;
+};
+
+// The name by which commands find the pod's workload.
+std::string workload_title(const SnapshotPod& pod) {
+  if (!pod.controller || is_static(pod)) return fmt::format("{}/{}", pod.namespace_name, pod.name);
+  const std::string& name = pod.controller->name;
+  std::string deployment =
+      fmt::format("{}/deployment/{}", pod.namespace_name, name.substr(0, name.rfind('-')));
+  if (is_of_workload(pod, deployment)) return deployment;
+  return fmt::format("{}/{}/{}", pod.namespace_name, lower_case(pod.controller->kind), name);
+}
+
+void add_blocked(const SnapshotNode& node, const std::vector<Blocker>& blockers,
+                 std::map<std::string, BlockingWorkload>& workloads) {
+  std::set<std::string> here;
+  for (const Blocker& blocker : blockers) {
+    if (blocker.pod == nullptr) continue;
+    const std::string name = workload_title(*blocker.pod);
+    if (!here.insert(name).second) continue;
+    workloads.try_emplace(name, BlockingWorkload{name, blocker, {}, 0})
+        .first->second.nodes.push_back(&node);
+  }
+  if (here.size() == 1) ++workloads[*here.begin()].alone;
+}
+
+// Without budgets in the input, every pod of kube-system seems to have none.
+void doubt_system_pod(const Snapshot& snapshot, const Blocker& blocker,
+                      std::vector<std::string>& doubts) {
+  if (blocker.rule != "UnmovableKubeSystemPod" || snapshot.present.disruption_budgets) return;
+  merge_doubts({"PodDisruptionBudgets are missing from the input"}, doubts);
+}
+
+}  // namespace
+
+NodeAnswer explain_node_removal(const SnapshotCluster& cluster, const schedule::Profile& profile,
+                                const NodeAutoscaling& autoscaling, NodeId node) {
+  NodeRemoval removal(cluster, profile, autoscaling);
+  const RuleFindings& found = removal.findings(node);
+  NodeAnswer answer;
+  answer.node = &cluster.node(node);
+  answer.autoscaler = autoscaling.of(*answer.node);
+  answer.being_deleted = found.being_deleted;
+  std::vector<Blocker>& blockers = answer.blockers;
+  blockers = found.blockers;
+  if (rule_of_node(found) == "NotAutoscaled") return answer;
+  if (!removal.is_karpenters(node)) {
+    const NodeUtilization& used = answer.utilization.emplace(removal.utilization(node));
+    answer.threshold = used.of_gpus ? autoscaling.flags.gpu_threshold : autoscaling.flags.threshold;
+    answer.doubts = autoscaling.doubts;
+  }
+  if (auto blocker = removal.check_group(node)) blockers.push_back(std::move(*blocker));
+  if (auto blocker = removal.check_threshold(node, answer.threshold)) {
+    blockers.push_back(std::move(*blocker));
+  }
+  const auto of_pods =
+      std::stable_partition(blockers.begin(), blockers.end(),
+                            [](const Blocker& blocker) { return blocker.pod == nullptr; });
+  // Once the deletion has begun, only pods can hold it up.
+  if (found.being_deleted) blockers.erase(blockers.begin(), of_pods);
+
+  NodeRemoval::Moves moves = removal.move_pods(node, /*explain=*/true);
+  answer.moves = std::move(moves.done);
+  if (found.being_deleted) return answer;
+  if (moves.stuck != nullptr) {
+    if (blockers.empty() && removal.is_karpenters(node)) {
+      answer.doubts.emplace_back(
+          "Karpenter may replace the node by a cheaper one, which is not simulated");
+    }
+    blockers.push_back({kNoPlaceRule, moves.stuck, "fits on no other node: " + moves.why,
+                        "Make room elsewhere, or relax the pod's requests or constraints."});
+  }
+  if (blockers.empty()) merge_doubts(removal.doubts(), answer.doubts);
+  for (const Blocker& blocker : blockers) {
+    doubt_system_pod(cluster.snapshot(), blocker, answer.doubts);
+  }
+  return answer;
+}
+
+ScaleDownAnswer explain_scale_down(const SnapshotCluster& cluster, const schedule::Profile& profile,
+                                   const NodeAutoscaling& autoscaling) {
+  NodeRemoval removal(cluster, profile, autoscaling);
+  ScaleDownAnswer answer;
+  answer.is_assumed = autoscaling.is_assumed();
+  answer.node_count = removal.order().size();
+  answer.threshold = autoscaling.flags.threshold;
+  std::set<NodeAutoscaler> autoscalers;
+  std::vector<NodeId> too_full;
+  std::vector<NodeId> blocked;
+  for (const NodeId node : removal.order()) {
+    autoscalers.insert(autoscaling.of(cluster.node(node)));
+    if (!removal.findings(node).blockers.empty()) {
+      blocked.push_back(node);
+    } else if (const std::string_view rule = removal.remove(node, answer.threshold); rule.empty()) {
+      answer.removable.push_back(&cluster.node(node));
+    } else {
+      ++answer.others[rule];
+      if (rule != kNoPlaceRule) too_full.push_back(node);
+    }
+  }
+  answer.autoscalers.assign(autoscalers.begin(), autoscalers.end());
+
+  const bool has_threshold = autoscalers.contains(NodeAutoscaler::kClusterAutoscaler);
+  if (has_threshold) answer.doubts = autoscaling.doubts;
+  if (has_threshold && answer.threshold < kHigherThreshold) {
+    NodeRemoval higher = removal;
+    SnapshotNodes& freed = answer.at_higher_threshold.emplace();
+    for (const NodeId node : too_full) {
+      if (higher.remove(node, kHigherThreshold).empty()) freed.push_back(&cluster.node(node));
+    }
+    merge_doubts(higher.doubts(), answer.doubts);
+  }
+
+  std::map<std::string, BlockingWorkload> workloads;
+  for (const NodeId node : blocked) {
+    const RuleFindings& found = removal.findings(node);
+    std::string_view rule = rule_of_node(found);
+    if (rule.empty()) rule = removal.remove(node, answer.threshold);
+    if (!rule.empty()) {
+      ++answer.others[rule];
+      continue;
+    }
+    answer.blocked.push_back(&cluster.node(node));
+    add_blocked(cluster.node(node), found.blockers, workloads);
+  }
+  merge_doubts(removal.doubts(), answer.doubts);
+  for (auto& [name, workload] : workloads) answer.workloads.push_back(std::move(workload));
+  std::stable_sort(answer.workloads.begin(), answer.workloads.end(),
+                   [](const BlockingWorkload& a, const BlockingWorkload& b) {
+                     return a.nodes.size() > b.nodes.size();
+                   });
+  return answer;
+}
+
+}  // namespace tightfit

@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+// Which nodes cluster-autoscaler or Karpenter would remove, and why the others stay.
+//
+// Both functions work on a copy of the cluster, which must have all running pods. `profile` gives
+// the filters for moving pods: neither autoscaler uses scores. Results refer to the snapshot.
+#pragma once
+
+#include <cstddef>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "api/profile.hpp"
+#include "cluster/snapshot_cluster.hpp"
+#include "disruption/autoscaler/scale_down_rules.hpp"
+
+namespace tightfit {
+
+inline constexpr std::string_view kNoPlaceRule = "NoPlaceToMovePods";
+
+// The answer for one node, if no other node is removed.
+struct NodeAnswer {
+  const SnapshotNode* node = nullptr;
+  NodeAutoscaler autoscaler = NodeAutoscaler::kClusterAutoscaler;
+  bool being_deleted = false;
+  std::vector<Blocker> blockers;  // all, those of the node itself first; none: it can be removed
+  std::optional<NodeUtilization> utilization;  // Karpenter has no threshold
+  double threshold = 0;
+  std::vector<std::pair<const SnapshotPod*, const SnapshotNode*>>
+      moves;  // if all pods fit elsewhere
+  std::vector<std::string> doubts;
+};
+
+NodeAnswer explain_node_removal(const SnapshotCluster& cluster, const schedule::Profile& profile,
+                                const NodeAutoscaling& autoscaling, schedule::NodeId node);
+
+using SnapshotNodes = std::vector<const SnapshotNode*>;
+
+// A workload whose pods keep nodes that could be removed otherwise.
+struct BlockingWorkload {
+  std::string name;  // "shop/deployment/web"
+  Blocker example;
+  SnapshotNodes nodes;
+  std::size_t alone = 0;  // on how many of them no other workload blocks
+};
+
+inline constexpr double kHigherThreshold = 0.7;
+
+// The answer for a cluster. Moved pods add up: all of `removable` can go together, also with all of
+// `blocked` or with all of `at_higher_threshold`.
+struct ScaleDownAnswer {
+  std::vector<NodeAutoscaler> autoscalers;  // whose rules were applied
+  bool is_assumed = false;                  // nothing tells that the cluster has an autoscaler
+  std::size_t node_count = 0;
+  SnapshotNodes removable;
+  SnapshotNodes blocked;                    // could go as well, but for the workloads
+  std::vector<BlockingWorkload> workloads;  // the one with most nodes first
+  double threshold = 0;
+  // What kHigherThreshold would free as well; absent if no lower threshold applies.
+  std::optional<SnapshotNodes> at_higher_threshold;
+  std::map<std::string_view, std::size_t> others;  // how many of the other nodes stay, by rule
+  std::vector<std::string> doubts;
+};
+
+ScaleDownAnswer explain_scale_down(const SnapshotCluster& cluster, const schedule::Profile& profile,
+                                   const NodeAutoscaling& autoscaling);
+
+}  // namespace tightfit

@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: Apache-2.0
+// The rules by which node autoscalers keep a node, other than that its pods fit nowhere else.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "disruption/autoscaler/node_autoscaler.hpp"
+#include "kube/objects/snapshot.hpp"
+
+namespace tightfit {
+
+// One reason why a node stays.
+struct Blocker {
+  std::string_view rule;             // docs/cli/explain-node.md lists them
+  const SnapshotPod* pod = nullptr;  // null: the reason is the node or its group
+  std::string message;               // follows the pod's name, or stands alone; no full stop
+  std::string remedy;                // a sentence
+};
+
+// What the rules say about one node.
+struct RuleFindings {
+  bool being_deleted = false;
+  std::vector<Blocker> blockers;
+  std::vector<std::string> doubts;  // what may keep the node although no rule here does
+};
+
+// The share of a node that cluster-autoscaler compares with its threshold.
+struct NodeUtilization {
+  std::string resource;
+  double share = 0;  // requests over allocatable
+  bool of_gpus = false;
+};
+
+using NodePods = std::vector<const SnapshotPod*>;
+
+// The objects that the rules look up. Refers to both arguments. Many threads can read it.
+class ScaleDownFacts {
+ public:
+  // The nodes of a NodePool.
+  struct PoolSize {
+    std::int64_t nodes = 0;
+    std::int64_t disrupted = 0;  // not ready, or being deleted
+  };
+
+  ScaleDownFacts(const Snapshot& objects, const NodeAutoscaling& found);
+
+  std::vector<const schedule::DisruptionBudget*> budgets_of(const SnapshotPod& pod) const;
+  // Null if the pod has no controller, or the input lacks it.
+  const Workload* controller_of(const SnapshotPod& pod) const;
+  PoolSize pool_size(std::string_view name) const;
+
+  const Snapshot& snapshot;
+  const NodeAutoscaling& autoscaling;
+
+ private:
+  std::multimap<std::string_view, const schedule::DisruptionBudget*> budgets_;  // by namespace
+  std::map<std::array<std::string_view, 3>, const Workload*> workloads_;  // namespace, kind, name
+  std::map<std::string_view, PoolSize> pools_;
+};
+
+// The two ways in which PodDisruptionBudgets block, for both autoscalers.
+Blocker used_up_budget(const SnapshotPod& pod, const schedule::DisruptionBudget& budget);
+Blocker several_budgets(const SnapshotPod& pod,
+                        const std::vector<const schedule::DisruptionBudget*>& budgets);
+
+// Source: core/scaledown and simulator/drainability of kubernetes-sigs/cluster-autoscaler at
+// 33c3f97. `pods` never has expendable ones: cluster-autoscaler does not see them.
+namespace cluster_autoscaler {
+
+// All but the threshold and the size of the node group, which change as other nodes are removed.
+RuleFindings check(const ScaleDownFacts& facts, const SnapshotNode& node, const NodePods& pods);
+NodeUtilization utilization(const NodeAutoscaling& autoscaling, const SnapshotNode& node,
+                            const NodePods& pods);
+std::optional<Blocker> check_threshold(const NodeAutoscaling& autoscaling,
+                                       const NodeUtilization& used, double threshold);
+// Whether the pod needs a place on another node.
+bool moves(const SnapshotPod& pod);
+
+}  // namespace cluster_autoscaler
+
+// Source: pkg/controllers/disruption of kubernetes-sigs/karpenter at 2266468.
+namespace karpenter {
+
+RuleFindings check(const ScaleDownFacts& facts, const SnapshotNode& node, const NodePods& pods);
+bool moves(const SnapshotPod& pod);
+bool is_initialized(const SnapshotNode& node);
+bool is_being_deleted(const SnapshotNode& node);
+
+}  // namespace karpenter
+
+}  // namespace tightfit

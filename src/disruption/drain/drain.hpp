@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+// Finds nodes that `kubectl drain --ignore-daemonsets` can drain together, and where their pods go.
+#pragma once
+
+#include <cstddef>
+#include <vector>
+
+#include "base/status.hpp"
+#include "disruption/drain/eviction.hpp"
+#include "disruption/drain/utilization.hpp"
+#include "prices/prices.hpp"
+
+namespace tightfit {
+
+struct MovedPod {
+  const SnapshotPod* pod = nullptr;
+  schedule::NodeId to = schedule::kNoNode;
+};
+
+struct DrainedNode {
+  schedule::NodeId node = schedule::kNoNode;
+  std::vector<MovedPod> moved;              // in one of the replays
+  std::vector<const SnapshotPod*> deleted;  // no controller creates them again
+  std::vector<Hold> holds;                  // none: it can be drained
+  std::vector<Hold> warnings;               // of a named node: what would hold a chosen one
+};
+
+// Refers to the snapshot.
+struct DrainPlan {
+  std::vector<DrainedNode> nodes;      // those without holds in the order in which to drain them
+  std::size_t replays = 0;             // in how many orders every pod found a node
+  std::size_t unschedulable_pods = 0;  // before the drain
+  Utilization remaining;               // after it, of the nodes that take pods
+  Utilization untainted;               // and of those that take any pod
+};
+
+// These need the scene of a running cluster, without preemption. They cannot fail, may run in
+// several threads, and give the same plan for the same input. Progress counts placed pods.
+
+// Cordons all these nodes, then drains them in this order. A held node keeps its pods.
+DrainPlan drain_nodes(const Scene& scene, const Configuration& configuration, const NodeList& nodes,
+                      const DrainRules& rules, Progress* progress = nullptr);
+
+// Chooses the nodes: those that cost the most together, or without prices as many as it can. The
+// plan has all nodes of the scene.
+DrainPlan plan_drain(const Scene& scene, const Configuration& configuration, const Prices& prices,
+                     const DrainRules& rules, Progress* progress = nullptr);
+
+// Whether drain_nodes() would drain them all without a warning. It returns at the first obstacle.
+bool can_drain(const Scene& scene, const Configuration& configuration, const NodeList& nodes,
+               const DrainRules& rules);
+
+}  // namespace tightfit

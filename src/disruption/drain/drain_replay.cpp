@@ -1,0 +1,320 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "disruption/drain/drain_replay.hpp"
+
+#include <algorithm>
+#include <random>
+#include <string>
+#include <utility>
+
+#include "schedule/cycle/decide.hpp"
+
+namespace tightfit {
+namespace {
+
+using schedule::kNoNode;
+using schedule::NodeId;
+using schedule::PodId;
+
+// A drain that needs preemption has failed: it costs other pods their node.
+std::vector<schedule::Profile> without_preemption(std::vector<schedule::Profile> profiles) {
+  for (schedule::Profile& profile : profiles) profile.preemption.enabled = false;
+  return profiles;
+}
+
+// A drain frees nothing on the remaining nodes. Only these refusals can end while it goes on.
+bool depends_on_other_pods(const schedule::Refusal& refusal) {
+  return refusal.plugin == schedule::Plugin::kInterPodAffinity ||
+         refusal.plugin == schedule::Plugin::kPodTopologySpread ||
+         refusal.plugin == schedule::Plugin::kVolumeRestrictions ||
+         refusal.plugin == schedule::Plugin::kDynamicResources;
+}
+
+}  // namespace
+
+// One course of events. kubectl evicts the pods of a node in parallel, and turns to the next node
+// when they are gone, without waiting for their replacements.
+class DrainReplay::Run {
+ public:
+  Run(DrainReplay& replay, std::uint64_t order, std::size_t most_failures)
+      : replay_(replay),
+        cluster_(replay.cluster_),
+        run_(replay.schedulers_),
+        order_(order),
+        most_failures_(most_failures),
+        random_(order) {
+    replay.schedulers_.memory() = {0, order};
+    if (order <= kSmallestFirst) return;
+    // 2, 3, 5 and 7 have no common factor, so consecutive orders go through all combinations.
+    stops_slowly_ = order % 2 == 0;
+    late_ = static_cast<Late>(order % 3);
+    shuffles_nodes_ = order % 5 >= 2;
+    favours_small_ = order % 7 % 2 == 1;
+  }
+
+  ReplayResult drain(const NodeList& nodes, const PodsByNode& where) {
+    nodes_ = &nodes;
+    for (const NodeId node : nodes) cluster_.cordon(node);
+    for (const NodeId node : nodes) {
+      if (!has_failed(node)) drain_node(node, where[node]);
+    }
+    for (const std::size_t i : arrival_order(postponed_.size(), order_)) create(postponed_[i]);
+    while (!waiting_.empty()) give_up(waiting_.front());
+    return std::move(result_);
+  }
+
+ private:
+  // When the pods that are recreated later come back.
+  enum class Late : std::uint8_t { kAmongOthers, kAfterNode, kAfterAllNodes };
+  struct Replacement {
+    const LeavingPod* pod = nullptr;
+    NodeId from = kNoNode;
+    std::size_t number = 0;  // in run_
+  };
+
+  bool has_failed(NodeId node) const {
+    return result_.failures.size() >= most_failures_ ||
+           std::any_of(result_.failures.begin(), result_.failures.end(),
+                       [node](const auto& failure) { return failure.node == node; });
+  }
+
+  std::vector<PodOnNode> in_order(const std::vector<PodOnNode>& pods) {
+    std::vector<PodOnNode> ordered;
+    const std::uint64_t seed = order_ > kSmallestFirst ? random_() : 0;
+    for (const std::size_t i : arrival_order(pods.size(), seed)) ordered.push_back(pods[i]);
+    // Large pods that come last fail most often. Plain shuffles would rarely try that on many
+    // nodes.
+    if (order_ == kSmallestFirst || (favours_small_ && random_() % 4 != 0)) {
+      std::stable_sort(ordered.begin(), ordered.end(),
+                       [](const auto& a, const auto& b) { return a.pod->size < b.pod->size; });
+    }
+    if (late_ != Late::kAmongOthers) {
+      std::stable_partition(ordered.begin(), ordered.end(), [](const PodOnNode& each) {
+        return each.pod->fate != PodFate::kRecreatedLater;
+      });
+    }
+    return ordered;
+  }
+
+  void drain_node(NodeId node, const std::vector<PodOnNode>& pods) {
+    const auto goes_at_once = [this](const LeavingPod& pod) {
+      return !stops_slowly_ && pod.budget == nullptr;
+    };
+    for (const auto& [pod, id] : pods) {
+      if (goes_at_once(*pod)) cluster_.remove_pod(id);
+    }
+    for (const auto& [pod, id] : in_order(pods)) {
+      if (!goes_at_once(*pod)) evict(*pod, id);
+      if (pod->fate == PodFate::kRecreatedLater && late_ == Late::kAfterAllNodes) {
+        postponed_.push_back({pod, node});
+      } else if (needs_node(pod->fate)) {
+        create({pod, node});
+      }
+    }
+    finish_terminating();
+    for (const Replacement& each : std::vector(waiting_)) {
+      // It may wait for a pod that has yet to move.
+      if (each.pod->replacement.pod_affinity.required.empty()) give_up(each);
+    }
+  }
+
+  void evict(const LeavingPod& pod, PodId id) {
+    if (pod.budget != nullptr) wait_for(*pod.budget);
+    if (stops_slowly_ && pod.fate != PodFate::kRecreatedLater) {
+      cluster_.set_terminating(id);
+      terminating_.push_back(id);
+    } else {
+      cluster_.remove_pod(id);
+    }
+  }
+
+  // A budget allows the next eviction only once earlier replacements run.
+  void wait_for(const schedule::DisruptionBudget& budget) {
+    const auto counts = [&](const Replacement& each) { return each.pod->budget == &budget; };
+    const auto is_used_up = [&] {
+      return std::count_if(waiting_.begin(), waiting_.end(), counts) >= budget.disruptions_allowed;
+    };
+    if (is_used_up()) finish_terminating();
+    if (is_used_up()) give_up(*std::find_if(waiting_.begin(), waiting_.end(), counts));
+  }
+
+  void finish_terminating() {
+    for (const PodId pod : std::exchange(terminating_, {})) cluster_.remove_pod(pod);
+    place();
+  }
+
+  void create(Replacement next) {
+    if (has_failed(next.from)) return;
+    ++replay_.work_;
+    if (Progress* const progress = replay_.progress_) {
+      if (++progress->done > progress->total) ++progress->total;
+    }
+    // Where kube-scheduler's search begins decides its sample of the nodes, and ties.
+    if (shuffles_nodes_) {
+      replay_.schedulers_.memory().next_start = random_() % cluster_.node_count();
+    }
+    const schedule::Pod& pod = next.pod->replacement;
+    next.number = run_.add_waiting(pod, next.pod->profile);
+    waiting_.push_back(next);
+    place();
+    if (run_.node(next.number) != kNoNode) return;
+
+    const schedule::Profile& profile = replay_.configuration_.profiles[next.pod->profile];
+    schedule::Account account;
+    schedule::Memory memory;
+    schedule::decide(cluster_, profile, pod, memory, &account);
+    const bool may_fit_later =
+        std::any_of(account.refusals.begin(), account.refusals.end(), depends_on_other_pods);
+    // kube-scheduler does not wait for that if it can preempt.
+    if (!may_fit_later ||
+        (profile.preemption.enabled &&
+         !schedule::find_victims(cluster_, profile, pod, account, memory).empty())) {
+      give_up(next);
+    }
+  }
+
+  void place() {
+    run_.place();
+    std::erase_if(waiting_, [this](const Replacement& each) {
+      const NodeId to = run_.node(each.number);
+      if (to == kNoNode) return false;
+      if (is_being_drained(to)) {
+        fail(each, HoldReason::kToleratesCordon, std::string(cluster_.node_name(to)));
+      }
+      result_.moves.push_back({{each.pod, run_.id(each.number)}, each.from, to});
+      return true;
+    });
+  }
+
+  bool is_being_drained(NodeId node) const {
+    return cluster_.node(node).unschedulable &&
+           (!replay_.scene_.node(node).unschedulable ||
+            std::find(nodes_->begin(), nodes_->end(), node) != nodes_->end());
+  }
+
+  void give_up(Replacement pod) {
+    run_.remove(pod.number);
+    std::erase_if(waiting_, [&](const Replacement& each) { return each.number == pod.number; });
+    fail(pod, order_ == kListedOrder ? HoldReason::kNoNode : HoldReason::kNoNodeInSomeOrders,
+         waiting_message(cluster_, replay_.schedulers_.profile(pod.pod->profile),
+                         pod.pod->replacement));
+  }
+
+  void fail(const Replacement& pod, HoldReason reason, std::string detail) {
+    if (has_failed(pod.from)) return;
+    result_.failures.push_back({pod.from, {pod.pod->source, reason, std::move(detail)}});
+  }
+
+  DrainReplay& replay_;
+  schedule::Cluster& cluster_;
+  schedule::PodRun run_;
+  std::uint64_t order_;
+  std::size_t most_failures_;
+  std::mt19937_64 random_;
+  bool stops_slowly_ = false;  // evicted pods still terminate while their replacements are placed
+  bool shuffles_nodes_ = false;
+  bool favours_small_ = false;
+  Late late_ = Late::kAfterNode;
+
+  const NodeList* nodes_ = nullptr;
+  std::vector<PodId> terminating_;
+  std::vector<Replacement> waiting_;
+  std::vector<Replacement> postponed_;
+  ReplayResult result_;
+};
+
+DrainReplay::DrainReplay(const Scene& scene, const Configuration& configuration,
+                         const DrainRules& rules, Progress* progress)
+    : scene_(scene),
+      configuration_(configuration),
+      progress_(progress),
+      cluster_(scene.cluster()),
+      schedulers_(cluster_, without_preemption(configuration.profiles)),
+      pods_(scene.node_count()) {
+  const EvictionRules evictions(scene, configuration, rules);
+  for (NodeId node = 0; node < scene.node_count(); ++node) {
+    std::vector<Hold>& holds = holds_.emplace_back(evictions.of_node(node));
+    for (const PodId pod : cluster_.node(node).pods) {
+      const Eviction eviction = evictions.of_pod(pod);
+      holds.insert(holds.end(), eviction.holds.begin(), eviction.holds.end());
+      add_leaving(scene.snapshot_cluster().pod(pod), pod, eviction, evictions);
+    }
+    // The taint that keeps pods away may lag behind the condition, or be missing from the input.
+    if (scene.node(node).not_ready || scene.node(node).terminating) cluster_.cordon(node);
+  }
+  add_pending(evictions);
+  measure_pods();
+}
+
+void DrainReplay::add_leaving(const SnapshotPod& pod, PodId id, const Eviction& eviction,
+                              const EvictionRules& rules) {
+  if (eviction.fate == PodFate::kStays) return;
+  // A pod without a profile holds its node, so it is never placed.
+  leaving_.push_back({&pod, eviction.fate, eviction.budget, rules.replacement(pod),
+                      profile_of(configuration_, pod).value_or(0)});
+  pods_[cluster_.pods()[id].node].push_back({&leaving_.back(), id});
+}
+
+void DrainReplay::add_pending(const EvictionRules& rules) {
+  schedule::PodRun run(schedulers_);
+  std::vector<const SnapshotPod*> pending;  // by number in the run
+  for (const ScenePod& pod : scene_.pods()) {
+    const auto profile = profile_of(configuration_, *pod.asked);
+    if (!profile || pod.asked->gated) continue;
+    // A nominated pod gets its node as soon as its victims are gone.
+    if (const auto node = cluster_.find_node(pod.asked->nominated_node_name)) {
+      run.add_running(*pod.asked, profile, *node);
+    } else {
+      run.add_waiting(*pod.asked, *profile);
+    }
+    pending.push_back(pod.source);
+  }
+  run.place();
+  for (std::size_t i = 0; i < pending.size(); ++i) {
+    if (run.node(i) == kNoNode) {
+      ++unschedulable_;
+    } else if (!belongs_to_node(*pending[i])) {
+      add_leaving(*pending[i], run.id(i), {PodFate::kRecreated, nullptr, {}}, rules);
+    }
+  }
+}
+
+void DrainReplay::measure_pods() {
+  std::vector<double> unused(cluster_.facts().resource_count(), 1);
+  for (schedule::ResourceId resource = 0; resource < unused.size(); ++resource) {
+    for (NodeId node = 0; node < pods_.size(); ++node) {
+      const Int128 left = cluster_.allocatable(node, resource) - cluster_.requested(node, resource);
+      if (left > 0) unused[resource] += static_cast<double>(left);
+    }
+  }
+  for (LeavingPod& pod : leaving_) {
+    if (!needs_node(pod.fate)) continue;
+    for (const auto& [resource, amount] : cluster_.facts().amounts_of(pod.source->node_request)) {
+      pod.size = std::max(pod.size, static_cast<double>(amount) / unused[resource]);
+    }
+  }
+}
+
+ReplayResult DrainReplay::replay(const NodeList& nodes, std::uint64_t order,
+                                 std::size_t most_failures) {
+  const schedule::Trial trial(cluster_);
+  return Run(*this, order, most_failures).drain(nodes, pods_);
+}
+
+ReplayResult DrainReplay::apply(const NodeList& nodes, PodsByNode& where) {
+  schedule::Trial trial(cluster_);
+  ReplayResult result = Run(*this, kListedOrder, 1).drain(nodes, where);
+  if (!result.failures.empty()) return result;
+  trial.commit();
+  for (const NodeId node : nodes) where[node].clear();
+  for (const ReplayResult::Move& move : result.moves) where[move.to].push_back(move.pod);
+  return result;
+}
+
+std::optional<Hold> DrainReplay::probe(NodeId node, const PodsByNode& where) {
+  const schedule::Trial trial(cluster_);
+  const ReplayResult result = Run(*this, kListedOrder, 1).drain({node}, where);
+  if (result.failures.empty()) return std::nullopt;
+  return result.failures.front().hold;
+}
+
+}  // namespace tightfit

@@ -1,0 +1,234 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "disruption/drain/drain_search.hpp"
+
+#include <algorithm>
+#include <random>
+#include <tuple>
+
+namespace tightfit {
+namespace {
+
+using schedule::NodeId;
+
+constexpr std::size_t kFewestReplays = 20;
+constexpr std::size_t kMostReplays = 300;
+constexpr std::size_t kMostSwaps = 500;
+constexpr std::uint64_t kLeastEffort = 60'000;
+
+class DrainSearch {
+ public:
+  DrainSearch(DrainReplay& replay, DrainCheck& check, const RemainingNodes& all,
+              const std::vector<Money>& prices)
+      : replay_(replay), check_(check), all_(all), prices_(prices), nodes_(prices.size()) {
+    for (NodeId node = 0; node < nodes_.size(); ++node) {
+      if (replay.holds(node).empty()) candidates_.push_back(node);
+      for (const PodOnNode& each : replay.pods()[node]) {
+        nodes_[node].empty = nodes_[node].empty && each.pod->fate == PodFate::kReplaced;
+        nodes_[node].load += each.pod->size;
+        nodes_[node].largest_pod = std::max(nodes_[node].largest_pod, each.pod->size);
+      }
+    }
+    rank_candidates();
+  }
+
+  NodeList run() {
+    NodeList first = first_guess();
+    check_.trim(first, quick_replays(first));
+    found_ = {first};
+    add_nodes();
+    swap_nodes();
+    // Among many lists, some pass a few replays by luck.
+    NodeList best;
+    for (auto list = found_.rbegin(); list != found_.rend() && value(*list) > value(best); ++list) {
+      check_.trim(*list);
+      if (value(*list) > value(best)) best = *list;
+      if (replay_.work() > 2 * check_.search_effort()) break;
+    }
+    return best;
+  }
+
+ private:
+  struct Candidate {
+    bool empty = true;
+    double load = 0;  // sums and maxima of LeavingPod::size
+    double largest_pod = 0;
+    double scarce_capacity = 0;
+  };
+
+  // Empty nodes first, then the highest price for the least capacity. A resource weighs by the
+  // fourth power of its utilization, so that the one that runs out first all but decides.
+  void rank_candidates() {
+    const schedule::Cluster& cluster = replay_.cluster();
+    for (schedule::ResourceId id = 0; id < cluster.facts().resource_count(); ++id) {
+      double allocatable = 0;
+      double requested = 0;
+      for (NodeId node = 0; node < nodes_.size(); ++node) {
+        allocatable += static_cast<double>(cluster.allocatable(node, id));
+        requested += static_cast<double>(cluster.requested(node, id));
+      }
+      if (allocatable <= 0) continue;
+      const double used = requested / allocatable;
+      for (NodeId node = 0; node < nodes_.size(); ++node) {
+        nodes_[node].scarce_capacity += static_cast<double>(cluster.allocatable(node, id)) * used *
+                                        used * used * used / allocatable;
+      }
+    }
+    const auto rank = [this](NodeId node) {
+      const Candidate& each = nodes_[node];
+      // Without prices this favours small nodes, of which most can go.
+      const double price = std::max(1.0, static_cast<double>(prices_[node]));
+      return std::tuple(!each.empty, each.scarce_capacity / price, -price, each.load, node);
+    };
+    std::sort(candidates_.begin(), candidates_.end(),
+              [&](NodeId a, NodeId b) { return rank(a) < rank(b); });
+  }
+
+  // kubectl drains in the order of its arguments. Large pods should move while there is room.
+  void put_in_order(NodeList& list) const {
+    const auto turn = [this](NodeId node) {
+      return std::tuple(!nodes_[node].empty, -nodes_[node].largest_pod, node);
+    };
+    std::sort(list.begin(), list.end(), [&](NodeId a, NodeId b) { return turn(a) < turn(b); });
+  }
+
+  std::pair<Int128, std::size_t> value(const NodeList& list) const {
+    Int128 price = 0;
+    for (const NodeId node : list) price += prices_[node];
+    return {price, list.size()};
+  }
+
+  // Takes each node whose pods fit on those that are left. It costs about as much as one replay,
+  // but proves nothing: here a pod may stop on a node that goes later.
+  NodeList first_guess() {
+    const schedule::Trial trial(replay_.cluster());
+    PodsByNode where = replay_.pods();
+    RemainingNodes remaining = all_;
+    NodeList list;
+    for (const NodeId node : candidates_) {
+      if (!remaining.objections(node).empty()) continue;
+      if (!replay_.apply({node}, where).failures.empty()) continue;
+      remaining.remove(node);
+      list.push_back(node);
+    }
+    put_in_order(list);
+    return list;
+  }
+
+  bool has_time() const { return replay_.work() < check_.search_effort(); }
+
+  // Enough to tell a promising list from a hopeless one.
+  std::size_t quick_replays(const NodeList& list) const { return check_.replays_for(list) / 5; }
+
+  NodeList unlisted() const {
+    std::vector<bool> listed(nodes_.size());
+    for (const NodeId node : found_.back()) listed[node] = true;
+    NodeList others = candidates_;
+    std::erase_if(others, [&](NodeId node) { return listed[node]; });
+    return others;
+  }
+
+  void try_list(NodeList list) {
+    put_in_order(list);
+    RemainingNodes remaining = all_;
+    for (const NodeId node : list) {
+      if (!remaining.objections(node).empty()) return;
+      remaining.remove(node);
+    }
+    if (check_.passes(list, quick_replays(list))) found_.push_back(std::move(list));
+  }
+
+  void add_nodes() {
+    for (const NodeId node : unlisted()) {
+      if (!has_time()) return;
+      NodeList list = found_.back();
+      list.push_back(node);
+      try_list(std::move(list));
+    }
+  }
+
+  // Gives up one or two nodes for others that cost more together.
+  void swap_nodes() {
+    std::mt19937_64 random(1);
+    const std::size_t swaps = std::min(kMostSwaps, candidates_.size() * candidates_.size());
+    for (std::size_t i = 0; i < swaps && has_time(); ++i) {
+      NodeList list = found_.back();
+      for (std::size_t out = 1 + i % 2; out > 0 && !list.empty(); --out) {
+        const NodeId node = list[random() % list.size()];
+        if (!nodes_[node].empty) std::erase(list, node);
+      }
+      const auto to_beat = value(found_.back());
+      for (NodeList others = unlisted(); !others.empty() && value(list) <= to_beat;) {
+        // Two draws favour the nodes that rank high.
+        const std::size_t among = 1 + random() % others.size();
+        list.push_back(others[random() % among]);
+        std::erase(others, list.back());
+      }
+      if (value(list) > to_beat) try_list(std::move(list));
+    }
+  }
+
+  DrainReplay& replay_;
+  DrainCheck& check_;
+  const RemainingNodes& all_;
+  const std::vector<Money>& prices_;
+  std::vector<Candidate> nodes_;  // by node
+  NodeList candidates_;           // the most promising first
+  std::vector<NodeList> found_;   // each saves more than the one before
+};
+
+}  // namespace
+
+DrainCheck::DrainCheck(DrainReplay& replay)
+    : replay_(replay),
+      effort_(std::max<std::uint64_t>(kLeastEffort, replay.cluster().pods().size())) {}
+
+std::uint64_t DrainCheck::search_effort() const {
+  constexpr std::size_t kFewNodes = 80;
+  return 3 * kLeastEffort * kFewNodes / std::max(kFewNodes, replay_.pods().size());
+}
+
+std::size_t DrainCheck::replays_for(const NodeList& nodes) const {
+  std::size_t pods = 1;
+  for (const NodeId node : nodes) pods += replay_.pods()[node].size();
+  return std::clamp<std::size_t>(effort_ / pods, kFewestReplays, kMostReplays);
+}
+
+NodeList DrainCheck::find_failing(const NodeList& nodes, std::size_t replays, std::size_t most) {
+  NodeList failing;
+  for (std::size_t i = 0; i < replays && failing.empty(); ++i) {
+    const std::uint64_t order = i <= DrainReplay::kSmallestFirst ? i : ++last_order_;
+    ReplayResult result = replay_.replay(nodes, order, most);
+    for (auto& [node, hold] : result.failures) {
+      failing.push_back(node);
+      failures_[node] = std::move(hold);
+    }
+  }
+  return failing;
+}
+
+bool DrainCheck::passes(const NodeList& nodes, std::size_t replays) {
+  return find_failing(nodes, replays, 1).empty();
+}
+
+void DrainCheck::trim(NodeList& nodes, std::size_t most_replays) {
+  while (true) {
+    NodeList failing = find_failing(nodes, std::min(most_replays, replays_for(nodes)), SIZE_MAX);
+    if (failing.empty()) return;
+    // A node that stays leaves room for others, so most of the later failures go away with it.
+    failing.resize((failing.size() + 2) / 3);
+    for (const NodeId node : failing) std::erase(nodes, node);
+  }
+}
+
+std::optional<Hold> DrainCheck::failure(NodeId node) const {
+  const auto found = failures_.find(node);
+  if (found == failures_.end()) return std::nullopt;
+  return found->second;
+}
+
+NodeList search_drain(DrainReplay& replay, DrainCheck& check, const RemainingNodes& all,
+                      const std::vector<Money>& prices) {
+  return DrainSearch(replay, check, all, prices).run();
+}
+
+}  // namespace tightfit

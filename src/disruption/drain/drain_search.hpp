@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+// Finds a list of nodes that passes every replay and saves much.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "disruption/drain/drain_replay.hpp"
+#include "disruption/drain/remaining_nodes.hpp"
+#include "prices/prices.hpp"
+
+namespace tightfit {
+
+// Replays lists of nodes, each time in orders that no earlier list has seen. Not thread-safe.
+class DrainCheck {
+ public:
+  explicit DrainCheck(DrainReplay& replay);
+
+  // How many pods the replays of one list may place.
+  std::uint64_t effort() const { return effort_; }
+  // The same for the search. Placing a pod costs more in a large cluster, and one node matters
+  // less.
+  std::uint64_t search_effort() const;
+  // How many replays the list must pass: fewer if it moves many pods.
+  std::size_t replays_for(const NodeList& nodes) const;
+  bool passes(const NodeList& nodes, std::size_t replays);
+  // Drops nodes until the rest passes its replays, or `most_replays` of them.
+  void trim(NodeList& nodes, std::size_t most_replays = SIZE_MAX);
+
+  // The last failure of a pod of the node.
+  std::optional<Hold> failure(schedule::NodeId node) const;
+
+ private:
+  // The nodes that fail in the first replay in which any does.
+  NodeList find_failing(const NodeList& nodes, std::size_t replays, std::size_t most);
+
+  DrainReplay& replay_;
+  std::uint64_t effort_ = 0;
+  std::uint64_t last_order_ = DrainReplay::kSmallestFirst;
+  std::map<schedule::NodeId, Hold> failures_;
+};
+
+// The nodes to drain, in the order in which to drain them. `prices` is by node. The same input
+// gives the same list.
+NodeList search_drain(DrainReplay& replay, DrainCheck& check, const RemainingNodes& all,
+                      const std::vector<Money>& prices);
+
+}  // namespace tightfit

@@ -1,0 +1,259 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "disruption/drain/eviction.hpp"
+
+#include <algorithm>
+#include <optional>
+
+#include "base/names.hpp"
+#include "cluster/creation.hpp"
+#include "cluster/local_volumes.hpp"
+#include "cluster/protection.hpp"
+#include "explain/pod_answer.hpp"
+
+namespace tightfit {
+namespace {
+
+bool is_controlled_by(const SnapshotPod& pod, std::string_view kind) {
+  return pod.controller && pod.controller->kind == kind && is_built_in(*pod.controller);
+}
+
+PodFate fate_of(const SnapshotPod& pod) {
+  if (belongs_to_node(pod)) return PodFate::kStays;
+  if (!pod.controller) return PodFate::kDeleted;
+  const bool at_once =
+      is_controlled_by(pod, "ReplicaSet") || is_controlled_by(pod, "ReplicationController");
+  if (at_once && pod.terminating) return PodFate::kReplaced;
+  if (pod.pinned) return PodFate::kStays;
+  return at_once ? PodFate::kRecreated : PodFate::kRecreatedLater;
+}
+
+// For pods of one StatefulSet, whose names differ only in the number at the end.
+bool has_lower_ordinal(const SnapshotPod& a, const SnapshotPod& b) {
+  return a.name.size() != b.name.size() ? a.name.size() < b.name.size() : a.name < b.name;
+}
+
+// Whether the doubt is about something that this pod needs. Others, such as an unknown plugin,
+// apply to the whole answer.
+bool is_need_of_pod(const Doubt& doubt) {
+  return doubt.kind == DoubtKind::kDevices || doubt.kind == DoubtKind::kVolumes ||
+         doubt.kind == DoubtKind::kClaim;
+}
+
+// Webhooks add to a pod, so a template that asks for less is no sign of a change.
+bool asks_for_more(const SnapshotPod& next, const SnapshotPod& pod) {
+  const auto has_new = [](const auto& wanted, const auto& present) {
+    return std::any_of(wanted.begin(), wanted.end(), [&](const auto& each) {
+      return std::find(present.begin(), present.end(), each) == present.end();
+    });
+  };
+  const schedule::Resources& then = next.filter_request;
+  const schedule::Resources& now = pod.filter_request;
+  return then.milli_cpu > now.milli_cpu || then.memory > now.memory ||
+         then.ephemeral_storage > now.ephemeral_storage || has_new(then.scalars, now.scalars) ||
+         has_new(next.node_selector, pod.node_selector) ||
+         (next.node_affinity.required && next.node_affinity.required != pod.node_affinity.required);
+}
+
+}  // namespace
+
+bool is_built_in(const schedule::ControllerReference& controller) {
+  const std::string_view group = api_group(controller.api_version);
+  return group.empty() || group == "apps" || group == "batch";
+}
+
+EvictionRules::EvictionRules(const Scene& scene, const Configuration& configuration,
+                             const DrainRules& rules)
+    : scene_(scene),
+      configuration_(configuration),
+      rules_(rules),
+      local_claims_(idle_local_claims(scene)) {
+  for (const schedule::BudgetState& each : scene.cluster().objects().disruption_budgets()) {
+    budgets_[each.budget.namespace_name].push_back(&each);
+  }
+  for (const SnapshotPod& pod : scene.snapshot().pods) {
+    const bool unready =
+        pod.state == PodState::kPending ||
+        (pod.state == PodState::kBound && pod.pod.status.ready == ReadyStatus::kFalse);
+    if (!unready || !is_controlled_by(pod, "StatefulSet")) continue;
+    const SnapshotPod*& first = first_unready_[{pod.namespace_name, pod.controller->name}];
+    if (first == nullptr || has_lower_ordinal(pod, *first)) first = &pod;
+  }
+  const auto& nodes = scene.snapshot().nodes;
+  control_plane_nodes_ = std::count_if(nodes.begin(), nodes.end(), is_control_plane);
+  for (const Workload& workload : scene.snapshot().workloads) {
+    if (workload.kind != "StatefulSet" || workload.pod == nullptr) continue;
+    templates_[{workload.namespace_name, workload.name}] = workload.pod;
+  }
+  find_refused_replacements();
+}
+
+// A quota may have been lowered, or a LimitRange added, since a pod was created.
+void EvictionRules::find_refused_replacements() {
+  const Snapshot& snapshot = scene_.snapshot();
+  if (snapshot.quotas.empty() && snapshot.limit_ranges.empty()) return;
+  std::optional<PodCreation> creation;
+  for (const SnapshotPod& pod : snapshot.pods) {
+    if (pod.state != PodState::kBound || !needs_node(fate_of(pod))) continue;
+    if (!creation) creation.emplace(snapshot, configuration_.profiles.front().semantics);
+    creation->remove(pod);
+    if (const auto refusal = creation->create(pod)) {
+      refused_[&pod] = refusal->message;
+      creation.reset();  // the pod stays, and keeps its quota
+    }
+  }
+}
+
+// Source: filters.go of k8s.io/kubectl pkg/drain, 1.37.
+Eviction EvictionRules::of_pod(schedule::PodId id) const {
+  const SnapshotPod& pod = scene_.snapshot_cluster().pod(id);
+  Eviction eviction;
+  eviction.fate = fate_of(pod);
+  const auto hold = [&](HoldReason reason, std::string detail) {
+    eviction.holds.push_back({&pod, reason, std::move(detail)});
+  };
+  if (std::string annotation = protecting_annotation(pod); !annotation.empty()) {
+    hold(HoldReason::kProtected, std::move(annotation));
+  }
+  if (is_static(pod) || is_controlled_by(pod, "DaemonSet")) return eviction;
+
+  if (!pod.controller && !rules_.force) hold(HoldReason::kNoController, "");
+  if (!pod.empty_dirs.empty() && !rules_.delete_emptydir_data) {
+    hold(HoldReason::kEmptyDir, pod.empty_dirs.front());
+  }
+  if (!rules_.disable_eviction) check_budgets(id, eviction);
+  if (eviction.fate == PodFate::kStays && pod.controller && !belongs_to_node(pod)) {
+    if (is_built_in(*pod.controller)) {
+      hold(HoldReason::kPinned, "");
+    } else {
+      hold(HoldReason::kNotSimulated, "its " + pod.controller->kind + " pins it by nodeName");
+    }
+  }
+  if (!needs_node(eviction.fate)) return eviction;
+
+  if (const auto refused = refused_.find(&pod); refused != refused_.end()) {
+    hold(HoldReason::kNotRecreated, refused->second);
+  }
+  for (const std::string& volume : pod.host_paths) {
+    if (!may_lose_volume(pod, volume)) hold(HoldReason::kHostPath, volume);
+  }
+  if (const auto profile = profile_of(configuration_, pod)) {
+    for (std::string& need : not_simulated(pod, configuration_.profiles[*profile])) {
+      hold(HoldReason::kNotSimulated, std::move(need));
+    }
+  } else {
+    hold(HoldReason::kOtherScheduler, pod.scheduler_name);
+  }
+  return eviction;
+}
+
+// Source: eviction.go of pkg/registry/core/pod/storage, 1.37.
+void EvictionRules::check_budgets(schedule::PodId id, Eviction& eviction) const {
+  const SnapshotPod& pod = scene_.snapshot_cluster().pod(id);
+  const auto in_namespace = budgets_.find(pod.namespace_name);
+  if (in_namespace == budgets_.end()) return;
+  if (pod.terminating || pod.pod.status.phase == PodPhase::kPending) return;
+
+  const schedule::PodFacts& facts = scene_.cluster().facts();
+  const schedule::LabelSet& labels = facts.labels(scene_.cluster().pods()[id].labels).labels;
+  const schedule::DisruptionBudget* budget = nullptr;
+  std::string names;
+  for (const schedule::BudgetState* each : in_namespace->second) {
+    if (!each->selector.matches(labels, facts.texts())) continue;
+    names += (budget == nullptr ? "" : ", ") + each->budget.name;
+    budget = &each->budget;
+  }
+  if (budget == nullptr) return;
+  if (names != budget->name) {
+    eviction.holds.push_back({&pod, HoldReason::kSeveralBudgets, names});
+    return;
+  }
+  const bool is_met =
+      budget->desired_healthy > 0 && budget->current_healthy >= budget->desired_healthy;
+  if (pod.pod.status.ready != ReadyStatus::kTrue && (budget->always_allow_unhealthy || is_met)) {
+    return;
+  }
+  if (budget->stale || budget->disruptions_allowed <= 0) {
+    eviction.holds.push_back({&pod, HoldReason::kDisruptionBudget, names});
+  } else {
+    eviction.budget = budget;
+  }
+}
+
+// The pod has a node, so its claims and their volumes exist, whether the input has them or not.
+bool EvictionRules::is_missing(const SnapshotPod& pod, const schedule::PodClaim& claim) const {
+  const schedule::Volumes& volumes = scene_.cluster().volumes();
+  const auto* const found = volumes.claim(pod.namespace_name, claim.name);
+  return found == nullptr || (!found->lost && volumes.volume(found->volume_name) == nullptr);
+}
+
+std::vector<std::string> EvictionRules::not_simulated(const SnapshotPod& pod,
+                                                      const schedule::Profile& profile) const {
+  std::vector<std::string> needs;
+  if (pod.in_pod_group) needs.emplace_back("its pod group");
+  for (const schedule::PodClaim& claim : pod.claims) {
+    if (is_missing(pod, claim)) {
+      needs.push_back("the volume of persistentVolumeClaim " + claim.name + " is not in the input");
+    }
+  }
+  if (!pod.unmodelled.empty() || !pod.claims.empty() || pod.devices != 0 ||
+      !pod.filter_request.scalars.empty()) {
+    Placement placement;
+    placement.pod = &pod;
+    placement.asked = waiting_pod(pod);
+    placement.profile = &profile;
+    for (const Doubt& doubt : find_doubts(scene_.snapshot_cluster(), placement)) {
+      if (!is_need_of_pod(doubt)) continue;
+      needs.push_back(doubt.what + (doubt.kind == DoubtKind::kClaim ? " is not in the input" : ""));
+    }
+  }
+  // With the default podManagementPolicy, a pod is created only when all earlier ones are Ready.
+  if (pod.controller && is_controlled_by(pod, "StatefulSet")) {
+    const auto first = first_unready_.find({pod.namespace_name, pod.controller->name});
+    if (first != first_unready_.end() && has_lower_ordinal(*first->second, pod)) {
+      needs.push_back("its StatefulSet may wait until " + first->second->name + " is Ready");
+    }
+    const auto next = templates_.find({pod.namespace_name, pod.controller->name});
+    if (next != templates_.end() && asks_for_more(*next->second, pod)) {
+      needs.emplace_back(
+          "the template of its StatefulSet now requests more or selects other nodes");
+    }
+  }
+  return needs;
+}
+
+std::vector<Hold> EvictionRules::of_node(schedule::NodeId id) const {
+  const SnapshotNode& node = scene_.node(id);
+  std::vector<Hold> holds;
+  if (is_control_plane(node)) {
+    holds.push_back({nullptr, HoldReason::kControlPlane,
+                     control_plane_nodes_ == 1 ? "the only one"
+                                               : "one of " + std::to_string(control_plane_nodes_)});
+  }
+  if (std::string annotation = protecting_annotation(node); !annotation.empty()) {
+    holds.push_back({nullptr, HoldReason::kProtected, std::move(annotation)});
+  }
+  if (const auto claim = local_claims_.find(id); claim != local_claims_.end()) {
+    holds.push_back({nullptr, HoldReason::kLocalVolume, claim->second});
+  }
+  const bool unreachable = std::any_of(
+      node.taints.begin(), node.taints.end(),
+      [](const schedule::Taint& taint) { return taint.key == "node.kubernetes.io/unreachable"; });
+  if (unreachable && scene_.tenants()[id] > 0) {
+    holds.push_back({nullptr, HoldReason::kUnreachable, ""});
+  }
+  if (!is_dns_subdomain(node.name)) holds.push_back({nullptr, HoldReason::kInvalidName, ""});
+  return holds;
+}
+
+schedule::Pod EvictionRules::replacement(const SnapshotPod& pod) const {
+  schedule::Pod next = waiting_pod(pod);
+  next.nominated_node_name.clear();
+  next.terminating = next.preempted = false;
+  next.start_time = 0;
+  if (pod.state == PodState::kBound) {
+    std::erase_if(next.claims, [&](const auto& claim) { return is_missing(pod, claim); });
+  }
+  return next;
+}
+
+}  // namespace tightfit

@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: Apache-2.0
+// What `kubectl drain`, the eviction API and a pod's controller do with a pod, and what makes it
+// unwise to ask them.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "cluster/configuration.hpp"
+#include "cluster/scene.hpp"
+
+namespace tightfit {
+
+using NodeList = std::vector<schedule::NodeId>;
+
+struct DrainRules {
+  // The flags of `kubectl drain` with the same names.
+  bool force = false;                 // also pods without a controller, which are not created again
+  bool delete_emptydir_data = false;  // also pods with emptyDir volumes
+  bool disable_eviction = false;      // PodDisruptionBudgets do not count
+  // Percent of the remaining nodes' cpu, and of their memory, that pods may request.
+  std::int64_t max_utilization = 90;
+};
+
+enum class HoldReason : std::uint8_t {
+  // The drain would fail, or leave a pod Pending or on a cordoned node.
+  kNoController,
+  kEmptyDir,            // detail: the volume
+  kDisruptionBudget,    // detail: its name
+  kSeveralBudgets,      // the API server does not evict such a pod; detail: their names
+  kOtherScheduler,      // the configuration has no profile for it; detail: its schedulerName
+  kNoNode,              // detail: why it fits nowhere, in kube-scheduler's words
+  kNoNodeInSomeOrders,  // the same, depending on the order in which pods come back
+  kPinned,              // its template has a nodeName
+  kToleratesCordon,     // detail: the cordoned node that it would go to
+  // kubectl would go ahead: see is_advice().
+  kProtected,     // detail: the annotation
+  kHostPath,      // detail: the volume
+  kLocalVolume,   // detail: its claim
+  kNotRecreated,  // detail: the ResourceQuota or LimitRange that refuses the replacement
+  kNotSimulated,  // detail: what the pod needs
+  kUnreachable,   // no kubelet confirms that its pods have stopped
+  kInvalidName,
+  kControlPlane,  // detail: "the only one", "one of 3"
+  kLastOfZone,    // detail: the zone
+  kLastNode,
+  kMaxUtilization,  // detail: "cpu 93.5%"
+  kNotVerified,     // no plan with this node was found that passes all replays
+};
+
+// Whether the reason holds only nodes that tightfit chooses. For a named node it is a warning.
+constexpr bool is_advice(HoldReason reason) { return reason >= HoldReason::kProtected; }
+
+// Why a node cannot or should not be drained.
+struct Hold {
+  const SnapshotPod* pod = nullptr;  // null: it is about the node
+  HoldReason reason = HoldReason::kNoNode;
+  std::string detail;
+};
+
+// What becomes of a pod when its node is drained.
+enum class PodFate : std::uint8_t {
+  kStays,           // of a DaemonSet, static or pinned
+  kReplaced,        // it is terminating, and its replacement exists already
+  kDeleted,         // no controller creates it again
+  kRecreated,       // as soon as it is terminating
+  kRecreatedLater,  // once it is gone, or after a back-off
+};
+
+constexpr bool needs_node(PodFate fate) { return fate >= PodFate::kRecreated; }
+
+struct Eviction {
+  PodFate fate = PodFate::kStays;
+  const schedule::DisruptionBudget* budget = nullptr;  // of which it uses up a disruption
+  std::vector<Hold> holds;
+};
+
+// Whether the controller is one of Kubernetes' own, whose behaviour is known.
+bool is_built_in(const schedule::ControllerReference& controller);
+
+// The arguments of the constructor must outlive this. Many threads can read it.
+class EvictionRules {
+ public:
+  EvictionRules(const Scene& scene, const Configuration& configuration, const DrainRules& rules);
+
+  // For a pod on a node of the scene's cluster.
+  Eviction of_pod(schedule::PodId id) const;
+  // What holds the node whatever its pods are, and whichever other nodes go.
+  std::vector<Hold> of_node(schedule::NodeId id) const;
+  // The pod that its controller would create in its place.
+  schedule::Pod replacement(const SnapshotPod& pod) const;
+
+ private:
+  void find_refused_replacements();
+  void check_budgets(schedule::PodId id, Eviction& eviction) const;
+  std::vector<std::string> not_simulated(const SnapshotPod& pod,
+                                         const schedule::Profile& profile) const;
+  bool is_missing(const SnapshotPod& pod, const schedule::PodClaim& claim) const;
+
+  const Scene& scene_;
+  const Configuration& configuration_;
+  const DrainRules& rules_;
+  std::map<std::string_view, std::vector<const schedule::BudgetState*>> budgets_;  // by namespace
+  // The first pod that is not Ready, by namespace and StatefulSet.
+  std::map<std::pair<std::string_view, std::string_view>, const SnapshotPod*> first_unready_;
+  // By namespace and StatefulSet. A ReplicaSet keeps the template of its pods.
+  std::map<std::pair<std::string_view, std::string_view>, const SnapshotPod*> templates_;
+  std::map<const SnapshotPod*, std::string> refused_;  // why its replacement is not admitted
+  std::map<schedule::NodeId, std::string> local_claims_;
+  std::int64_t control_plane_nodes_ = 0;
+};
+
+}  // namespace tightfit

@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "kube/objects/device_objects.hpp"
+
+namespace tightfit {
+
+// Fills the slices, devices, classes and matches of schedule::Devices. Not thread-safe.
+class DeviceInventory {
+ public:
+  // Both must outlive this. It reorders the slices of `objects`, none of which may be repeated.
+  DeviceInventory(DeviceObjects& objects, schedule::Devices& devices);
+
+  // The requests with the devices that match them. Sets `doubt`, if it is empty, to the reason why
+  // upstream may allocate them differently.
+  std::vector<schedule::DeviceRequest> requests_of(const ClaimSpec& spec, std::string& doubt);
+  // The allocation that the claim's status has. Devices that are in no slice are left out.
+  schedule::DeviceAllocation allocation_of(const ClaimObject& claim) const;
+  // The name of the class that provides an extended resource, or null.
+  const std::string* provider(std::string_view resource) const;
+
+ private:
+  void add_slices(std::vector<SliceObject>& slices);
+  void add_pool(const std::vector<SliceObject>& slices, std::uint32_t begin, std::uint32_t end);
+  void apply(const TaintRuleObject& rule);
+  void add_classes(const std::vector<DeviceClassObject>& classes);
+  std::uint32_t matches_of(const ClaimSpec::Choice& choice);
+  // Narrows the matches `from`, or all devices, and returns the place of the result.
+  std::uint32_t narrow(std::optional<std::uint32_t> from, const std::vector<std::string>& selectors,
+                       const std::vector<DeviceCapacity>& capacity);
+  std::uint32_t add_matches(std::vector<schedule::DeviceMatch> matches);
+
+  schedule::Devices& devices_;
+  std::vector<const DeviceProperties*> properties_;                        // by DeviceId
+  std::map<std::array<std::string_view, 3>, schedule::DeviceId> by_name_;  // driver, pool, device
+  std::map<std::string, std::string, std::less<>> providers_;              // by resource
+  std::map<std::vector<std::string>, std::uint32_t> known_matches_;
+  std::vector<std::string_view> doubts_;  // by the place in Devices::matches
+  std::optional<std::uint32_t> all_unsure_;
+  bool has_invalid_counters_ = false;
+  std::int64_t work_ = 0;  // bytes of selectors, times devices
+};
+
+}  // namespace tightfit

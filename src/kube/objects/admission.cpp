@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "kube/objects/admission.hpp"
+
+#include <algorithm>
+#include <string_view>
+#include <utility>
+
+#include "kube/objects/pod.hpp"
+
+namespace tightfit {
+namespace {
+
+using schedule::TaintEffect;
+using schedule::Toleration;
+using schedule::TolerationOperator;
+
+constexpr std::string_view kNotReady = "node.kubernetes.io/not-ready";
+constexpr std::string_view kUnreachable = "node.kubernetes.io/unreachable";
+
+// A toleration without an effect covers all effects.
+void tolerate(std::string_view taint, TaintEffect effect, std::vector<Toleration>& tolerations) {
+  const auto covers = [&](const Toleration& each) {
+    return (each.key.empty() || each.key == taint) &&
+           (each.effect == TaintEffect::kAny || each.effect == effect);
+  };
+  if (std::any_of(tolerations.begin(), tolerations.end(), covers)) return;
+  tolerations.push_back({std::string(taint), TolerationOperator::kExists, "", effect});
+}
+
+// Pods of a DaemonSet also run on nodes with these problems.
+void tolerate_as_daemon(bool host_network, std::vector<Toleration>& tolerations) {
+  const auto add = [&](std::string_view taint, TaintEffect effect) {
+    tolerations.push_back({std::string(taint), TolerationOperator::kExists, "", effect});
+  };
+  add(kNotReady, TaintEffect::kNoExecute);
+  add(kUnreachable, TaintEffect::kNoExecute);
+  for (const char* taint :
+       {"node.kubernetes.io/disk-pressure", "node.kubernetes.io/memory-pressure",
+        "node.kubernetes.io/pid-pressure", "node.kubernetes.io/unschedulable"}) {
+    add(taint, TaintEffect::kNoSchedule);
+  }
+  if (host_network) add("node.kubernetes.io/network-unavailable", TaintEffect::kNoSchedule);
+}
+
+void add_runtime_class(const RuntimeClass& runtime, SnapshotPod& pod) {
+  if (!runtime.overhead.empty()) pod.pod.overhead = runtime.overhead;
+  for (const schedule::Label& label : runtime.node_selector) {
+    const auto same = [&](const schedule::Label& own) { return own.key == label.key; };
+    auto& selector = pod.node_selector;
+    if (std::none_of(selector.begin(), selector.end(), same)) selector.push_back(label);
+  }
+  pod.tolerations.insert(pod.tolerations.end(), runtime.tolerations.begin(),
+                         runtime.tolerations.end());
+}
+
+}  // namespace
+
+void Admission::add(PriorityClass added) {
+  const bool lower = !default_priority_ || added.value < default_priority_->value;
+  if (added.global_default && lower) default_priority_ = added;
+  priority_classes_[added.name] = std::move(added);
+}
+
+void Admission::add(LimitRange added) {
+  std::vector<LimitRange>& ranges = limit_ranges_[added.namespace_name];
+  std::erase_if(ranges, [&](const LimitRange& range) { return range.name == added.name; });
+  ranges.push_back(std::move(added));
+}
+
+void Admission::set_priority(const AdmissionFields& fields, bool created, SnapshotPod& pod) const {
+  // Every cluster has these priority classes.
+  const std::string& name = fields.priority_class;
+  const bool is_built_in = name.starts_with("system-");
+  if (name == "system-cluster-critical") pod.priority = 2'000'000'000;
+  if (name == "system-node-critical") pod.priority = 2'000'001'000;
+  const auto found = priority_classes_.find(name);
+  const PriorityClass* own = found != priority_classes_.end() ? &found->second : nullptr;
+  if (name.empty() && !created && default_priority_) own = &*default_priority_;
+  if (own == nullptr && !name.empty() && !is_built_in) {
+    pod.unmodelled.push_back(
+        {"DefaultPreemption", "PriorityClass " + name + ", which is not in the input"});
+  }
+  if (own == nullptr) return;
+  pod.priority = own->value;
+  pod.priority_class = own->name;
+  if (!fields.has_preemption_policy) pod.never_preempts = own->never_preempts;
+}
+
+void Admission::admit(const AdmissionFields& fields, bool created, Semantics semantics,
+                      SnapshotPod& pod) const {
+  if (!fields.has_priority) set_priority(fields, created, pod);
+  if (created) {
+    set_default_requests(pod.pod, semantics);
+    return;
+  }
+  const auto runtime = runtime_classes_.find(fields.runtime_class);
+  if (runtime != runtime_classes_.end()) {
+    add_runtime_class(runtime->second, pod);
+  } else if (!fields.runtime_class.empty() && pod.pod.overhead.empty()) {
+    pod.unmodelled.push_back(
+        {"NodeResourcesFit",
+         "overhead of RuntimeClass " + fields.runtime_class + ", which is not in the input"});
+  }
+  ResourceList requests;
+  ResourceList limits;
+  const auto ranges = limit_ranges_.find(pod.namespace_name);
+  if (ranges != limit_ranges_.end()) {
+    for (const LimitRange& range : ranges->second) {
+      requests.fill_in(range.requests);
+      limits.fill_in(range.limits);
+    }
+  }
+  set_default_requests(pod.pod, semantics, requests, limits);
+  if (pod.workload_kind == "DaemonSet") tolerate_as_daemon(fields.host_network, pod.tolerations);
+  tolerate(kNotReady, TaintEffect::kNoExecute, pod.tolerations);
+  tolerate(kUnreachable, TaintEffect::kNoExecute, pod.tolerations);
+}
+
+}  // namespace tightfit

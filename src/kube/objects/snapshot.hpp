@@ -1,0 +1,240 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <deque>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "api/model.hpp"
+#include "base/status.hpp"
+#include "core/semantics.hpp"
+#include "document/findings.hpp"
+#include "kube/objects/input_record.hpp"
+#include "kube/objects/namespace_limits.hpp"
+#include "kube/objects/pod.hpp"
+#include "kube/objects/update_strategy.hpp"
+
+// The nodes and pods of a cluster, read from what kubectl prints or from manifests.
+
+namespace tightfit {
+
+struct SnapshotNode : schedule::Node {
+  FilePosition place;
+  schedule::Labels annotations{};   // those of kAutoscalerAnnotations
+  bool not_ready = false;           // it has a Ready condition that is not True
+  bool terminating = false;         // it has a deletionTimestamp
+  std::int64_t heartbeat_time = 0;  // of the Ready condition, in seconds since 1970; 0: none
+  std::string kubelet_version{};
+};
+
+enum class PodState : std::uint8_t {
+  kPending,   // no node yet
+  kBound,     // spec.nodeName is set
+  kTerminal,  // Succeeded or Failed: the scheduler does not count it
+  kTemplate,  // the pod that a workload's template describes
+};
+
+// An entry of a pod's resourceClaims.
+struct PodResourceClaim {
+  std::string name;
+  std::string claim;           // resourceClaimName
+  std::string claim_template;  // resourceClaimTemplateName
+  std::string generated{};     // the claim that was made from that, by the pod's status
+  bool operator==(const PodResourceClaim&) const = default;
+};
+
+// What the scheduler's plugins read of a pod, and more that is known about it.
+struct SnapshotPod : schedule::Pod {  // of a template: with the workload's name
+  std::string workload_kind;          // "Deployment", ...; "" unless from a template
+  bool has_workload = false;          // of a template: the workload is in the cluster already
+  std::int64_t replicas = 1;          // of the workload
+  PodState state = PodState::kPending;
+  std::vector<std::string> empty_dirs;  // volumes whose content is lost with the pod
+  // Requests are filled in from limits, as the API server does it.
+  tightfit::Pod pod;
+  FilePosition place;
+
+  // What evictions and node autoscalers depend on.
+  schedule::Labels annotations{};          // those of kAutoscalerAnnotations
+  std::vector<std::string> host_paths{};   // names of volumes
+  std::vector<std::string> memory_dirs{};  // those of empty_dirs with medium Memory
+  std::int64_t creation_time = 0;          // seconds since 1970; 0: none
+  std::int64_t deletion_time = 0;          // the same
+  std::int64_t grace_seconds = 30;         // terminationGracePeriodSeconds
+  // Its template or its creator sets spec.nodeName, so a replacement returns to the same node.
+  bool pinned = false;
+  bool in_pod_group = false;         // it is scheduled together with others, or not at all
+  std::vector<std::string> gates{};  // the names of its schedulingGates
+
+  std::int32_t deletion_cost = 0;  // the annotation kDeletionCost; 0 if it is invalid
+
+  std::vector<PodResourceClaim> resource_claims{};
+  std::string extended_claim{};  // the claim that kube-scheduler has made for extended resources
+
+  // What decides whether the pod is created.
+  bool is_new = false;        // a template or manifest: the API server has yet to admit it
+  bool suspended = false;     // of a Job or CronJob with spec.suspend
+  bool has_deadline = false;  // activeDeadlineSeconds
+  std::string priority_class{};
+
+  // If it runs cluster-autoscaler: the image, and those of kAutoscalerFlags as "name=value".
+  std::string autoscaler_image{};
+  std::vector<std::string> autoscaler_flags{};
+};
+
+// What an autoscaler may scale: a Deployment, StatefulSet, ReplicaSet, ReplicationController, or a
+// custom resource that is built like them.
+struct Workload {
+  std::string namespace_name;
+  std::string api_version;  // "": not in the object
+  std::string kind;
+  std::string name;
+  std::optional<std::int32_t> replicas;  // often absent in manifests of autoscaled workloads
+  std::optional<std::int32_t> status_replicas;
+  std::optional<schedule::LabelSelector> selector;
+  bool surges = false;  // a rollout runs more pods than replicas
+  // Its template. Null if another workload controls this one.
+  const SnapshotPod* pod = nullptr;
+  std::string template_node_name{};  // spec.template.spec.nodeName
+};
+
+// A NodePool of Karpenter. Texts are as written; "" stands for the default.
+struct NodePool {
+  struct Budget {
+    std::string nodes;                 // "10%", "0"
+    std::vector<std::string> reasons;  // none: all
+    bool scheduled = false;            // it holds only at some times
+  };
+  std::string name;
+  std::string consolidation_policy;
+  std::string consolidate_after;
+  std::vector<Budget> budgets;
+  bool is_static = false;  // spec.replicas is set
+};
+
+// A DeviceClass: of requests for its resource DynamicResources makes claims for devices.
+struct DeviceClass {
+  std::string name;
+  std::string resource;  // extendedResourceName; "": none but the one that has the class's name
+};
+
+// An object in the input that cannot be read. A dump has objects of many people, so one invalid
+// object must not prevent reading the others.
+struct UnreadableObject {
+  std::string kind;  // this and the names are empty if they are not known
+  std::string namespace_name;
+  std::string name;
+  std::vector<Finding> findings;  // at least one
+};
+
+// The kinds that the input has objects of; all kinds if a live cluster was asked. If a kind is
+// missing, either the cluster has none or the dump does not include them.
+struct KindsPresent {
+  bool namespaces = false;
+  bool services = false;
+  bool replication_controllers = false;
+  bool replica_sets = false;
+  bool stateful_sets = false;
+  bool priority_classes = false;
+  bool runtime_classes = false;
+  bool limit_ranges = false;
+  bool disruption_budgets = false;
+};
+
+// Moving it does not move its pods in memory. It cannot be copied: the workloads of the copy would
+// point into the original.
+struct Snapshot {
+  Snapshot() = default;
+  Snapshot(Snapshot&&) = default;
+  Snapshot& operator=(Snapshot&&) = default;
+
+  // In the order of the input. There are many large elements, so they are never moved.
+  std::deque<SnapshotNode> nodes;
+  std::deque<SnapshotPod> pods;
+  std::vector<Workload> workloads;
+  // Of all Deployments, StatefulSets and DaemonSets. One that is in the input twice has two.
+  std::vector<UpdateStrategy> updates;
+  schedule::Surroundings surroundings;
+  std::vector<DeviceClass> device_classes;
+  // The cluster uses Dynamic Resource Allocation, but the input does not tell enough about it.
+  // Surroundings::devices is null then.
+  bool lacks_devices = false;
+  bool lacks_device_classes = false;  // and these may provide extended resources
+  std::vector<LimitRange> limit_ranges;
+  std::vector<ResourceQuota> quotas;
+  std::vector<NodePool> node_pools;
+  InputRecord record;
+  KindsPresent present;
+  std::vector<UnreadableObject> unreadable;  // each one also has a warning
+  std::vector<Finding> warnings;
+  std::vector<Finding> errors;  // if there are any, ignore the rest
+};
+
+// The kinds of objects that an answer may depend on, as kubectl names them. If the API server lacks
+// one of them, kubectl prints nothing at all. So the kinds of devices, which came with Kubernetes
+// 1.34 and later, are not among them, and are read on their own from a live cluster.
+#define TIGHTFIT_CLUSTER_KINDS                \
+  "nodes,pods,svc,deploy,ds,rs,sts,rc,ns,"    \
+  "pdb,limits,quota,pc,pvc,pv,sc,"            \
+  "csinodes,csidrivers,csistoragecapacities," \
+  "volumeattachments,runtimeclasses"
+inline constexpr std::string_view kClusterKinds = TIGHTFIT_CLUSTER_KINDS;
+inline constexpr std::string_view kDumpCommand =
+    "kubectl get " TIGHTFIT_CLUSTER_KINDS " -A -o json > cluster.json";
+#undef TIGHTFIT_CLUSTER_KINDS
+inline constexpr std::string_view kDeviceDumpCommand =
+    "kubectl get deviceclasses,resourceslices,resourceclaims,resourceclaimtemplates -A -o json > "
+    "devices.json";
+
+struct ObjectParts;
+
+// What to read. Without files it is the live cluster, as with kDumpCommand.
+struct SnapshotInputs {
+  std::vector<std::string> files;      // files, folders, "-"
+  std::vector<std::string> manifests;  // the same, in addition to the files or the live cluster
+  bool recursive = false;              // folders below folders, too
+  std::string namespace_name;          // of manifests that name none; "": default
+  std::string context;                 // for kubectl; "" is its own default
+  std::string kubeconfig;
+  std::string request_timeout;   // "30s": how long kubectl may wait for an answer
+  ObjectParts* parts = nullptr;  // if set, receives the parts of the objects that are read
+  bool own_release = false;  // apply the rules of the release that the cluster runs, if it is known
+  // Ask a live cluster for managedFields too, which show pods that a custom controller pins.
+  bool managed_fields = false;
+};
+
+class ObjectReader;
+
+// Runs kubectl with the flags from `inputs`, followed by these arguments, and reads the objects
+// that it prints. Returns why it failed, or "".
+std::string read_kubectl(const SnapshotInputs& inputs, const std::vector<std::string>& words,
+                         ObjectReader& reader, Progress* progress);
+// Adds why the kubectl that reads most objects failed. That is only a warning if it printed
+// `enough` to answer: a user may not be allowed to list all kinds, and kubectl prints the others.
+void add_kubectl_failure(const std::string& failure, bool enough, Snapshot& snapshot);
+
+// Reads all inputs. An object that occurs twice, as in two dumps of one cluster, is an error,
+// because it would count twice. An invalid object is an error if the input has no valid one of its
+// kind. Progress counts bytes.
+Snapshot read_snapshot(const SnapshotInputs& inputs, Semantics semantics,
+                       Progress* progress = nullptr);
+
+// Objects that are in the input several times: a must-gather has each pod in two files, and a
+// manifest may replace an object of a dump. The last one counts, as if all were applied in order.
+
+// "Pod shop/web-7f"
+std::string object_title(std::string_view kind, std::string_view namespace_name,
+                         std::string_view name);
+
+// Removes objects that are repeated later in the input, and adds a warning.
+void drop_repeated(Snapshot& snapshot);
+
+// The warning about `count` repeated objects. It names the first of them and two of its places.
+Finding repeated_finding(const std::string& title, const FilePosition& last,
+                         const FilePosition& before, std::size_t count);
+
+}  // namespace tightfit

@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: Apache-2.0
+// All that a selector can compare is replaced word by word, even if it is well known, so that equal
+// texts stay equal and drivers and pools keep their order.
+#include "kube/redact/device_redaction.hpp"
+
+#include <nlohmann/json.hpp>
+#include <string>
+#include <variant>
+
+#include "api/quantity.hpp"
+#include "base/text.hpp"
+#include "kube/devices/cel_selector.hpp"
+#include "kube/devices/semantic_version.hpp"
+
+namespace tightfit {
+namespace {
+
+std::string redacted_expression(const std::string& text, Pseudonyms& names) {
+  const std::optional<CelSelector> selector = CelSelector::parse(text);
+  const auto rename = [&names](std::string_view word) { return names.words(word); };
+  return (selector ? selector->renamed(rename) : std::nullopt).value_or("redacted");
+}
+
+// A version with letters becomes an invalid one, which makes the device's selectors not sure.
+bool stays_in_device(std::string_view key, const std::string& text) {
+  if (key == "version") {
+    return SemanticVersion::parse(text) && text.find_first_of("-+") == std::string::npos;
+  }
+  return key == "value" &&
+         std::holds_alternative<Quantity>(parse_quantity(trimmed(text, " "), Semantics::k138));
+}
+
+// Attributes, capacities or counters.
+nlohmann::ordered_json redacted_entries(const nlohmann::ordered_json& map, Pseudonyms& names) {
+  const auto redacted = [&names](std::string_view key, const nlohmann::ordered_json& value) {
+    if (!value.is_string()) return value;
+    const auto& text = value.get_ref<const std::string&>();
+    return stays_in_device(key, text) ? value : nlohmann::ordered_json(names.words(text));
+  };
+  auto result = nlohmann::ordered_json::object();
+  for (const auto& entry : map.items()) {
+    nlohmann::ordered_json& made = result[names.words(entry.key())];
+    made = redacted("value", entry.value());
+    if (!made.is_object()) continue;
+    for (const auto& field : made.items()) field.value() = redacted(field.key(), field.value());
+  }
+  return result;
+}
+
+}  // namespace
+
+std::optional<nlohmann::ordered_json> redact_device_member(std::string_view field,
+                                                           std::string_view key,
+                                                           const nlohmann::ordered_json& value,
+                                                           Pseudonyms& names) {
+  using Result = std::optional<nlohmann::ordered_json>;
+  const auto made = [](nlohmann::ordered_json json) {
+    return Result(std::in_place, std::move(json));
+  };
+  const bool of_request = field == "requests" || field == "firstAvailable" || field == "exactly";
+  if (field == "constraints" && key == "requests" && value.is_array()) {
+    auto list = nlohmann::ordered_json::array();
+    for (const auto& name : value) {
+      list.push_back(name.is_string() ? names.words(name.get_ref<const std::string&>()) : "");
+    }
+    return made(std::move(list));
+  }
+  if (value.is_string()) {
+    const auto& text = value.get_ref<const std::string&>();
+    if (key == "expression") return made(redacted_expression(text, names));
+    if (key == "resource" && text == "pods") return made(value);
+    if (key == "driver" || key == "pool" || key == "request" || (of_request && key == "name") ||
+        key.ends_with("Attribute")) {
+      return made(names.words(text));
+    }
+  }
+  if (!value.is_object()) return std::nullopt;
+  if (key == "pool") {
+    nlohmann::ordered_json pool = value;
+    pool["name"] = names.words(value.value("name", ""));
+    return made(std::move(pool));
+  }
+  if (of_request && key == "capacity") {
+    auto capacity = nlohmann::ordered_json::object();
+    capacity["requests"] =
+        redacted_entries(value.value("requests", nlohmann::ordered_json()), names);
+    return made(std::move(capacity));
+  }
+  if (key == "attributes" || key == "capacity" || key == "counters") {
+    return made(redacted_entries(value, names));
+  }
+  return std::nullopt;
+}
+
+}  // namespace tightfit

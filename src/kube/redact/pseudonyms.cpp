@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "kube/redact/pseudonyms.hpp"
+
+#include <algorithm>
+#include <charconv>
+#include <system_error>
+
+#include "base/text.hpp"
+#include "kube/redact/well_known.hpp"
+
+namespace tightfit {
+namespace {
+
+// It stays, because it is the namespace of objects that name none.
+constexpr std::string_view kDefaultWord = "default";
+constexpr std::size_t kLongestLabel = 63;
+
+// `number` with as many letters as the largest of `count` numbers needs. Without vowels, as in the
+// names that Kubernetes generates, so that no real word comes up.
+std::string letter_code(std::size_t number, std::size_t count) {
+  constexpr std::string_view kLetters = "bcdfghjklmnpqrstvwxz";
+  std::string code;
+  for (; count > 0; count /= kLetters.size(), number /= kLetters.size()) {
+    code.insert(code.begin(), kLetters[number % kLetters.size()]);
+  }
+  return code;
+}
+
+bool is_within_word(char c) {
+  constexpr std::string_view kPunctuation = " -_./:@,+=%";
+  return kPunctuation.find(c) == kPunctuation.npos;
+}
+
+}  // namespace
+
+void Pseudonyms::assign_words() {
+  std::size_t number = 0;
+  for (auto& [word, made_up] : words_) {
+    // The first letter keeps the word's place among the namespaces default and kube-system.
+    const char first = word < kDefaultWord ? 'b' : word <= "kube" ? 'j' : 'x';
+    made_up = first + letter_code(number++, words_.size());
+  }
+}
+
+void Pseudonyms::assign() {
+  assign_words();
+  std::size_t number = 0;
+  for (auto& [label, shortened] : labels_) {
+    const std::string whole = words(label);
+    if (whole.size() <= kLongestLabel || label.size() > kLongestLabel) continue;
+    // No other replacement has a digit among letters.
+    const std::string end = "0" + letter_code(number++, labels_.size());
+    shortened = whole.substr(0, kLongestLabel - end.size()) + end;
+  }
+  number = 0;
+  for (auto& [integer, rank] : ranks_) rank = number++;
+  assigned_ = true;
+}
+
+std::string Pseudonyms::words(std::string_view text) {
+  std::string result;
+  while (!text.empty()) {
+    const std::string word(text.begin(),
+                           std::find_if_not(text.begin(), text.end(), is_within_word));
+    const std::size_t size = std::max<std::size_t>(1, word.size());
+    const bool stays = word.empty() || word == kDefaultWord;
+    result += stays ? text.substr(0, size) : std::string_view(words_[word]);
+    text.remove_prefix(size);
+  }
+  return result;
+}
+
+std::string Pseudonyms::unqualified(std::string_view text) {
+  std::string result = words(text);
+  const auto label = labels_.find(text);
+  return label == labels_.end() || label->second.empty() ? result : label->second;
+}
+
+std::string Pseudonyms::name(std::string_view text) {
+  compares_numbers_ = compares_numbers_ || text == "Gt" || text == "Lt";
+  if (text.empty() || is_well_known(text)) return std::string(text);
+
+  // A number may identify somebody, so only its rank stays, with its sign and leading zeros.
+  std::int64_t integer = 0;
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), integer);
+  if (error == std::errc() && end == text.data() + text.size()) {
+    const auto bits = static_cast<std::uint64_t>(integer);
+    const std::size_t rank = ranks_[integer < 0 ? 0 - bits : bits];
+    if (assigned_ && compares_numbers_) {
+      return std::string(text.substr(0, text.find_first_not_of("-0"))) +
+             (rank == 0 ? "" : std::to_string(rank));
+    }
+  }
+
+  const std::size_t slash = text.rfind('/');
+  if (slash == text.npos) return unqualified(text);
+  // Resources and taints of these domains have rules of their own.
+  const std::string_view domain = text.substr(0, slash);
+  const std::string rest = "/" + unqualified(text.substr(slash + 1));
+  if (domain == "deviceclass.resource.kubernetes.io") {
+    return std::string(domain) + "/" + name(text.substr(slash + 1));
+  }
+  for (const std::string_view own : {"kubernetes.io", "karpenter.sh"}) {
+    if (!domain.ends_with(own)) continue;
+    return words(domain.substr(0, domain.size() - own.size())).append(own).append(rest);
+  }
+  return words(domain) + rest;
+}
+
+std::string Pseudonyms::label(std::string_view text) {
+  if (!is_well_known(text)) labels_.emplace(text.substr(text.rfind('/') + 1), "");
+  return name(text);
+}
+
+}  // namespace tightfit

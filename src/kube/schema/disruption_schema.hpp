@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+#include "api/object_fields.hpp"
+#include "base/text.hpp"
+#include "base/time.hpp"
+#include "kube/objects/autoscaler_names.hpp"
+#include "kube/objects/snapshot.hpp"
+
+namespace tightfit {
+
+// Reads what evictions and node autoscalers depend on. In nodes and pods a value of a wrong type
+// counts as absent: the scheduler needs none of them, and without the object every answer is wrong.
+template <typename Node, typename Report>
+class DisruptionSchema {
+ public:
+  using Fields = ObjectFields<Node, Report>;
+
+  explicit DisruptionSchema(Fields& fields) : fields_(fields) {}
+
+  Node member(const Node& object, const FieldPath& path, std::string_view name) {
+    if (object.kind() != ValueKind::kMap) return Node();
+    return fields_.template members<1>(object, path, {name})[0];
+  }
+
+  // In YAML people leave out the quotes around true and false.
+  static std::string_view word(const Node& node) {
+    if (node.kind() == ValueKind::kBool) return node.boolean() ? "true" : "false";
+    return node.kind() == ValueKind::kString ? node.string() : std::string_view();
+  }
+
+  // Since 1970; 0 if absent.
+  static std::int64_t seconds(const Node& node) {
+    return parse_time(word(node)).value_or(0) / 1000;
+  }
+
+  schedule::Labels annotations(const Node& node, const FieldPath& path) {
+    schedule::Labels found;
+    if (node.kind() != ValueKind::kMap) return found;
+    const auto values = fields_.members(node, path, kAutoscalerAnnotations);
+    for (std::size_t i = 0; i < values.size(); ++i) {
+      if (values[i].kind() == ValueKind::kNull) continue;
+      found.push_back({std::string(kAutoscalerAnnotations[i]), std::string(word(values[i]))});
+    }
+    return found;
+  }
+
+  void read_ready(const Node& conditions, const FieldPath& path, SnapshotNode& node) {
+    fields_.some_items(conditions, path, [&](const Node& item, const FieldPath& at) {
+      if (word(member(item, at, "type")) != "Ready") return false;
+      node.not_ready = !equals_but_for_case(word(member(item, at, "status")), "True");
+      node.heartbeat_time = seconds(member(item, at, "lastHeartbeatTime"));
+      return true;
+    });
+  }
+
+  // Whether a client wrote spec.nodeName. A scheduler's binding leaves no entry in managedFields.
+  bool manages_node_name(const Node& managed_fields, const FieldPath& path) {
+    bool found = false;
+    fields_.some_items(managed_fields, path, [&](const Node& item, const FieldPath& at) {
+      const Node spec = member(member(item, at, "fieldsV1"), at, "f:spec");
+      if (member(spec, at, "f:nodeName").kind() != ValueKind::kMap) return false;
+      found = true;
+      return true;
+    });
+    return found;
+  }
+
+  // Reads the flags of a container if it runs cluster-autoscaler. Other arguments may be secret.
+  void read_autoscaler(const Node& container, const FieldPath& path, std::string_view name,
+                       std::string_view image, SnapshotPod& pod) {
+    constexpr std::string_view kName = "cluster-autoscaler";
+    const std::string_view tagged = image.substr(image.rfind('/') + 1);
+    if (!name.ends_with(kName) && !tagged.substr(0, tagged.find_first_of(":@")).ends_with(kName)) {
+      return;
+    }
+    pod.autoscaler_image = image.empty() ? kName : image;
+    bool value_follows = false;
+    const auto read = [&](const Node& item, const FieldPath& /*at*/) {
+      std::string_view text = word(item);
+      if (value_follows) {
+        pod.autoscaler_flags.back() += text;
+        value_follows = false;
+        return true;
+      }
+      if (!text.starts_with("--")) return false;
+      text.remove_prefix(2);
+      const std::string_view flag = text.substr(0, text.find('='));
+      if (!is_autoscaler_flag(flag)) return false;
+      pod.autoscaler_flags.emplace_back(text);
+      if (flag.size() < text.size()) return true;
+      value_follows = !is_boolean_autoscaler_flag(flag);
+      pod.autoscaler_flags.back() += value_follows ? "=" : "=true";
+      return true;
+    };
+    for (const std::string_view list : {"command", "args"}) {
+      fields_.some_items(member(container, path, list), path.child(list), read);
+    }
+  }
+
+  NodePool node_pool(const Node& spec, const FieldPath& spec_path) {
+    const auto [replicas, disruption] =
+        fields_.template members<2>(spec, spec_path, {"replicas", "disruption"});
+    const FieldPath path = spec_path.child("disruption");
+    const auto [policy, after, budgets] = fields_.template members<3>(
+        disruption, path, {"consolidationPolicy", "consolidateAfter", "budgets"});
+    NodePool pool;
+    pool.is_static = replicas.kind() != ValueKind::kNull;
+    pool.consolidation_policy = fields_.name(policy, path.child("consolidationPolicy"));
+    pool.consolidate_after = fields_.name(after, path.child("consolidateAfter"));
+    fields_.items(budgets, path.child("budgets"), [&](const Node& item, const FieldPath& at) {
+      const auto [nodes, reasons, cron] =
+          fields_.template members<3>(item, at, {"nodes", "reasons", "schedule"});
+      pool.budgets.push_back({std::string(fields_.name(nodes, at.child("nodes"))),
+                              fields_.texts(reasons, at.child("reasons")),
+                              cron.kind() != ValueKind::kNull});
+    });
+    return pool;
+  }
+
+ private:
+  Fields& fields_;
+};
+
+}  // namespace tightfit

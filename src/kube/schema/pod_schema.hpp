@@ -1,0 +1,415 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <algorithm>
+#include <array>
+#include <cstdint>
+#include <iterator>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "api/model.hpp"
+#include "api/object_fields.hpp"
+#include "api/scheduling_schema.hpp"
+#include "kube/objects/admission.hpp"
+#include "kube/objects/pod.hpp"
+#include "kube/objects/snapshot.hpp"
+#include "kube/schema/disruption_schema.hpp"
+
+namespace tightfit {
+
+// Reads the spec and the status of a v1.Pod, and the spec of a template.
+template <typename Node, typename Report>
+class PodSchema {
+ public:
+  using Fields = ObjectFields<Node, Report>;
+
+  explicit PodSchema(Fields& fields) : fields_(fields), scheduling_(fields), disruption_(fields) {}
+
+  // The pod's labels must be set already.
+  void read_spec(const Node& node, const FieldPath& path, SnapshotPod& pod,
+                 AdmissionFields& admission) {
+    const auto [containers, init_containers, overhead, resources, node_name, scheduler, priority,
+                priority_class, preemption, gates, tolerations, node_selector, affinity, spreading,
+                host_network, host_users, volumes, runtime_class, claims, group, workload, deadline,
+                grace] = fields_.template members<23>(node, path,
+                                                      {"containers",
+                                                       "initContainers",
+                                                       "overhead",
+                                                       "resources",
+                                                       "nodeName",
+                                                       "schedulerName",
+                                                       "priority",
+                                                       "priorityClassName",
+                                                       "preemptionPolicy",
+                                                       "schedulingGates",
+                                                       "tolerations",
+                                                       "nodeSelector",
+                                                       "affinity",
+                                                       "topologySpreadConstraints",
+                                                       "hostNetwork",
+                                                       "hostUsers",
+                                                       "volumes",
+                                                       "runtimeClassName",
+                                                       "resourceClaims",
+                                                       "schedulingGroup",
+                                                       "workloadRef",
+                                                       "activeDeadlineSeconds",
+                                                       "terminationGracePeriodSeconds"},
+                                                      [&](std::string_view other) {
+                                                        if (is_other_field(other)) return;
+                                                        fields_.refuse(path.child(other));
+                                                      });
+    const bool on_host = fields_.flag(host_network, path.child("hostNetwork"));
+    read_containers(init_containers, path.child("initContainers"), on_host, true,
+                    pod.pod.init_containers, pod);
+    read_containers(containers, path.child("containers"), on_host, false, pod.pod.containers, pod);
+    pod.pod.overhead = amounts(overhead, path.child("overhead"));
+    const FieldPath whole = path.child("resources");
+    const auto [requests, limits] = read_resources(resources, whole, pod.pod.unknown_fields);
+    pod.pod.requests = amounts(requests, whole.child("requests"));
+    pod.pod.limits = amounts(limits, whole.child("limits"));
+
+    pod.node_name = fields_.name(node_name, path.child("nodeName"));
+    pod.scheduler_name = fields_.text(scheduler, path.child("schedulerName"));
+    if (pod.scheduler_name.empty()) pod.scheduler_name = "default-scheduler";
+    admission.priority_class = fields_.text(priority_class, path.child("priorityClassName"));
+    pod.priority_class = admission.priority_class;
+    if (grace.kind() == ValueKind::kNumber) pod.grace_seconds = grace.integer().value_or(0);
+    pod.has_deadline = deadline.kind() == ValueKind::kNumber;
+    const std::optional<std::int64_t> own_priority =
+        fields_.count(priority, path.child("priority"));
+    admission.has_priority = own_priority.has_value();
+    pod.priority = static_cast<std::int32_t>(own_priority.value_or(0));
+    const std::string_view policy = fields_.text(preemption, path.child("preemptionPolicy"));
+    pod.never_preempts = policy == "Never";
+    admission.has_preemption_policy = !policy.empty();
+    fields_.items(gates, path.child("schedulingGates"), [&](const Node& gate, const FieldPath& at) {
+      pod.gated = true;
+      const std::string_view name = disruption_.word(disruption_.member(gate, at, "name"));
+      if (!name.empty()) pod.gates.emplace_back(name);
+    });
+
+    pod.tolerations = scheduling_.tolerations(tolerations, path.child("tolerations"));
+    pod.node_selector = fields_.labels(node_selector, path.child("nodeSelector"));
+    read_affinity(affinity, path.child("affinity"), pod);
+    pod.spread_constraints = scheduling_.spread_constraints(
+        spreading, path.child("topologySpreadConstraints"), pod.labels);
+    admission.host_network = on_host;
+    const bool own_users = host_users.kind() == ValueKind::kBool && !host_users.boolean();
+    if (on_host && own_users) require(pod, "UserNamespacesHostNetworkSupport");
+    read_volumes(volumes, path.child("volumes"), pod);
+    admission.runtime_class = fields_.text(runtime_class, path.child("runtimeClassName"));
+    fields_.items(claims, path.child("resourceClaims"), [&](const Node& item, const FieldPath& at) {
+      const auto [name, claim, claim_template] = fields_.template members<3>(
+          item, at, {"name", "resourceClaimName", "resourceClaimTemplateName"});
+      pod.resource_claims.push_back(
+          {std::string(fields_.name(name, at.child("name"))),
+           std::string(fields_.name(claim, at.child("resourceClaimName"))),
+           std::string(fields_.name(claim_template, at.child("resourceClaimTemplateName")))});
+      // Until resolve_devices() finds its objects.
+      add_unmodelled(pod, "DynamicResources", "resourceClaim", pod.resource_claims.back().name);
+    });
+    // Without gang scheduling the API server drops these fields; the second is that of 1.35
+    // and 1.36.
+    if (group.kind() == ValueKind::kMap || workload.kind() == ValueKind::kMap) {
+      pod.in_pod_group = true;
+    }
+    if (pod.in_pod_group) add_unmodelled(pod, "GangScheduling", "the other pods of its group", "");
+    pod.pod.refused_fields = fields_.take_refused();
+  }
+
+  // Returns the nodes of nominatedNodeName and startTime for the caller to read.
+  std::array<Node, 2> read_status(const Node& node, const FieldPath& path, PodStatus& status) {
+    const auto [phase, nominated, start, containers, init_containers, conditions, allocated,
+                resources] =
+        fields_.template members<8>(
+            node, path,
+            {"phase", "nominatedNodeName", "startTime", "containerStatuses",
+             "initContainerStatuses", "conditions", "allocatedResources", "resources"});
+    status.phase = phase_of(fields_.text(phase, path.child("phase")));
+    status.containers = read_statuses(containers, path.child("containerStatuses"));
+    status.init_containers = read_statuses(init_containers, path.child("initContainerStatuses"));
+    fields_.items(conditions, path.child("conditions"), [&](const Node& item, const FieldPath& at) {
+      const auto [type, value, since, reason, message] = fields_.template members<5>(
+          item, at, {"type", "status", "lastTransitionTime", "reason", "message"});
+      const std::string_view type_text = fields_.text(type, at.child("type"));
+      // Controllers use the first one.
+      if (type_text == "Ready" && status.ready == ReadyStatus::kAbsent) {
+        status.ready = ready_of(fields_.text(value, at.child("status")));
+        status.ready_since = fields_.time(since, at.child("lastTransitionTime"));
+      }
+      const std::string_view reason_text = fields_.text(reason, at.child("reason"));
+      const std::string_view message_text = fields_.text(message, at.child("message"));
+      const bool matters =
+          type_text == kResizePending || (type_text == kPodScheduled && !message_text.empty()) ||
+          (type_text == kDisruptionTarget && reason_text == "PreemptionByScheduler" &&
+           fields_.text(value, at.child("status")) == "True");
+      if (!matters) return;
+      status.conditions.push_back(
+          {std::string(type_text), std::string(reason_text), std::string(message_text)});
+    });
+    status.allocated_resources = fields_.amounts(allocated, path.child("allocatedResources"));
+    status.resources = read_resource_status(resources, path.child("resources"));
+    return {nominated, start};
+  }
+
+  // Call it after read_spec().
+  void read_claim_statuses(const Node& status, const FieldPath& path, SnapshotPod& pod) {
+    if (status.kind() != ValueKind::kMap) return;
+    const auto [generated, extended] = fields_.template members<2>(
+        status, path, {"resourceClaimStatuses", "extendedResourceClaimStatus"});
+    fields_.items(
+        generated, path.child("resourceClaimStatuses"), [&](const Node& item, const FieldPath& at) {
+          const auto [name, claim] =
+              fields_.template members<2>(item, at, {"name", "resourceClaimName"});
+          const std::string_view entry = fields_.name(name, at.child("name"));
+          const std::string_view made = fields_.name(claim, at.child("resourceClaimName"));
+          for (PodResourceClaim& each : pod.resource_claims) {
+            if (each.name == entry) each.generated = made;
+          }
+        });
+    const FieldPath within = path.child("extendedResourceClaimStatus");
+    const auto [claim] = fields_.template members<1>(extended, within, {"resourceClaimName"});
+    pod.extended_claim = fields_.name(claim, within.child("resourceClaimName"));
+  }
+
+ private:
+  static PodPhase phase_of(std::string_view text) {
+    if (text == "Pending") return PodPhase::kPending;
+    if (text == "Running") return PodPhase::kRunning;
+    if (text == "Succeeded") return PodPhase::kSucceeded;
+    return text == "Failed" ? PodPhase::kFailed : PodPhase::kUnknown;
+  }
+
+  static ReadyStatus ready_of(std::string_view text) {
+    if (text == "True") return ReadyStatus::kTrue;
+    return text == "False" ? ReadyStatus::kFalse : ReadyStatus::kUnknown;
+  }
+
+  ResourceList amounts(const Node& node, const FieldPath& path) {
+    return fields_.amounts(node, path).value_or(ResourceList());
+  }
+
+  static void require(schedule::Pod& pod, std::string_view feature) {
+    auto& features = pod.required_features;
+    if (std::find(features.begin(), features.end(), feature) == features.end()) {
+      features.emplace_back(feature);
+    }
+  }
+
+  // Whether a PodSpec may have this field, besides those that are read.
+  static bool is_other_field(std::string_view name) {
+    constexpr std::string_view kOthers[] = {"restartPolicy",
+                                            "dnsPolicy",
+                                            "serviceAccountName",
+                                            "serviceAccount",
+                                            "securityContext",
+                                            "enableServiceLinks",
+                                            "automountServiceAccountToken",
+                                            "imagePullSecrets",
+                                            "hostPID",
+                                            "hostIPC",
+                                            "shareProcessNamespace",
+                                            "hostname",
+                                            "hostnameOverride",
+                                            "subdomain",
+                                            "setHostnameAsFQDN",
+                                            "hostAliases",
+                                            "readinessGates",
+                                            "dnsConfig",
+                                            "ephemeralContainers",
+                                            "os",
+                                            "evictionResponders"};
+    return std::find(std::begin(kOthers), std::end(kOthers), name) != std::end(kOthers);
+  }
+
+  // The same for a Container.
+  static bool is_container_field(std::string_view name) {
+    constexpr std::string_view kOthers[] = {"env",
+                                            "envFrom",
+                                            "command",
+                                            "args",
+                                            "imagePullPolicy",
+                                            "securityContext",
+                                            "livenessProbe",
+                                            "readinessProbe",
+                                            "startupProbe",
+                                            "lifecycle",
+                                            "terminationMessagePath",
+                                            "terminationMessagePolicy",
+                                            "workingDir",
+                                            "resizePolicy",
+                                            "volumeDevices",
+                                            "stdin",
+                                            "stdinOnce",
+                                            "tty"};
+    return std::find(std::begin(kOthers), std::end(kOthers), name) != std::end(kOthers);
+  }
+
+  static void add_unmodelled(schedule::Pod& pod, std::string_view plugin, std::string_view what,
+                             std::string_view name) {
+    pod.unmodelled.push_back({std::string(plugin), std::string(what)});
+    if (!name.empty()) pod.unmodelled.back().what.append(" ").append(name);
+  }
+
+  // Returns the nodes of the requests and the limits.
+  std::array<Node, 2> read_resources(const Node& node, const FieldPath& path,
+                                     std::vector<std::string>& unknown) {
+    return fields_.template members<2>(node, path, {"requests", "limits"},
+                                       [&](std::string_view other) {
+                                         if (other != "claims") unknown.emplace_back(other);
+                                       });
+  }
+
+  void read_containers(const Node& list, const FieldPath& path, bool host_network, bool init,
+                       std::vector<Container>& containers, SnapshotPod& pod) {
+    fields_.items(list, path, [&](const Node& item, const FieldPath& at) {
+      const auto [name, restart, resources, image, ports, rules, mounts] =
+          fields_.template members<7>(item, at,
+                                      {"name", "restartPolicy", "resources", "image", "ports",
+                                       "restartPolicyRules", "volumeMounts"},
+                                      [&](std::string_view other) {
+                                        if (!is_container_field(other)) {
+                                          fields_.refuse(at.child(other));
+                                        }
+                                      });
+      const FieldPath within = at.child("resources");
+      Container& container = containers.emplace_back();
+      const auto [requests, limits] = read_resources(resources, within, container.unknown_fields);
+      container.name = fields_.name(name, at.child("name"));
+      container.restartable = fields_.text(restart, at.child("restartPolicy")) == "Always";
+      container.requests = amounts(requests, within.child("requests"));
+      container.limits = amounts(limits, within.child("limits"));
+      pod.images.emplace_back(fields_.text(image, at.child("image")));
+      if (!init) disruption_.read_autoscaler(item, at, container.name, pod.images.back(), pod);
+      // An init container that ends frees its ports.
+      if (!init || container.restartable) {
+        read_ports(ports, at.child("ports"), host_network, pod.host_ports);
+      }
+      read_features(rules, mounts, at, pod);
+    });
+  }
+
+  void read_ports(const Node& list, const FieldPath& path, bool host_network,
+                  std::vector<schedule::HostPort>& ports) {
+    fields_.items(list, path, [&](const Node& item, const FieldPath& at) {
+      const auto [host, container, protocol, ip] = fields_.template members<4>(
+          item, at, {"hostPort", "containerPort", "protocol", "hostIP"});
+      std::int64_t number = fields_.count(host, at.child("hostPort")).value_or(0);
+      const std::int64_t inner = fields_.count(container, at.child("containerPort")).value_or(0);
+      if (number == 0 && host_network) number = inner;
+      if (number <= 0) return;
+      schedule::HostPort& port = ports.emplace_back();
+      port.port = static_cast<std::int32_t>(number);
+      port.ip = fields_.text(ip, at.child("hostIP"));
+      const std::string_view name = fields_.text(protocol, at.child("protocol"));
+      if (!name.empty()) port.protocol = name;
+    });
+  }
+
+  // Source: InferForScheduling of component-helpers/nodedeclaredfeatures.
+  void read_features(const Node& rules, const Node& mounts, const FieldPath& path,
+                     schedule::Pod& pod) {
+    fields_.items(rules, path.child("restartPolicyRules"),
+                  [&](const Node& item, const FieldPath& at) {
+                    const auto [action] = fields_.template members<1>(item, at, {"action"});
+                    if (fields_.text(action, at.child("action")) == "RestartAllContainers") {
+                      require(pod, "RestartAllContainersOnContainerExits");
+                    }
+                  });
+    fields_.items(mounts, path.child("volumeMounts"), [&](const Node& item, const FieldPath& at) {
+      const auto [options] = fields_.template members<1>(item, at, {"bindMountOptions"});
+      fields_.items(options, at.child("bindMountOptions"),
+                    [&](const Node& /*option*/, const FieldPath& /*at*/) {
+                      require(pod, "VolumeBindMountOptions");
+                    });
+    });
+  }
+
+  void read_affinity(const Node& node, const FieldPath& path, schedule::Pod& pod) {
+    const auto [to_nodes, to_pods, away] = fields_.template only_members<3>(
+        node, path, {"nodeAffinity", "podAffinity", "podAntiAffinity"});
+    pod.node_affinity = scheduling_.node_affinity(to_nodes, path.child("nodeAffinity"));
+    pod.pod_affinity = scheduling_.pod_affinity(to_pods, path.child("podAffinity"), pod.labels);
+    pod.pod_anti_affinity =
+        scheduling_.pod_affinity(away, path.child("podAntiAffinity"), pod.labels);
+  }
+
+  // The first plugin that handles volumes of this kind, which have no claim; "" if there is none.
+  static std::string_view volume_plugin(std::string_view kind) {
+    for (const std::string_view restricted :
+         {"gcePersistentDisk", "awsElasticBlockStore", "rbd", "iscsi"}) {
+      if (kind == restricted) return "VolumeRestrictions";
+    }
+    for (const std::string_view counted :
+         {"azureDisk", "azureFile", "cinder", "vsphereVolume", "portworxVolume"}) {
+      if (kind == counted) return "NodeVolumeLimits";
+    }
+    return "";
+  }
+
+  void read_volumes(const Node& list, const FieldPath& path, SnapshotPod& pod) {
+    fields_.items(list, path, [&](const Node& item, const FieldPath& at) {
+      std::string_view other;
+      const auto [name, claim, ephemeral, image, empty, host] = fields_.template members<6>(
+          item, at, {"name", "persistentVolumeClaim", "ephemeral", "image", "emptyDir", "hostPath"},
+          [&](std::string_view field) {
+            if (!volume_plugin(field).empty()) other = field;
+          });
+      const std::string_view own_name = fields_.name(name, at.child("name"));
+      if (image.kind() == ValueKind::kMap) {
+        const FieldPath within = at.child("image");
+        const auto [reference] = fields_.template members<1>(image, within, {"reference"});
+        pod.volume_images.emplace_back(fields_.text(reference, within.child("reference")));
+      }
+      if (empty.kind() == ValueKind::kMap) pod.empty_dirs.emplace_back(own_name);
+      if (disruption_.word(disruption_.member(empty, at, "medium")) == "Memory") {
+        pod.memory_dirs.emplace_back(own_name);
+      }
+      if (host.kind() == ValueKind::kMap) pod.host_paths.emplace_back(own_name);
+      if (claim.kind() == ValueKind::kMap) {
+        const FieldPath within = at.child("persistentVolumeClaim");
+        const auto [claim_name] = fields_.template members<1>(claim, within, {"claimName"});
+        pod.claims.push_back(
+            {std::string(fields_.name(claim_name, within.child("claimName"))), false});
+      }
+      // A controller creates this claim once the pod exists.
+      if (ephemeral.kind() == ValueKind::kMap) {
+        pod.claims.push_back({pod.name + "-" + std::string(own_name), true});
+      }
+      if (!other.empty()) add_unmodelled(pod, volume_plugin(other), other, own_name);
+    });
+  }
+
+  std::optional<ResourceStatus> read_resource_status(const Node& node, const FieldPath& path) {
+    const auto [requests, limits] = fields_.template members<2>(node, path, {"requests", "limits"});
+    if (node.kind() != ValueKind::kMap) return std::nullopt;
+    return ResourceStatus{fields_.amounts(requests, path.child("requests")),
+                          fields_.amounts(limits, path.child("limits"))};
+  }
+
+  std::vector<ContainerStatus> read_statuses(const Node& list, const FieldPath& path) {
+    std::vector<ContainerStatus> statuses;
+    fields_.items(list, path, [&](const Node& item, const FieldPath& at) {
+      const auto [name, allocated, resources, restarts] = fields_.template members<4>(
+          item, at, {"name", "allocatedResources", "resources", "restartCount"});
+      statuses.push_back({std::string(fields_.name(name, at.child("name"))),
+                          fields_.amounts(allocated, at.child("allocatedResources")),
+                          read_resource_status(resources, at.child("resources"))});
+      if (restarts.kind() == ValueKind::kNumber) {
+        statuses.back().restarts = static_cast<std::int32_t>(restarts.integer().value_or(0));
+      }
+    });
+    return statuses;
+  }
+
+  Fields& fields_;
+  SchedulingSchema<Node, Report> scheduling_;
+  DisruptionSchema<Node, Report> disruption_;
+};
+
+}  // namespace tightfit

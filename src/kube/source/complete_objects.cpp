@@ -1,0 +1,270 @@
+// SPDX-License-Identifier: Apache-2.0
+// What the API server and its controllers would add to the objects of an input.
+#include <algorithm>
+#include <array>
+#include <map>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "kube/objects/pod.hpp"
+#include "kube/objects/pod_request.hpp"
+#include "kube/source/object_reader.hpp"
+
+namespace tightfit {
+namespace {
+
+// Sets it in the labels and in the selectors that matchLabelKeys has extended.
+void set_template_hash(const std::string& hash, SnapshotPod& pod) {
+  const auto set = [&](std::optional<schedule::LabelSelector>& selector) {
+    if (!selector) return;
+    for (schedule::SelectorRequirement& each : selector->match_expressions) {
+      const bool own = each.key == kTemplateHash && each.values.size() == 1;
+      if (own && each.values.front() == kNewTemplate) each.values.front() = hash;
+    }
+  };
+  for (schedule::Label& label : pod.labels) {
+    if (label.key == kTemplateHash) label.value = hash;
+  }
+  for (auto& constraint : pod.spread_constraints) set(constraint.label_selector);
+  for (schedule::PodAffinity* affinity : {&pod.pod_affinity, &pod.pod_anti_affinity}) {
+    for (auto& term : affinity->required) set(term.label_selector);
+    for (auto& preferred : affinity->preferred) set(preferred.term.label_selector);
+  }
+}
+
+// Whether both templates describe the same pods, in all that is read of them.
+bool is_same_template(const SnapshotPod& a, const SnapshotPod& b) {
+  const auto alike = [](const Container& one, const Container& other) {
+    return one.name == other.name && one.restartable == other.restartable &&
+           to_resources(one.requests) == to_resources(other.requests) &&
+           to_resources(one.limits) == to_resources(other.limits);
+  };
+  const auto all_alike = [&](const std::vector<Container>& some,
+                             const std::vector<Container>& others) {
+    return std::equal(some.begin(), some.end(), others.begin(), others.end(), alike);
+  };
+  const auto same_claim = [](const schedule::PodClaim& one, const schedule::PodClaim& other) {
+    return one.ephemeral == other.ephemeral && (one.ephemeral || one.name == other.name);
+  };
+  const schedule::PodRequirements& required = a;
+  return required == b && a.labels == b.labels &&
+         std::equal(a.claims.begin(), a.claims.end(), b.claims.begin(), b.claims.end(),
+                    same_claim) &&
+         a.scheduler_name == b.scheduler_name && a.unmodelled == b.unmodelled &&
+         a.resource_claims == b.resource_claims && all_alike(a.pod.containers, b.pod.containers) &&
+         all_alike(a.pod.init_containers, b.pod.init_containers);
+}
+
+// Records claims of a pod as something that is not considered.
+template <typename IsLeftOut>
+void leave_out_claims(SnapshotPod& pod, IsLeftOut is_left_out) {
+  std::vector<schedule::UnmodelledUse> left_out;
+  std::erase_if(pod.claims, [&](const schedule::PodClaim& claim) {
+    if (!is_left_out(claim)) return false;
+    if (claim.ephemeral) {
+      left_out.push_back({"VolumeBinding", "ephemeral " + claim.name.substr(pod.name.size() + 1)});
+    } else {
+      left_out.push_back({"VolumeBinding", "persistentVolumeClaim " + claim.name,
+                          schedule::UnmodelledUse::Needs::kClaim});
+    }
+    return true;
+  });
+  pod.unmodelled.insert(pod.unmodelled.begin(), left_out.begin(), left_out.end());
+}
+
+// Whether the pod's status says that the claim does not exist.
+bool misses(const SnapshotPod& pod, const schedule::PodClaim& claim) {
+  const std::string words = "persistentvolumeclaim \"" + claim.name + "\" not found";
+  const auto& conditions = pod.pod.status.conditions;
+  return pod.state == PodState::kPending &&
+         std::any_of(conditions.begin(), conditions.end(), [&](const PodCondition& condition) {
+           return condition.message.find(words) != std::string::npos;
+         });
+}
+
+// Whether a new claim gets a volume as soon as it exists, before a pod with it is placed.
+bool is_bound_at_once(const schedule::Storage& storage,
+                      const schedule::PersistentVolumeClaim& claim) {
+  const auto known =
+      std::find_if(storage.classes.begin(), storage.classes.end(),
+                   [&](const auto& each) { return each.name == claim.storage_class; });
+  if (known != storage.classes.end()) {
+    const std::string& provisioner = known->provisioner;
+    if (known->waits_for_consumer) return false;
+    if (!provisioner.empty() && provisioner != "kubernetes.io/no-provisioner") return true;
+  }
+  return std::any_of(storage.volumes.begin(), storage.volumes.end(), [&](const auto& volume) {
+    return volume.available && volume.claim_name.empty() &&
+           volume.storage_class == claim.storage_class && volume.capacity >= claim.request;
+  });
+}
+
+// A container without these requests gets those of a LimitRange.
+bool lacks_requests(const Pod& pod) {
+  return std::any_of(pod.containers.begin(), pod.containers.end(), [](const Container& container) {
+    return container.requests.find(kCpu) == nullptr || container.requests.find(kMemory) == nullptr;
+  });
+}
+
+// Marks the pods of workloads whose template names a node.
+void mark_pinned_pods(Snapshot& snapshot) {
+  std::set<std::array<std::string_view, 3>> pinning;  // namespace, kind and name
+  for (const Workload& workload : snapshot.workloads) {
+    if (workload.template_node_name.empty()) continue;
+    pinning.insert({workload.namespace_name, workload.kind, workload.name});
+  }
+  for (const SnapshotPod& pod : snapshot.pods) {
+    if (pod.state != PodState::kTemplate || !pod.pinned) continue;
+    pinning.insert({pod.namespace_name, pod.workload_kind, pod.name});
+  }
+  if (pinning.empty()) return;
+  for (SnapshotPod& pod : snapshot.pods) {
+    if (pod.state != PodState::kBound || !pod.controller) continue;
+    const std::string_view kind = pod.controller->kind;
+    const std::string_view name = pod.controller->name;
+    // The input may lack the ReplicaSet or Job, which is named after its own controller.
+    const std::string_view stem = name.substr(0, name.rfind('-'));
+    pod.pinned =
+        pod.pinned || pinning.contains({pod.namespace_name, kind, name}) ||
+        (kind == "ReplicaSet" && pinning.contains({pod.namespace_name, "Deployment", stem})) ||
+        (kind == "Job" && pinning.contains({pod.namespace_name, "CronJob", stem}));
+  }
+}
+
+}  // namespace
+
+void ObjectReader::complete_claims(bool complete) {
+  // No class can have this name.
+  constexpr std::string_view kUnknownDefault = "(default)";
+  schedule::Storage& storage = snapshot_.surroundings.storage;
+  using Name = std::pair<std::string_view, std::string_view>;
+  std::map<Name, std::size_t> stored;
+  std::set<std::size_t> is_new;
+  for (const OpenClaim& open : open_claims_) {
+    if (!open.created) is_new.insert(open.place);
+  }
+  for (std::size_t place = 0; place < storage.claims.size(); ++place) {
+    const schedule::PersistentVolumeClaim& claim = storage.claims[place];
+    if (!is_new.contains(place)) stored[{claim.namespace_name, claim.name}] = place;
+  }
+  std::set<std::pair<std::string, std::string>> bound_at_once;
+  for (const OpenClaim& open : open_claims_) {
+    schedule::PersistentVolumeClaim& claim = storage.claims[open.place];
+    const auto before = stored.find({claim.namespace_name, claim.name});
+    if (!open.created && before != stored.end()) {
+      // Applying its manifest again changes neither its class nor its volume.
+      claim = storage.claims[before->second];
+      continue;
+    }
+    if (!open.names_its_class && claim.volume_name.empty()) {
+      const bool is_unknown = default_class_.empty() && !open.created && storage.unknown.classes;
+      claim.storage_class = is_unknown ? kUnknownDefault : std::string_view(default_class_);
+    }
+    if (!open.created && !storage.unknown.classes && is_bound_at_once(storage, claim)) {
+      bound_at_once.emplace(claim.namespace_name, claim.name);
+    }
+  }
+  open_claims_.clear();
+
+  const bool only_new = stored.empty() && !complete;  // so others may just not have been listed
+  std::set<Name> known;
+  for (const auto& claim : storage.claims) known.emplace(claim.namespace_name, claim.name);
+  bool is_missing = false;
+  for (SnapshotPod& pod : snapshot_.pods) {
+    for (const schedule::PodClaim& claim : pod.claims) {
+      if (!bound_at_once.contains({pod.namespace_name, claim.name})) continue;
+      pod.unmodelled.push_back({"VolumeBinding", "the volume of the new claim " + claim.name});
+    }
+    std::erase_if(pod.claims, [&](const schedule::PodClaim& claim) {
+      return bound_at_once.contains({pod.namespace_name, claim.name});
+    });
+    if (!only_new) continue;
+    leave_out_claims(pod, [&](const schedule::PodClaim& claim) {
+      return !known.contains({pod.namespace_name, claim.name}) && !misses(pod, claim);
+    });
+    is_missing = is_missing || !pod.claims.empty();
+  }
+  storage.unknown.claims = only_new && !is_missing;
+}
+
+void ObjectReader::complete_storage(bool complete) {
+  schedule::Storage& storage = snapshot_.surroundings.storage;
+  storage.unknown.classes = !complete && storage.classes.empty();
+  complete_claims(complete);
+  if (complete) return;
+  const bool has_bound = std::any_of(storage.claims.begin(), storage.claims.end(),
+                                     [](const auto& claim) { return !claim.volume_name.empty(); });
+  // A cluster may have no volumes yet. If the input has storage classes, the volumes were listed
+  // too.
+  storage.unknown.volumes = storage.volumes.empty() && (has_bound || storage.classes.empty());
+  storage.unknown.csi_nodes = storage.csi_nodes.empty();
+  storage.unknown.capacities = storage.capacities.empty();
+}
+
+void ObjectReader::add_pod(ReadObject object, bool listed) {
+  // Objects from kubectl are already in the API server.
+  const bool is_template = object.pod.state == PodState::kTemplate;
+  const bool created = !is_template && (object.created || listed || !object.pod.node_name.empty());
+  SnapshotPod& pod = snapshot_.pods.emplace_back(std::move(object.pod));
+  pod.is_new = !created;
+  if (created) pod.pod.refused_fields.clear();  // a newer API server knows them
+  const bool complete = object.admission.has_priority || object.admission.priority_class.empty();
+  if (created && complete) {
+    stored_pods_.push_back(&pod);
+    return;
+  }
+  NewPod& added = new_pods_.emplace_back(NewPod{&pod, std::move(object.admission), created, {}});
+  if (object.kind == ObjectKind::kDeployment) added.selector = std::move(object.workload.selector);
+}
+
+void ObjectReader::find_replica_set(const NewPod& added) {
+  SnapshotPod& pod = *added.pod;
+  const ReplicaSet* current = nullptr;
+  for (const ReplicaSet& each : replica_sets_[{pod.namespace_name, pod.name}]) {
+    if (current != nullptr && each.revision < current->revision) continue;
+    SnapshotPod same = pod;
+    set_template_hash(each.hash, same);
+    if (is_same_template(same, each.pod)) current = &each;
+  }
+  if (current != nullptr) {
+    pod.controller = {"apps/v1", "ReplicaSet", current->pod.name};
+    set_template_hash(current->hash, pod);
+    return;
+  }
+  // For a new template the Deployment creates a new ReplicaSet.
+  // Source: getNewReplicaSet of pkg/controller/deployment.
+  pod.controller = {"apps/v1", "ReplicaSet", pod.name + "-" + std::string(kNewTemplate)};
+  schedule::LabelSelector selector = added.selector.value_or(schedule::LabelSelector());
+  selector.match_labels.push_back({std::string(kTemplateHash), std::string(kNewTemplate)});
+  snapshot_.surroundings.controllers.push_back(
+      {pod.namespace_name, *pod.controller, std::move(selector)});
+}
+
+void ObjectReader::complete_pods() {
+  for (SnapshotPod* pod : std::exchange(stored_pods_, {})) {
+    set_default_requests(pod->pod, semantics_);
+    set_requests(pod->pod, semantics_, *pod);
+  }
+  for (const NewPod& added : new_pods_) {
+    SnapshotPod& pod = *added.pod;
+    // A Deployment of another API group may control its pods itself.
+    if (pod.workload_kind == "Deployment" && !pod.controller) find_replica_set(added);
+    admission_.admit(added.fields, added.created, semantics_, pod);
+    if (!added.created) {
+      // These claims are created after their pod.
+      leave_out_claims(pod, [](const schedule::PodClaim& claim) { return claim.ephemeral; });
+    }
+    if (!added.created && !snapshot_.present.limit_ranges && lacks_requests(pod.pod)) {
+      pod.unmodelled.push_back(
+          {"NodeResourcesFit", "LimitRanges", schedule::UnmodelledUse::Needs::kKind});
+    }
+    set_requests(pod.pod, semantics_, pod);
+  }
+  new_pods_.clear();
+  mark_pinned_pods(snapshot_);
+}
+
+}  // namespace tightfit

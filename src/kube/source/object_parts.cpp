@@ -1,0 +1,156 @@
+// SPDX-License-Identifier: Apache-2.0
+#include <nlohmann/json.hpp>
+#include <unordered_set>
+
+#include "api/object_fields.hpp"
+#include "kube/redact/redaction.hpp"
+#include "kube/schema/object_schema.hpp"
+#include "kube/source/object_reader.hpp"
+#include "kube/source/stored_record.hpp"
+
+namespace tightfit {
+namespace {
+
+using Json = nlohmann::ordered_json;
+using Seen = std::unordered_set<const Value*>;
+
+// A value that records which of its members are read.
+class SeenNode {
+ public:
+  SeenNode() = default;
+  SeenNode(const ValueNode& node, Seen& seen) : node_(node), seen_(&seen) {}
+
+  ValueKind kind() const {
+    if (node_.value() != nullptr) seen_->insert(node_.value());
+    return node_.kind();
+  }
+  std::size_t member_count() const { return node_.member_count(); }
+  template <typename F>
+  void each_member(F f) const {
+    node_.each_member([&](std::string_view key, const ValueNode& value, bool repeated) {
+      f(key, SeenNode(value, *seen_), repeated);
+    });
+  }
+  // An item counts as read even if nothing in it is, because how many there are may matter.
+  template <typename F>
+  void each_item(F f) const {
+    node_.each_item([&](const ValueNode& item) {
+      seen_->insert(item.value());
+      f(SeenNode(item, *seen_));
+    });
+  }
+  // What is read of an item counts only if f returns true.
+  template <typename F>
+  void each_item_that_matters(F f) const {
+    if (node_.kind() != ValueKind::kList) return;
+    node_.each_item([&](const ValueNode& item) {
+      Seen of_item = {node_.value(), item.value()};
+      if (f(SeenNode(item, of_item))) seen_->merge(of_item);
+    });
+  }
+  std::string_view string() const { return node_.string(); }
+  bool boolean() const { return node_.boolean(); }
+  std::optional<std::int64_t> integer() const { return node_.integer(); }
+  std::optional<std::string> quantity_text() const { return node_.quantity_text(); }
+
+ private:
+  ValueNode node_;
+  Seen* seen_ = nullptr;
+};
+
+// The first reading of the object has reported all errors.
+struct SilentReport {
+  void wrong(const SeenNode& /*node*/, const FieldPath& /*path*/, std::string_view /*expected*/) {}
+  void repeated(const SeenNode& /*node*/, const FieldPath& /*path*/) {}
+};
+
+class Writer {
+ public:
+  explicit Writer(const Seen& seen) : seen_(seen) {}
+
+  // `field`: the name of the member that contains the value, directly or in a list.
+  Json write(const Value& value, std::string_view field) const {
+    switch (value.kind) {
+      case ValueKind::kNull:
+        break;
+      case ValueKind::kBool:
+        return value.boolean;
+      case ValueKind::kNumber:
+        return value.integral ? Json(value.integer) : Json(value.real);
+      case ValueKind::kString:
+        return value.text;
+      case ValueKind::kList: {
+        Json list = Json::array();
+        for (const Value* item : value.items) {
+          if (seen_.contains(item)) list.push_back(write(*item, field));
+        }
+        return list;
+      }
+      case ValueKind::kMap:
+        return write_map(value, field);
+    }
+    return {};
+  }
+
+ private:
+  Json write_map(const Value& value, std::string_view field) const {
+    Json map = Json::object();
+    for (const Member& member : value.members) {
+      if (member.shadowed) continue;
+      if (seen_.contains(member.value)) {
+        map[member.key] = write(*member.value, member.key);
+      } else if (field == "volumes") {
+        map[member.key] = Json::object();  // keeps the type of the volume
+      }
+    }
+    return map;
+  }
+
+  const Seen& seen_;
+};
+
+// Whether the API server would still change the object. What a List has comes from the API server.
+bool is_manifest(const TextObject& object, const Json& item) {
+  const Json metadata = item.value("metadata", Json::object());
+  return (item["kind"] == "Pod" || item["kind"] == "PersistentVolumeClaim" ||
+          item["kind"] == "ResourceClaim") &&
+         object.path.str().empty() && !metadata.contains("uid") &&
+         !metadata.contains("creationTimestamp");
+}
+
+}  // namespace
+
+void PartsReader::look_at(const TextObject& object) {
+  Seen seen;
+  SilentReport report;
+  ObjectFields<SeenNode, SilentReport> fields(semantics(), report);
+  ObjectSchema<SeenNode, SilentReport>(fields).read(
+      SeenNode(ValueNode(&object.value, object.document.json), seen), object.path, object.kind);
+  Json item = Writer(seen).write(object.value, "");
+  if (!item.contains("kind")) item["kind"] = object.kind;
+  if (is_live() && (item["kind"] == "Deployment" || item["kind"] == "DaemonSet") &&
+      item.contains("spec") && item["spec"].is_object()) {
+    item["spec"].erase("template");
+  }
+  std::vector<std::string>& lines = is_manifest(object, item) ? parts_.manifests : parts_.items;
+  lines.push_back(item.dump(-1, ' ', false, Json::error_handler_t::replace));
+}
+
+std::string snapshot_text(ObjectParts parts, const InputRecord& record, bool redacted) {
+  if (redacted) {
+    std::vector<std::string*> objects;
+    for (std::string& item : parts.items) objects.push_back(&item);
+    for (std::string& manifest : parts.manifests) objects.push_back(&manifest);
+    redact(objects);
+  }
+  std::string text = R"({"apiVersion":"v1","kind":"List",)" +
+                     stored_record_member(record, redacted) + "\"items\":[\n";
+  for (const std::string& item : parts.items) {
+    text.append(&item == parts.items.data() ? "" : ",\n").append(item);
+  }
+  text += "\n]}\n";
+  for (const std::string& manifest : parts.manifests) text.append(manifest).append("\n");
+  return text;
+}
+
+}  // namespace tightfit

@@ -1,0 +1,242 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "core/semantics.hpp"
+#include "document/document.hpp"
+#include "kube/objects/admission.hpp"
+#include "kube/objects/snapshot.hpp"
+#include "kube/schema/object_document.hpp"
+#include "kube/schema/object_kinds.hpp"
+#include "kube/source/byte_source.hpp"
+#include "kube/source/list_ledger.hpp"
+#include "kube/source/object_stream.hpp"
+
+namespace tightfit {
+
+// Reads JSON objects fast and without error messages. It returns nothing for an object that is
+// invalid or unusual, for example with a number beyond 64 bits: then use read_document
+// (object_document.hpp). Otherwise the result is the same as that of read_document.
+class ObjectDom {
+ public:
+  ObjectDom();
+  ~ObjectDom();
+  ObjectDom(const ObjectDom&) = delete;
+  ObjectDom& operator=(const ObjectDom&) = delete;
+
+  // It may read TextWindow::kPadding bytes after the end of `text`.
+  std::optional<ReadObject> read(std::string_view text, std::string_view kind, Semantics semantics);
+
+ private:
+  struct Parser;
+  std::unique_ptr<Parser> parser_;
+};
+
+// An object in the text that it was read from.
+struct TextObject {
+  const Document& document;
+  const Value& value;
+  const FieldPath& path;
+  std::string_view kind;
+  std::size_t item;       // its index in a list; 0 outside of a list
+  std::string_view text;  // of the document
+  const std::shared_ptr<const PositionFinder>& places;
+};
+
+// Adds the objects of inputs to a snapshot, and the errors in them.
+class ObjectReader : public ObjectSink {
+ public:
+  ObjectReader(Semantics semantics, Snapshot& snapshot)
+      : semantics_(semantics), snapshot_(snapshot) {}
+
+  // Manifests in the next inputs that name no namespace get this one instead of "default".
+  void set_namespace(const std::string& name) { namespace_ = name; }
+
+  // Lets finish() apply the rules of the cluster's release, if the input tells it.
+  void use_own_release() { own_release_ = true; }
+
+  // While this is set, Deployments and DaemonSets give only their update strategies. The pods that
+  // they run tell more than their templates do.
+  void set_live(bool live) { live_ = live; }
+
+  // Reads files, folders and "-", as for_each_input() finds them.
+  void read_files(const std::vector<std::string>& names, bool recursive, Progress* progress);
+  // The same for the workloads that a question is about, of which none may be left out.
+  void read_manifests(const std::vector<std::string>& names, bool recursive);
+  // Reads the objects of the next input; `name` is for FilePosition::file. `chosen`: the user named
+  // this file, so it must contain objects. Other files in a folder may contain something else.
+  void read(ByteSource& source, const std::string& name, bool chosen = true);
+  // Call it after the last input. It completes pods with data from other objects. It adds a warning
+  // for the objects that were skipped, for objects that cannot be read and for repeated
+  // ones, and an error if there was no object at all. `complete`: an object that is not in the
+  // input does not exist; otherwise it may just not have been listed.
+  void finish(bool complete = false);
+
+  std::optional<bool> json_if_whole(std::string_view text, const ObjectExtent& place) override;
+  bool json(std::string_view text, const ObjectExtent& place) override;
+  bool yaml(std::string_view text, const ObjectExtent& place) override;
+  void fail(TextPosition position, std::string message) override {
+    damaged_ = true;
+    report(position, std::move(message));
+  }
+
+ protected:
+  // Whether objects that do not belong in a snapshot go to read_other(). Otherwise they are skipped
+  // with a warning.
+  virtual bool reads_others() const { return false; }
+  // Returns false to stop reading the input.
+  virtual bool read_other(const TextObject& /*object*/) { return true; }
+
+  // Called for each valid object before it is added.
+  virtual void look_at(const TextObject& /*object*/) {}
+
+  // Whether the input has a valid object of that kind. If so, invalid ones are left out with a
+  // warning; otherwise they are an error.
+  virtual bool has_kind(std::string_view kind) const;
+  // Always returns true: reading can go on.
+  bool leave_out(UnreadableObject object);
+  // Gives the errors in an object their places in the input.
+  std::vector<Finding> located(std::vector<Finding> errors, const PositionFinder& places) const;
+
+  // Whether there may be more findings.
+  bool report(Finding error);
+  bool report(TextPosition position, std::string message) {
+    return report({place_of(position), std::move(message)});
+  }
+  // Adds the object as a workload if it has the fields that autoscalers need.
+  bool add_custom_workload(const TextObject& object);
+  FilePosition place_of(TextPosition position) const {
+    return {name_, position.line, position.column};
+  }
+  bool is_live() const { return live_; }
+  Semantics semantics() const { return semantics_; }
+  std::string default_namespace() const { return namespace_.empty() ? "default" : namespace_; }
+
+ private:
+  struct Skipped {
+    std::size_t count = 0;
+    FilePosition first;
+    std::vector<std::string> kinds;  // the first few
+  };
+
+  // A pod that other objects of the input may change.
+  struct NewPod {
+    SnapshotPod* pod = nullptr;
+    AdmissionFields fields;
+    bool created = false;
+    std::optional<schedule::LabelSelector>
+        selector;  // of the Deployment that the template belongs to
+  };
+  // A ReplicaSet of a Deployment, with the pod of its template.
+  struct ReplicaSet {
+    std::int64_t revision = 0;
+    std::string hash;
+    SnapshotPod pod;
+  };
+  // A claim to which the API server or a controller will still add something.
+  struct OpenClaim {
+    std::size_t place = 0;  // in the snapshot's storage
+    bool created = false;
+    bool names_its_class = false;
+  };
+
+  bool leave_out(const ReadObject& object, std::vector<Finding> findings);
+  void warn_of_unreadable();
+  bool read_exactly(const Document& document, std::string_view text, const ObjectExtent& place);
+  bool read_value(const TextObject& object, bool listed);
+  bool read_list(const TextObject& list);
+  // `items`: the value of the field that should be the list.
+  bool read_items(const TextObject& list, std::string_view field, const Value& items,
+                  std::string_view kind);
+  bool add(ReadObject object, TextPosition position, bool listed);
+  void add_controller(const ReadObject& object);
+  void add_storage(ReadObject object, bool listed);
+  void add_devices(ReadObject object, bool listed);
+  void complete_storage(bool complete);
+  // As in the API server, a claim that names no class gets the default class.
+  void complete_claims(bool complete);
+  void add_pod(ReadObject object, bool listed);
+  void add_workload(ReadObject object, TextPosition position);
+  // Finds the ReplicaSet that the Deployment's pods belong to.
+  void find_replica_set(const NewPod& added);
+  void complete_pods();
+
+  // These are in left_out_objects.cpp.
+  // Notes what a value says around its items, if it is a list. False after an error.
+  bool check_list(const TextObject& list, bool listed);
+  // Notes if a value that is skipped would have made pods.
+  void check_skipped(const Value& value, const std::string& kind);
+  // Whether a value that cannot be read is just other data in a folder.
+  bool is_unrelated(const Value& value) const;
+  void leave_out_file(const Finding& why);
+  void note_empty_file();
+  void skip(const std::string& kind, TextPosition position);
+  void record_left_out();
+
+  Semantics semantics_;
+  Snapshot& snapshot_;
+  ObjectDom dom_;
+  std::string name_;
+  std::string namespace_;    // for manifests that name none; "": default
+  TextPosition end_;         // of this input
+  std::size_t objects_ = 0;  // of all inputs
+  bool chosen_ = true;       // the user named this input
+  bool damaged_ = false;     // this input is not valid JSON or YAML
+  bool manifests_ = false;   // within read_manifests()
+  bool own_release_ = false;
+  bool live_ = false;
+  ListLedger lists_;
+  Skipped skipped_;
+  std::size_t left_out_files_ = 0;
+  Finding first_left_out_;
+  std::size_t unreadable_ = 0;  // of all inputs, also those that are not kept
+  Admission admission_;
+  std::vector<SnapshotPod*> stored_pods_;  // their requests wait until the release is known
+  std::vector<NewPod> new_pods_;
+  std::map<std::pair<std::string, std::string>, std::vector<ReplicaSet>>
+      replica_sets_;  // by Deployment
+  DeviceObjects devices_;
+  std::vector<OpenClaim> open_claims_;
+  std::string default_class_;  // the StorageClass for claims without one
+};
+
+// Objects reduced to the fields that are read here, each as a line of JSON.
+struct ObjectParts {
+  std::vector<std::string> items;
+  std::vector<std::string> manifests;  // pods and claims that the API server has not seen
+};
+
+// The text of a List with the record and all items, followed by the manifests.
+std::string snapshot_text(ObjectParts parts, const InputRecord& record, bool redacted);
+
+// Reads objects and keeps the text of the fields that it reads. Reading that text gives the same
+// snapshot.
+class PartsReader final : public ObjectReader {
+ public:
+  // `parts` outlives this.
+  PartsReader(Semantics semantics, Snapshot& snapshot, ObjectParts& parts)
+      : ObjectReader(semantics, snapshot), parts_(parts) {}
+
+  // Always leaves the object to the exact reader, which has the values.
+  std::optional<bool> json_if_whole(std::string_view /*text*/,
+                                    const ObjectExtent& /*place*/) override {
+    return std::nullopt;
+  }
+
+ protected:
+  void look_at(const TextObject& object) override;
+
+ private:
+  ObjectParts& parts_;
+};
+
+}  // namespace tightfit

@@ -1,0 +1,198 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "kube/objects/snapshot.hpp"
+
+#include <algorithm>
+#include <deque>
+#include <functional>
+#include <map>
+#include <memory>
+#include <string>
+#include <unordered_map>
+#include <unordered_set>
+#include <utility>
+#include <vector>
+
+#include "base/names.hpp"
+#include "kube/objects/autoscaler_names.hpp"
+#include "kube/source/byte_source.hpp"
+#include "kube/source/live_cluster.hpp"
+#include "kube/source/object_reader.hpp"
+#include "kube/source/object_stream.hpp"
+
+namespace tightfit {
+
+namespace {
+
+bool has_karpenter_nodes(const std::deque<SnapshotNode>& nodes) {
+  return std::any_of(nodes.begin(), nodes.end(), [](const SnapshotNode& node) {
+    return std::any_of(node.labels.begin(), node.labels.end(),
+                       [](const schedule::Label& label) { return label.key == kNodePoolLabel; });
+  });
+}
+
+}  // namespace
+
+Snapshot read_snapshot(const SnapshotInputs& inputs, Semantics semantics, Progress* progress) {
+  Snapshot snapshot;
+  std::unique_ptr<ObjectReader> own;
+  if (inputs.parts != nullptr) {
+    own = std::make_unique<PartsReader>(semantics, snapshot, *inputs.parts);
+  } else {
+    own = std::make_unique<ObjectReader>(semantics, snapshot);
+  }
+  ObjectReader& reader = *own;
+  reader.set_namespace(inputs.namespace_name);
+  if (inputs.own_release) reader.use_own_release();
+  const bool live = inputs.files.empty();
+  const bool complete = live && read_live_cluster(inputs, reader, snapshot, progress);
+  if (live && snapshot.errors.empty() && (inputs.own_release || inputs.parts != nullptr)) {
+    read_server_release(inputs, snapshot.record);
+  }
+  reader.read_files(inputs.files, inputs.recursive, progress);
+  reader.read_manifests(inputs.manifests, inputs.recursive);
+  if (live && snapshot.errors.empty()) read_live_devices(inputs, reader, snapshot, progress);
+  if (live && snapshot.errors.empty() && has_karpenter_nodes(snapshot.nodes)) {
+    // If this fails, the answers that need a NodePool say that it is missing.
+    read_kubectl(inputs, {"get", "nodepools.karpenter.sh", "--output=json"}, reader, progress);
+    snapshot.errors.clear();
+  }
+  reader.finish(complete);
+  if (complete) snapshot.present = {true, true, true, true, true, true, true, true, true};
+  return snapshot;
+}
+
+namespace {
+
+// What distinguishes an object from others of its kind.
+struct Identity {
+  std::string_view kind;
+  std::string_view group;
+  std::string_view name_space;
+  std::string_view name;
+  bool operator==(const Identity&) const = default;
+};
+
+Identity identity(const SnapshotNode& node) { return {"Node", {}, {}, node.name}; }
+
+Identity identity(const SnapshotPod& pod) {
+  // Not "Pod" itself: with a std::string it would make a new one, which the view outlives.
+  constexpr std::string_view kPod = "Pod";
+  if (pod.workload_kind.empty()) return {kPod, {}, pod.namespace_name, pod.name};
+  // What controls a workload's pods is of the workload's own group.
+  const std::string_view version =
+      pod.controller ? std::string_view(pod.controller->api_version) : std::string_view();
+  return {pod.workload_kind, api_group(version), pod.namespace_name, pod.name};
+}
+
+template <typename Object>
+struct SameIdentity {
+  // The same name is common in several namespaces, as with the pods of a StatefulSet, but rare in
+  // several kinds.
+  std::size_t operator()(const Object* object) const {
+    const std::hash<std::string_view> hash;
+    return hash(object->name) + 31 * hash(identity(*object).name_space);
+  }
+  bool operator()(const Object* a, const Object* b) const { return identity(*a) == identity(*b); }
+};
+
+// A manifest of a running workload is meant to replace it.
+bool is_update_of(const SnapshotPod& later, const SnapshotPod& earlier) {
+  return earlier.has_workload && !later.has_workload;
+}
+bool is_update_of(const SnapshotNode& /*later*/, const SnapshotNode& /*earlier*/) { return false; }
+
+// The objects that are repeated later.
+template <typename Object>
+std::unordered_set<const Object*> replaced(const std::deque<Object>& objects,
+                                           std::vector<Finding>& warnings) {
+  using Same = SameIdentity<Object>;
+  std::unordered_set<const Object*, Same, Same> last(2 * objects.size());
+  std::unordered_set<const Object*> result;
+  const Object* first = nullptr;
+  FilePosition before;
+  std::size_t repeats = 0;
+  for (const Object& object : objects) {
+    const auto [known, is_new] = last.insert(&object);
+    // Before the API server names a pod, it has only its generateName.
+    if (is_new || object.name.ends_with('-')) continue;
+    if (!is_update_of(object, **known) && ++repeats == 1) {
+      first = &object;
+      before = (*known)->place;
+    }
+    result.insert(*known);
+    last.erase(known);
+    last.insert(&object);
+  }
+  if (first != nullptr) {
+    const Identity own = identity(*first);
+    warnings.push_back(repeated_finding(object_title(own.kind, own.name_space, own.name),
+                                        first->place, before, repeats));
+  }
+  return result;
+}
+
+// Keeps only the last object of each key.
+template <typename Object, typename KeyOf>
+void keep_last(std::vector<Object>& objects, KeyOf key_of) {
+  std::map<decltype(key_of(objects.front())), const Object*> last;
+  for (const Object& object : objects) last[key_of(object)] = &object;
+  if (last.size() == objects.size()) return;
+  std::vector<Object> kept;
+  for (const Object& object : objects) {
+    if (last.at(key_of(object)) == &object) kept.push_back(object);
+  }
+  objects.swap(kept);
+}
+
+// Removes pods and updates the workloads, which point to their pods.
+void drop_pods(Snapshot& snapshot, const std::unordered_set<const SnapshotPod*>& old) {
+  std::erase_if(snapshot.workloads,
+                [&](const Workload& workload) { return old.contains(workload.pod); });
+  std::deque<SnapshotPod> kept;
+  std::unordered_map<const SnapshotPod*, const SnapshotPod*> moved;
+  for (SnapshotPod& pod : snapshot.pods) {
+    if (!old.contains(&pod)) moved[&pod] = &kept.emplace_back(std::move(pod));
+  }
+  for (Workload& workload : snapshot.workloads) {
+    if (workload.pod != nullptr) workload.pod = moved.at(workload.pod);
+  }
+  snapshot.pods.swap(kept);
+}
+
+}  // namespace
+
+std::string object_title(std::string_view kind, std::string_view namespace_name,
+                         std::string_view name) {
+  std::string text(kind);
+  text += ' ';
+  if (!namespace_name.empty()) text.append(namespace_name).append("/");
+  return text.append(name);
+}
+
+void drop_repeated(Snapshot& snapshot) {
+  const auto old_nodes = replaced(snapshot.nodes, snapshot.warnings);
+  std::erase_if(snapshot.nodes,
+                [&](const SnapshotNode& node) { return old_nodes.contains(&node); });
+  const auto old_pods = replaced(snapshot.pods, snapshot.warnings);
+  if (!old_pods.empty()) drop_pods(snapshot, old_pods);
+  // Repeated objects of these kinds would count twice, too.
+  const auto full_name = [](const auto& object) {
+    return std::pair(std::string_view(object.namespace_name), std::string_view(object.name));
+  };
+  const auto name = [](const auto& object) { return std::string_view(object.name); };
+  keep_last(snapshot.surroundings.disruption_budgets, full_name);
+  keep_last(snapshot.limit_ranges, full_name);
+  keep_last(snapshot.quotas, full_name);
+  keep_last(snapshot.surroundings.storage.volumes, name);
+  keep_last(snapshot.node_pools, name);
+}
+
+Finding repeated_finding(const std::string& title, const FilePosition& last,
+                         const FilePosition& before, std::size_t count) {
+  std::string message = title + " is also at " + to_string(before);
+  if (count == 2) message += ", and another one is there twice";
+  if (count > 2) message += ", and " + std::to_string(count - 1) + " more are there twice";
+  return {last, message + ": the last one counts"};
+}
+
+}  // namespace tightfit

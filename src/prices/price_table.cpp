@@ -1,0 +1,332 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "prices/price_table.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cstddef>
+#include <map>
+#include <optional>
+#include <utility>
+
+#include "base/text.hpp"
+#include "document/table_text.hpp"
+#include "prices/price_text.hpp"
+
+namespace tightfit {
+namespace {
+
+// Price lists have such cells for types that a region does not offer.
+bool says_no_price(std::string_view text) {
+  const std::string words = lower_case(text);
+  return words.empty() || words == "-" || words == "n/a" || words == "na" || words == "#n/a" ||
+         words == "unavailable" || words == "not available";
+}
+
+bool names_price(std::string_view title) {
+  return lower_case(title).find("price") != std::string::npos || period_hours(title) != 0.0 ||
+         has_any_word(title, {"cost", "costs", "rate", "demand", "ondemand", "spot", "reserved",
+                              "preemptible", "usd", "eur", "gbp"});
+}
+
+// "vCPU" and "price per GiB" are not what a node costs.
+bool names_hardware(std::string_view title) {
+  return has_any_word(title, {"cpu", "cpus", "vcpu", "vcpus", "core", "cores", "memory", "ram",
+                              "gb", "gi", "gib", "gpu", "gpus", "count"});
+}
+
+// Whether the point could separate thousands: "1.752", but not "0.752" or "1.75".
+bool may_group_thousands(std::string_view text) {
+  constexpr std::string_view kDigits = "0123456789";
+  const std::size_t begin = text.find_first_of(kDigits);
+  if (begin == text.npos || text[begin] == '0') return false;
+  text = text.substr(begin, text.find_last_of(kDigits) + 1 - begin);
+  const std::size_t point = text.find_first_not_of(kDigits);
+  return point <= 3 && text.size() == point + 4 && text[point] == '.';
+}
+
+class PriceTableReader {
+ public:
+  PriceTableReader(std::string_view text, const std::string& file, const PriceChoices& choices)
+      : table_(text), file_(file), choices_(choices) {}
+
+  std::vector<Finding> read(PricesByName& prices) {
+    if (read_rows() && filter_rows() && choose_price_column()) {
+      choose_other_columns();
+      for (const TableRow& row : rows_) {
+        if (findings_.size() < kMostTableFindings) add(row, prices);
+      }
+      if (findings_.empty() && prices.empty()) expected(rows_.front()[price_], "\"\"");
+    }
+    return std::move(findings_);
+  }
+
+  bool assumed_hour() const { return assumed_hour_; }
+
+ private:
+  bool refuse(const TableCell& cell, std::string message) {
+    findings_.push_back({{file_, cell.line, cell.column}, std::move(message)});
+    return false;
+  }
+  bool expected(const TableCell& cell, const std::string& got) {
+    return refuse(cell, "expected NAME,PRICE with a price such as 0.192, got " + got);
+  }
+  bool is_amount(const TableCell& cell) const {
+    std::string plain = cell.text;
+    std::erase(plain, ',');  // an unclear comma must not make a row the heading
+    return parse_written_price(table_, plain).has_value();
+  }
+  const TableRow& first() const { return heading_.empty() ? rows_.front() : heading_; }
+  std::string_view title(std::size_t column) const {
+    return heading_.empty() ? std::string_view() : heading_[column].text;
+  }
+  std::string column_name(std::size_t column) const {
+    return title(column).empty() ? std::to_string(column + 1) : quoted(title(column));
+  }
+
+  bool read_rows() {
+    for (TableRow row = table_.next(); !row.empty(); row = table_.next()) {
+      const bool above = heading_.empty() && rows_.empty();
+      const auto filled = std::count_if(row.begin(), row.end(),
+                                        [](const TableCell& cell) { return !cell.text.empty(); });
+      const bool comment = row.front().text.starts_with('#');
+      if (comment && !above) continue;
+      if (above && (comment || filled == 1)) {
+        for (const TableCell& cell : row) caption_ += " " + cell.text;
+      } else if (above && std::none_of(row.begin(), row.end(), [&](const TableCell& cell) {
+                   return is_amount(cell) && cell.text.find_first_of("yY") != 1;  // "1yr"
+                 })) {
+        heading_ = std::move(row);
+      } else {
+        rows_.push_back(std::move(row));
+      }
+    }
+    if (const std::optional<TableCell>& broken = table_.broken()) {
+      return expected(*broken, "a quoted cell that does not end");
+    }
+    return !rows_.empty() || expected({{}, 1, 1}, "no price");
+  }
+
+  std::optional<std::size_t> named_column(std::string_view flag, std::string_view name) {
+    std::vector<std::string> names;
+    for (std::size_t i = 0; i < first().size(); ++i) {
+      if (equals_but_for_case(title(i), name) || name == std::to_string(i + 1)) return i;
+      names.push_back(column_name(i));
+    }
+    refuse(first().front(), fmt::format("{}: no column {}; there are {}", flag, quoted(name),
+                                        fmt::join(names, ", ")));
+    return std::nullopt;
+  }
+
+  bool filter_rows() {
+    for (const std::string_view filter : choices_.filters) {
+      const std::size_t equals = filter.find('=');
+      const auto found = named_column("--price-filter", filter.substr(0, equals));
+      if (!found) return false;
+      std::erase_if(rows_, [&, column = *found](const TableRow& row) {
+        return column >= row.size() ||
+               !equals_but_for_case(row[column].text, filter.substr(equals + 1));
+      });
+      if (rows_.empty()) return refuse({{}, 1, 1}, "--price-filter: no row has " + quoted(filter));
+    }
+    return true;
+  }
+
+  bool choose_price_column() {
+    if (!choices_.column.empty()) {
+      const auto found = named_column("--price-column", choices_.column);
+      price_ = found.value_or(0);
+      return found.has_value();
+    }
+    const bool pair = first().size() == 2;
+    std::vector<std::string> numeric;
+    std::vector<std::string> likely;
+    for (std::size_t i = heading_.empty() ? 1 : 0; i < first().size(); ++i) {
+      if (std::none_of(rows_.begin(), rows_.end(),
+                       [&](const TableRow& row) { return i < row.size() && is_amount(row[i]); })) {
+        continue;
+      }
+      numeric.push_back(column_name(i));
+      if (names_hardware(title(i))) continue;
+      if (!heading_.empty() && !names_price(title(i)) && !(pair && i == 1)) continue;
+      likely.push_back(column_name(i));
+      price_ = i;
+    }
+    if (likely.size() == 1 && is_total_of_nodes()) {
+      return refuse(first()[price_],
+                    fmt::format("cannot tell whether {} is the price of one node or of several; "
+                                "if of one, choose it with --price-column",
+                                column_name(price_)));
+    }
+    // Without any number, the rows have the better messages.
+    if (likely.size() == 1 || numeric.empty()) return true;
+    return refuse(first().front(),
+                  fmt::format("cannot tell whether a node's price is in column {}; choose with "
+                              "--price-column",
+                              fmt::join(likely.empty() ? numeric : likely, " or ")));
+  }
+
+  bool is_total_of_nodes() const {
+    const auto counts_nodes = [](const TableCell& cell) {
+      return has_any_word(cell.text,
+                          {"nodes", "instances", "machines", "vms", "quantity", "qty"}) ||
+             (has_any_word(cell.text, {"count", "number"}) &&
+              !has_any_word(cell.text, {"cpu", "vcpu", "core", "gpu", "disk"}));
+    };
+    return !has_any_word(title(price_), {"node", "instance", "unit", "each"}) &&
+           (has_any_word(title(price_), {"total", "sum"}) ||
+            has_any_word(title(price_), {"cost", "costs"})) &&
+           std::any_of(heading_.begin(), heading_.end(), counts_nodes);
+  }
+
+  // Where commas mark decimals, a point marks thousands, unless another price shows otherwise.
+  bool has_unclear_point(const TableCell& cell) {
+    if (!may_group_thousands(cell.text) || table_.number_text({"1,000", 0, 0}) != "1.000") {
+      return false;
+    }
+    has_decimal_point_ =
+        has_decimal_point_ || std::any_of(rows_.begin(), rows_.end(), [&](const TableRow& row) {
+          if (price_ >= row.size()) return false;
+          const std::string& text = row[price_].text;
+          return text.find('.') != text.npos && text.find(',') == text.npos &&
+                 !may_group_thousands(text);
+        });
+    return !has_decimal_point_;
+  }
+
+  void choose_other_columns() {
+    name_ = price_ == 0 ? 1 : 0;
+    int best = 0;
+    for (std::size_t i = 0; i < heading_.size(); ++i) {
+      const auto has = [&](std::initializer_list<std::string_view> words) {
+        return has_any_word(title(i), words);
+      };
+      if (i == price_) continue;
+      if (has({"unit", "period", "per", "billing"}) && !has({"price", "cost"})) unit_ = i;
+      if (has({"currency"}) && !has({"price", "cost"})) currency_column_ = i;
+      const int rank = (has({"api"}) ? 4 : 0) +
+                       (has({"instance", "instancetype", "machine", "node", "vm", "sku"}) ? 2 : 0) +
+                       (has({"type", "name", "size", "flavor", "shape"}) ? 1 : 0);
+      if (rank > best && !names_hardware(title(i)) && !has({"region", "family", "zone"})) {
+        best = rank;
+        name_ = i;
+      }
+    }
+  }
+
+  // The hours that the row's price pays for; 0 after an error.
+  double hours_of(const TableRow& row, const WrittenPrice& price) {
+    double hours = choices_.period.empty() ? 0 : period_hours(choices_.period).value_or(0);
+    std::string source = "--price-period " + choices_.period;
+    const std::string_view unit = unit_ < row.size() ? std::string_view(row[unit_].text) : "";
+    const std::pair<std::string_view, std::optional<double>> said[] = {
+        {row[price_].text, price.hours},
+        {unit, period_hours(unit)},
+        {title(price_), period_hours(title(price_))}};
+    for (const auto& [text, own] : said) {
+      if (!own && hours == 0) return unclear(row[price_], text);
+      const double stated = own.value_or(0);
+      if (stated == 0) continue;
+      if (hours != 0 && stated != hours) {
+        refuse(row[price_], fmt::format("{} and {} name different periods", source, quoted(text)));
+        return 0;
+      }
+      hours = stated;
+      source = quoted(text);
+    }
+    if (hours != 0) return hours;
+    // A caption such as "Monthly report" may or may not mean the prices.
+    const double above = period_hours(caption_).value_or(-1);
+    assumed_hour_ = assumed_hour_ || above == 0;
+    return above == 0 || above == 1 ? 1 : unclear(row[price_], trimmed(caption_));
+  }
+
+  double unclear(const TableCell& cell, std::string_view text) {
+    if (findings_.empty()) {
+      refuse(cell, fmt::format("cannot tell whether the price is per hour or for the period in {}; "
+                               "choose with --price-period",
+                               quoted(text)));
+    }
+    return 0;
+  }
+
+  bool add(const TableRow& row, PricesByName& prices) {
+    // Too many cells can be a price with a decimal comma.
+    if (row.size() <= std::max(name_, price_) || row.size() > first().size()) {
+      return expected(row.front(),
+                      fmt::format("{} and {} more cells", quoted(row[0].text), row.size() - 1));
+    }
+    const TableCell& cell = row[price_];
+    if (says_no_price(cell.text) || cell.text == title(price_)) return true;
+    const std::optional<WrittenPrice> price = parse_written_price(table_, cell.text);
+    if (std::string plain = cell.text;
+        !price && std::erase(plain, ',') == 1 && parse_written_price(table_, plain)) {
+      return refuse(cell, fmt::format("cannot tell whether the comma in {} marks thousands or "
+                                      "decimals; remove it, or write a point",
+                                      quoted(cell.text)));
+    }
+    if (!price) return expected(cell, quoted(cell.text));
+    if (has_unclear_point(cell)) {
+      return refuse(cell, fmt::format("cannot tell whether the point in {} marks thousands or "
+                                      "decimals; remove it, or write a comma",
+                                      quoted(cell.text)));
+    }
+    const bool has_column = currency_column_ < row.size() && !row[currency_column_].text.empty();
+    const std::string currency =
+        has_column ? lower_case(row[currency_column_].text) : price->currency;
+    if (currency_.empty()) currency_ = currency;
+    if (!currency.empty() && currency != currency_) {
+      return refuse(cell, quoted(cell.text) + " is in another currency than the prices above");
+    }
+    const double hours = hours_of(row, *price);
+    if (hours == 0) return false;
+    const double amount =
+        price->amount / (has_any_word(title(price_), {"cent", "cents"}) ? 100 : 1);
+    const std::optional<Money> money = parse_money(decimal_text(amount / hours, 6));
+    if (!money) return expected(cell, quoted(cell.text));
+    const std::string& name = row[name_].text;
+    const TableRow& earlier = *seen_.try_emplace(name, &row).first->second;
+    return prices.try_emplace(name, *money).first->second == *money || twice(earlier, row);
+  }
+
+  bool twice(const TableRow& earlier, const TableRow& row) {
+    std::string remedy = "remove one";
+    for (std::size_t i = std::min(row.size(), earlier.size()); i-- > 0;) {
+      if (i == price_ || row[i].text == earlier[i].text) continue;
+      const std::string column = title(i).empty() ? column_name(i) : std::string(title(i));
+      remedy = "choose with --price-filter, such as " + quoted(column + "=" + earlier[i].text);
+    }
+    return refuse(row[price_], fmt::format("{} costs {} here and {} in line {}; {}",
+                                           quoted(row[name_].text), quoted(row[price_].text),
+                                           quoted(earlier[price_].text), earlier[0].line, remedy));
+  }
+
+  TableText table_;
+  const std::string& file_;
+  const PriceChoices& choices_;
+  std::string caption_;  // the lines above the table
+  TableRow heading_;     // may be empty
+  std::vector<TableRow> rows_;
+  std::size_t name_ = 0;
+  std::size_t price_ = 1;
+  std::size_t unit_ = std::string::npos;
+  std::size_t currency_column_ = std::string::npos;
+  std::string currency_;
+  bool has_decimal_point_ = false;
+  bool assumed_hour_ = false;
+  std::map<std::string_view, const TableRow*> seen_;
+  std::vector<Finding> findings_;
+};
+
+}  // namespace
+
+std::vector<Finding> read_prices(std::string_view text, const std::string& file,
+                                 PricesByName& prices, const PriceChoices& choices,
+                                 bool* assumed_hour) {
+  PriceTableReader reader(text, file, choices);
+  std::vector<Finding> findings = reader.read(prices);
+  if (assumed_hour != nullptr) *assumed_hour = reader.assumed_hour();
+  return findings;
+}
+
+}  // namespace tightfit

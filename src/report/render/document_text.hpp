@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <nlohmann/json.hpp>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/policy.hpp"
+#include "report/render/table.hpp"
+
+namespace tightfit {
+
+// The value as block YAML, which every YAML 1.1 or 1.2 reader takes for the same value: texts that
+// one of them would read as something else are quoted.
+std::string yaml_text(const nlohmann::ordered_json& value);
+
+// Escapes a text for an XML element or attribute. Also applies visible_text (base/text.hpp).
+std::string xml_text(std::string_view text);
+
+using Json = nlohmann::ordered_json;
+
+// Makes a document with our apiVersion and this kind. Members keep the order in which they are set.
+Json make_document(std::string_view kind);
+
+// As indented JSON or as YAML (kJson, kYaml), ended by a newline. Integers are exact, and control
+// characters are escaped.
+std::string document_text(const Json& document, OutputFormat format);
+
+// An amount of a resource (milli-CPU for cpu) as {"value": 500, "quantity": "500m"}.
+Json amount_json(std::string_view resource, std::int64_t amount);
+
+Json shape_json(const std::vector<UtilizationShapePoint>& shape);
+
+}  // namespace tightfit

@@ -1,0 +1,163 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "schedule/capi/mirror.hpp"
+
+#include <utility>
+
+#include "schedule/capi/flat_values.hpp"
+
+namespace tightfit::capi {
+namespace {
+
+enum class Change : std::uint8_t {
+  kSetNode,
+  kRemoveNode,
+  kAddPod,
+  kRemovePod,
+  kSetNamespace,
+  kSetNominated
+};
+
+// How many numbers at the end may be free.
+constexpr std::size_t kMostFree = 1 << 16;
+
+}  // namespace
+
+void Mirror::clear() {
+  auto cluster = std::make_unique<schedule::Cluster>();
+  scheduler_.reset();
+  cluster_ = std::move(cluster);
+  nodes_.clear();
+  pods_.clear();
+  nominated_.clear();
+  pod_count_ = 0;
+  node_numbers_.clear();
+}
+
+bool Mirror::set(Numbers& numbers, std::uint32_t number, std::uint32_t id) {
+  if (number >= numbers.size() + kMostFree) return false;
+  if (number >= numbers.size()) numbers.resize(number + 1, kNone);
+  numbers[number] = id;
+  return true;
+}
+
+std::string_view Mirror::set_node(std::uint32_t number, const schedule::Node& node) {
+  const std::uint32_t known = find(nodes_, number);
+  const auto named = cluster_->find_node(node.name);
+  if (named.value_or(kNone) != known) return "a node has two names or two numbers";
+  const schedule::NodeId id = cluster_->set_node(node);
+  if (!set(nodes_, number, id)) return "the number of a node is too large";
+  set(node_numbers_, id, number);
+  return "";
+}
+
+bool Mirror::is_full() const {
+  const schedule::PodFacts& facts = cluster_->facts();
+  const std::size_t kinds = facts.labels_count() + facts.loads_count() + facts.terms_count();
+  return kinds > 3 * pod_count_ + most_.kinds ||
+         facts.texts().size() > 10 * pod_count_ + 300 * cluster_->node_count() + most_.texts ||
+         cluster_->counters().watched_count() * cluster_->node_count() > most_.counted_nodes ||
+         cluster_->counters().counter_count() > 3 * pod_count_ + most_.kinds;
+}
+
+std::string_view Mirror::change(FlatReader& changes) {
+  constexpr std::string_view kBroken = "the changes cannot be read";
+  while (!changes.at_end()) {
+    const Change kind = changes.one_of(Change::kSetNominated);
+    if (kind == Change::kSetNamespace) {
+      const schedule::Namespace object = read_namespace(changes);
+      if (!changes.ok()) return kBroken;
+      cluster_->set_namespace(object);
+      scheduler_.reset();  // it remembers which pods selectors of namespaces select
+      continue;
+    }
+    if (kind == Change::kSetNominated) {
+      for (const schedule::Pod& pod : nominated_) cluster_->end_nomination(pod);
+      nominated_ = changes.list([&] { return read_nominated_pod(changes); });
+      for (const schedule::Pod& pod : nominated_) cluster_->nominate(pod);
+      continue;
+    }
+    const std::uint32_t number = changes.number();
+    switch (kind) {
+      case Change::kSetNode: {
+        const schedule::Node node = read_node(changes);
+        if (!changes.ok()) return kBroken;
+        if (const auto problem = set_node(number, node); !problem.empty()) return problem;
+        break;
+      }
+      case Change::kRemoveNode: {
+        const std::uint32_t node = find(nodes_, number);
+        if (node == kNone) return "there is no node to remove";
+        if (!cluster_->node(node).pods.empty()) return "a node to remove still has pods";
+        cluster_->remove_node(node);
+        nodes_[number] = kNone;
+        break;
+      }
+      case Change::kAddPod: {
+        const std::uint32_t node = find(nodes_, changes.number());
+        schedule::Pod pod = read_placed_pod(changes);
+        // Whether it requires each scarce label. Only the key counts for a pod that has its node.
+        for (const std::string& key : profile_.scarce_node_labels) {
+          if (changes.flag()) pod.node_selector.push_back({key, ""});
+        }
+        if (!changes.ok()) return kBroken;
+        if (node == kNone) return "a pod is on a node that does not exist";
+        if (find(pods_, number) != kNone) return "two pods have the same number";
+        if (!set(pods_, number, cluster_->add_pod(pod, node))) {
+          return "the number of a pod is too large";
+        }
+        ++pod_count_;
+        break;
+      }
+      case Change::kRemovePod: {
+        const std::uint32_t pod = find(pods_, number);
+        if (pod == kNone) return "there is no pod to remove";
+        cluster_->remove_pod(pod);
+        pods_[number] = kNone;
+        --pod_count_;
+        break;
+      }
+      case Change::kSetNamespace:
+      case Change::kSetNominated:
+        break;
+    }
+  }
+  if (!changes.ok()) return kBroken;
+  return is_full() ? "too many entries of deleted objects" : "";
+}
+
+schedule::Decision Mirror::choose(const schedule::Pod& pod) {
+  if (scheduler_ == nullptr) {
+    scheduler_ = std::make_unique<schedule::Scheduler>(*cluster_, profile_, most_.known);
+  }
+  // Of nodes that are equally good, it is another one each time. Otherwise a pod that fails on one
+  // of them would come back to it again and again. In kube-scheduler, too, they have no fixed
+  // order.
+  scheduler_->memory().next_start = ++turn_;
+  schedule::Decision decision = scheduler_->decide(pod);
+  if (decision.node != schedule::kNoNode) decision.node = node_numbers_[decision.node];
+  return decision;
+}
+
+std::vector<Mirror::Total> Mirror::score(const schedule::Pod& pod) {
+  std::vector<Total> totals;
+  schedule::PodFacts& facts = cluster_->facts();
+  const schedule::Cycle cycle{*cluster_, profile_, pod, facts.labels(facts.labels_of(pod))};
+  schedule::NodeFilters filters(cycle);
+  if (filters.refused_pod()) return totals;
+  std::vector<schedule::NodeId> feasible;
+  for (const schedule::NodeId node : filters.only() ? *filters.only() : cluster_->order()) {
+    const auto refusal = filters.refuse(node);
+    if (!refusal) feasible.push_back(node);
+    if (refusal && refusal->verdict.code == schedule::Code::kError) return totals;
+  }
+  if (feasible.empty()) return totals;
+  if (feasible.size() == 1) return {{node_numbers_[feasible.front()], 0}};
+  const schedule::NodeScores scores = schedule::score_nodes(cycle, feasible);
+  if (scores.failure) return totals;
+  for (std::size_t i = 0; i < feasible.size(); ++i) {
+    totals.push_back({node_numbers_[feasible[i]], scores.totals[i]});
+  }
+  return totals;
+}
+
+}  // namespace tightfit::capi

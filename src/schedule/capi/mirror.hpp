@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "api/profile.hpp"
+#include "schedule/capi/flat_values.hpp"
+#include "schedule/cycle/scheduler.hpp"
+#include "schedule/state/cluster.hpp"
+
+namespace tightfit::capi {
+
+// How much may be remembered of pods and nodes that are gone, and of kinds of pods that no longer
+// come.
+struct MostRemembered {
+  std::size_t kinds = 200'000;    // labels, requests and terms of pods, besides three for each pod
+  std::size_t texts = 1'000'000;  // besides 10 for each pod and 300 for each node
+  std::size_t counted_nodes = 25'000'000;  // by all counters together
+  schedule::MostKnown known = {.pods = 200'000, .nodes_in_views = 2'500'000};
+};
+
+// The cluster of a scheduler that tells about changes. Nodes and pods have the scheduler's numbers.
+class Mirror {
+ public:
+  explicit Mirror(schedule::Profile profile, MostRemembered most = {})
+      : profile_(std::move(profile)), most_(most) {
+    clear();
+  }
+
+  void clear();
+
+  // Returns what is wrong with the changes, or "". Then some of them have been applied. It is also
+  // wrong if too much is remembered.
+  std::string_view change(FlatReader& changes);
+
+  // The node has its number here, or kNoNode.
+  schedule::Decision choose(const schedule::Pod& pod);
+
+  // The weighted sum of scores of each node where the pod fits. A single one is not scored, as in
+  // kube-scheduler, and has 0.
+  struct Total {
+    std::uint32_t node = 0;
+    std::int64_t total = 0;
+  };
+  std::vector<Total> score(const schedule::Pod& pod);
+
+ private:
+  // By the scheduler's number; kNone: there is none.
+  static constexpr std::uint32_t kNone = ~std::uint32_t{0};
+  using Numbers = std::vector<std::uint32_t>;
+  static std::uint32_t find(const Numbers& numbers, std::uint32_t number) {
+    return number < numbers.size() ? numbers[number] : kNone;
+  }
+  static bool set(Numbers& numbers, std::uint32_t number, std::uint32_t id);
+
+  bool is_full() const;
+  std::string_view set_node(std::uint32_t number, const schedule::Node& node);
+
+  schedule::Profile profile_;
+  MostRemembered most_;
+  std::unique_ptr<schedule::Cluster> cluster_;
+  std::unique_ptr<schedule::Scheduler> scheduler_;  // null until it is needed
+  std::size_t turn_ = 0;
+  Numbers nodes_;
+  Numbers pods_;
+  std::vector<schedule::Pod> nominated_;
+  std::size_t pod_count_ = 0;
+  Numbers node_numbers_;  // by NodeId
+};
+
+}  // namespace tightfit::capi
