@@ -17,6 +17,7 @@ option(TIGHTFIT_FUZZ "Build the libFuzzer targets (clang)" OFF)
 option(TIGHTFIT_BENCH "Build the benchmarks" OFF)
 option(TIGHTFIT_WERROR "Treat warnings as errors" OFF)
 set(TIGHTFIT_SIMDJSON "" CACHE FILEPATH "simdjson.cpp; links the command line statically, and needs no libsimdjson")
+set(TIGHTFIT_TEST_OPTIONS "" CACHE STRING "Compiler options for the sources of tests alone")
 set(TIGHTFIT_SANITIZE "" CACHE STRING "Value for -fsanitize=")
 
 include(src/lib/cmake/TightfitFlags.cmake)

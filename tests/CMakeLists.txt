@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 find_package(Threads REQUIRED)
+add_compile_options(${TIGHTFIT_TEST_OPTIONS})
 
 if(TIGHTFIT_SANITIZE)
   # Only the library is checked for undefined behaviour: checking the tests would double their build

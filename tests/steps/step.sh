@@ -28,7 +28,7 @@ upstream_tests() {
   for suite in upstream upstreamotherpods upstreamhpa; do "plugins/test/$suite/run.sh" "$@"; done
 }
 
-# These start hundreds of processes or read huge files, so they get the optimized program.
+# These start hundreds of processes or read huge files, which takes too long under sanitizers.
 long_cli_tests='hostile|bounds|memory|policies|validate_tables'
 
 long_end_to_end='^Test(SchedulerOfAnotherModule|StepsOfThePage|KilledLeaderIsReplaced|KilledSchedulerLosesNothing'
@@ -38,16 +38,16 @@ run() {
   local name packages version
   case "$1" in
     core)
-      build dev golden_scorer documented_scores_test golden_test
-      cpp_tests dev -R '^golden_scorer\.|^abi\.(documented_scores|golden)_test$'
+      build test golden_scorer documented_scores_test golden_test
+      cpp_tests test -R '^golden_scorer\.|^abi\.(documented_scores|golden)_test$'
       ;;
     style) tests/lint.sh --style ;;
     vet) tests/lint.sh --vet ;;
     lint) tests/lint/new_files.py ;;
-    build) build release tightfit tightfit_hpa tightfit_cli quantity_reader decisions device_answers ;;
+    build) build test tightfit tightfit_hpa tightfit_cli quantity_reader decisions device_answers ;;
     cpp)
-      build dev
-      cpp_tests dev -E "^cli\.($long_cli_tests)\$"
+      build test
+      cpp_tests test -E "^cli\.($long_cli_tests)\$"
       ;;
     limits) for name in ${long_cli_tests//|/ }; do python3 "tests/cli/${name}_test.py" build/release/bin; done ;;
     go)
