@@ -1,5 +1,5 @@
 # Goal: few nodes, but none completely full. This file also works with kube-scheduler.
-# A node scores higher the closer it is to 80 %. In the example of docs/simulate.md, 7 of 12 nodes stay
+# A node scores higher the closer it is to 80 %. In the example of docs/cli/compare.md, 7 of 12 nodes stay
 # in use, as with pack-nodes.
 # tightfit: ignore-file shape-starts-at-zero, shape-falls -- as it is meant
 apiVersion: kubescheduler.config.k8s.io/v1

@@ -36,7 +36,7 @@ class ValidateCommand final : public Command {
             "if they contain one (-R: also in subfolders).\n"
             "\n"
             "Exits with 4 if a file would be refused, with 0 otherwise; with --strict, a\n"
-            "warning makes it 1. Notes never count. docs/validate.md lists the rules and\n"
+            "warning makes it 1. Notes never count. docs/cli/validate.md has the rules and\n"
             "says how a comment in the file silences one.",
             "# Is it right?\n"
             "{tightfit} validate scheduler.yaml\n"

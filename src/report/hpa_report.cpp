@@ -393,7 +393,7 @@ LintedFile& file_of(std::vector<LintedFile>& files, const std::string& name) {
 const Linter& autoscaler_linter() {
   static const Linter kLinter{"tightfit hpa lint",
                               {std::begin(hpa::rules::kAll), std::end(hpa::rules::kAll)},
-                              "docs/hpa-lint.md"};
+                              "docs/cli/hpa-lint.md"};
   return kLinter;
 }
 

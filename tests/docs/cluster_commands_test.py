@@ -35,14 +35,14 @@ class ClusterCommandsTest(unittest.TestCase):
         return self.shell(*scripts(page, __file__))
 
     def test_hpa_explain(self):
-        self.assertIn("shop/web: scales from 4 to ", self.follow("docs/hpa-explain.md"))
+        self.assertIn("shop/web: scales from 4 to ", self.follow("docs/cli/hpa-explain.md"))
         self.assertEqual(self.shell("tightfit hpa explain -f shop.json -f usage.json -f queue.json"),
                          self.shell("tightfit hpa explain -f configs/examples/hpa"))
 
     # At 60 % of 500m, 1.2 cores need 4 replicas: 96 replica-hours in a day, 672 in a week.
     def test_hpa_replay(self):
         shutil.copy(EXAMPLES / "hpa/web.yaml", self.home)
-        self.assertRegex(self.follow("docs/hpa-replay.md"), r"shop/web .* 96\.0 ")
+        self.assertRegex(self.follow("docs/cli/hpa-replay.md"), r"shop/web .* 96\.0 ")
 
     def test_size_hpa(self):
         self.follow("docs/tasks/size-hpa.md")

@@ -42,7 +42,7 @@ TEST(Rules, HaveAPageThatNamesTheirLevel) {
   }
   EXPECT_EQ(pages, all_rules().size());
   std::stringstream list;
-  list << std::ifstream(testing::repository() / "docs/validate.md").rdbuf();
+  list << std::ifstream(testing::repository() / "docs/cli/validate.md").rdbuf();
   for (const Rule* rule : all_rules()) {
     const std::string name(rule->name);
     std::stringstream page;
@@ -53,7 +53,7 @@ TEST(Rules, HaveAPageThatNamesTheirLevel) {
             "# " + name + "\n\n" + std::string(rule->summary) + ". Level: " + level + ".\n", 0),
         0U)
         << name;
-    EXPECT_NE(list.str().find("| [" + name + "](rules/" + name + ".md) | " + level + " | " +
+    EXPECT_NE(list.str().find("| [" + name + "](../rules/" + name + ".md) | " + level + " | " +
                               std::string(rule->summary) + " |"),
               std::string::npos)
         << name;
