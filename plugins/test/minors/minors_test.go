@@ -14,6 +14,8 @@ import (
 	"strings"
 	"testing"
 
+	"golang.org/x/mod/semver"
+
 	"tightfit.dev/plugins/internal/release"
 )
 
@@ -50,7 +52,12 @@ func (m modfile) version(path string) string {
 	return ""
 }
 
-// names returns go.mod and the module files of the other minors, the newest first.
+// minor is that of its Kubernetes, such as "1.37".
+func (m modfile) minor() string {
+	return strings.TrimPrefix(semver.MajorMinor("v"+m.version("k8s.io/kubernetes")), "v")
+}
+
+// names returns all module files, that of the newest Kubernetes first.
 func names(t *testing.T) []string {
 	t.Helper()
 	others, err := filepath.Glob(filepath.Join(root, "plugins/kubernetes-*.mod"))
@@ -58,9 +65,10 @@ func names(t *testing.T) []string {
 		t.Fatalf("no module file of another minor: %v", err)
 	}
 	all := []string{"go.mod"}
-	for _, other := range slices.Backward(others) {
+	for _, other := range others {
 		all = append(all, "plugins/"+filepath.Base(other))
 	}
+	slices.SortFunc(all, func(a, b string) int { return semver.Compare("v"+read(t, b).minor(), "v"+read(t, a).minor()) })
 	return all
 }
 
@@ -68,8 +76,7 @@ func TestEachModuleFileIsOfOneRelease(t *testing.T) {
 	for _, name := range names(t) {
 		m := read(t, name)
 		kubernetes := m.version("k8s.io/kubernetes")
-		minor := strings.Join(strings.Split(kubernetes, ".")[:2], ".")
-		if name != "go.mod" && name != "plugins/kubernetes-"+minor+".mod" {
+		if name != "go.mod" && name != "plugins/kubernetes-"+m.minor()+".mod" {
 			t.Errorf("%s is of Kubernetes %s", name, kubernetes)
 		}
 		staging := "v0" + strings.TrimPrefix(kubernetes, "1")
@@ -87,10 +94,10 @@ func TestEachModuleFileIsOfOneRelease(t *testing.T) {
 func TestTestedMinorsHaveModuleFiles(t *testing.T) {
 	var want []string
 	for _, name := range slices.Backward(names(t)) {
-		version := read(t, name).version("k8s.io/kubernetes")
-		want = append(want, version[:strings.LastIndex(version, ".")])
+		want = append(want, read(t, name).minor())
 	}
-	if !slices.Equal(release.TestedMinors, want) {
+	// The newest minor has its module file while it is being compared.
+	if !slices.Equal(release.TestedMinors, want) && !slices.Equal(release.TestedMinors, want[:len(want)-1]) {
 		t.Errorf("release.TestedMinors is %v, the module files are for %v", release.TestedMinors, want)
 	}
 }
