@@ -27,8 +27,8 @@ func Ratios(over, under []float64) []float64 {
 	return r
 }
 
-// Median returns the median; of an even number of values, the upper one.
+// Median returns the median; of an even number of values, the mean of the middle two.
 func Median(values []float64) float64 {
 	sorted := slices.Sorted(slices.Values(values))
-	return sorted[len(sorted)/2]
+	return (sorted[(len(sorted)-1)/2] + sorted[len(sorted)/2]) / 2
 }
