@@ -55,6 +55,12 @@ while IFS=: read -r file line path; do
 done < <(git grep -noP '(?<![\w./-])(bench|configs|docs|include|plugins|src|tests)/[a-z0-9_./-]+\.[a-z]+\b|\]\(\K[\w./-]+\.md' \
   -- '*.md' '*.[ch]' '*.[ch]pp' '*.go' '*.sh' '*.yaml' '*.cmake' '*CMakeLists.txt')
 
+# With another version of a module the chart's tests would compile parts of Kubernetes again.
+while read -r module ours theirs; do
+  [[ "$ours" == "$theirs" ]] || report "tests/helm/go.mod: $module is $theirs, but $ours in go.mod"
+done < <(awk '/^\t/ && !/=>/ { if (NR == FNR) root[$1] = $2; else if ($1 in root) print $1, root[$1], $2 }' \
+  go.mod tests/helm/go.mod)
+
 if command -v gofmt >/dev/null; then
   unformatted="$(gofmt -l "${go[@]}")"
   [[ -z "$unformatted" ]] || report "run gofmt -w on: $unformatted"

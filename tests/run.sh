@@ -72,7 +72,7 @@ for step in "${steps[@]}"; do
   case "$step" in
     style) packages+=("${SETUP_STYLE[@]}") ;;
     cpp | asan) packages+=("${SETUP_SHELLS[@]}") ;;
-    lint) packages+=("${SETUP_LINT[@]}") ;;
+    lint | analyzer) packages+=("${SETUP_LINT[@]}") ;;
     clang) packages+=("${SETUP_LIBCXX[@]}") ;;
     instructions) packages+=("${SETUP_COUNTING[@]}") ;;
     emulation) packages+=("${SETUP_EMULATION[@]}") ;;
@@ -80,7 +80,7 @@ for step in "${steps[@]}"; do
     container | release) packages+=("${SETUP_CONTAINER[@]}" "${SETUP_RELEASE[@]}") ;;
   esac
   case "$step" in
-    core | build | cpp | limits | subproject | asan | tsan | clang | shared | instructions | pages) ;;
+    core | build | cpp | limits | subproject | asan | tsan | analyzer | policies | clang | shared | instructions | pages) ;;
     *) needs_go=1 ;;
   esac
 done
@@ -96,6 +96,7 @@ export TIGHTFIT_JOBS
 logs="$root/build/logs/tests"
 mkdir -p "$logs"
 for step in "${steps[@]}"; do rm -f "$logs/$step.log"; done
+rm -f "$logs"/*.times
 # Without its record of earlier runs CTest keeps our order.
 rm -rf "$logs/Testing"
 printf 'include([=[%s]=])\n' "$root/tests/steps/steps.cmake" >"$logs/CTestTestfile.cmake"
@@ -122,6 +123,12 @@ for step in "${steps[@]}"; do
     / (scores compared|trees|texts)[:,] |^(kernel|emulated:|skipped:) / { sub(/^ +/, ""); print step ": " $0 }
     END { if (total) print step ": " total " tests" }' "$step.log"
 done
+awk -F '[ms ]+' 'FNR == 2 {
+    seconds = 60 * ($1 + $3) + $2 + $4
+    total += seconds
+    printf "%-13s %5.0f s of CPU time\n", substr(FILENAME, 3, length(FILENAME) - 8), seconds
+  }
+  END { printf "%-13s %5.0f s of CPU time\n", "all", total }' ./*.times 2>/dev/null || true
 if [[ "$status" -eq 0 ]]; then result="all steps passed"; else result="FAILED"; fi
 printf '%s in %s; logs are in build/logs/tests\n' "$result" "$(progress_clock "$SECONDS")"
 exit "$status"

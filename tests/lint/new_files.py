@@ -1,10 +1,11 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""usage: tests/lint/new_files.py [FILE...]
+"""usage: tests/lint/new_files.py [--analyzer] [FILE...]
 
 Runs clang-tidy, golangci-lint, ruff and mypy on every source file that is not in
 exempt.txt (the files of 002764be), or on the named ones. mypy leaves out tests.
-The last three are installed into the user's cache folder on first use. There
+With --analyzer it runs only clang-tidy's slow checks, clang-analyzer-*, which it otherwise leaves out.
+The other tools are installed into the user's cache folder on first use. There
 clang-tidy also notes the units that passed, and skips them until something that they read changes.
 """
 
@@ -25,6 +26,7 @@ WORK = ROOT / "build/lint"
 CACHE = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "tightfit"
 PASSED = CACHE / "clang-tidy"
 GOLANGCI_LINT = "v2.12.2"
+ANALYZER = "--analyzer" in sys.argv[1:]
 
 
 def passes(*command: str | Path, folder: Path = ROOT) -> bool:
@@ -104,6 +106,7 @@ def tidy(files: list[Path]) -> bool:
     flags = ["-std=c99" if is_c else "-std=c++20", '-DTIGHTFIT_TEST_DATA=""', "-DSPDLOG_FMT_EXTERNAL", "-w"]
     flags += [f"-I{ROOT / folder}" for folder in ("include", "src", "src/lib", "tests")]
     command = ["clang-tidy-19", "--quiet", f"--header-filter={only}", f"--line-filter={lines}", str(unit), "--", *flags]
+    command.insert(1, "--checks=-*,clang-analyzer-*" if ANALYZER else "--checks=-clang-analyzer-*")
     command += ["-Xclang", "-analyzer-config", "-Xclang", "mode=shallow,max-nodes=10000"]
     before = digest(unit, flags, command)
     if before and (PASSED / before).exists():
@@ -129,7 +132,7 @@ def lint_cpp(files: list[Path]) -> bool:
 
 
 def main() -> int:
-    named = [Path(name).resolve() for name in sys.argv[1:]]
+    named = [Path(name).resolve() for name in sys.argv[1:] if name != "--analyzer"]
     if not all(file.is_file() and file.is_relative_to(ROOT) for file in named):
         print(__doc__, file=sys.stderr)
         return 2
@@ -141,6 +144,8 @@ def main() -> int:
         ("C and C++", {".c", ".h", ".cpp", ".hpp"}, lint_cpp),
         ("Go", {".go"}, lint_go),
     ):
+        if ANALYZER and lint is not lint_cpp:
+            continue
         if chosen := [file for file in files if file.suffix in suffixes]:
             clean = lint(chosen)
             print(f"lint: {language}, {len(chosen)} files: {'clean' if clean else 'FAILED'}", flush=True)

@@ -44,6 +44,7 @@ run() {
     style) tests/lint.sh --style ;;
     vet) tests/lint.sh --vet ;;
     lint) tests/lint/new_files.py ;;
+    analyzer) tests/lint/new_files.py --analyzer ;;
     build) build test tightfit tightfit_hpa tightfit_cli quantity_reader decisions device_answers ;;
     cpp)
       build test
@@ -74,13 +75,14 @@ run() {
       cpp_tests asan -E "^cli\.($long_cli_tests)\$"
       ;;
     tsan)
-      build tsan threads_test threads_hpa
-      cpp_tests tsan -R '^abi\.threads_test\.|^threads_hpa\..*Threads$'
+      build tsan threads_test threads_hpa tightfit_cli
+      cpp_tests tsan -R '^abi\.threads_test\.|^threads_hpa\..*Threads$|^cli\.threads$'
       ;;
     race)
       # Kubernetes compiles in a fifth less time if nothing is inlined.
       go_tests -race -gcflags='k8s.io/...=-dwarf=false -l' ./autoscaler/... ./cycle/... \
-        ./internal/capi/... ./internal/engine/... ./otherpods/... ./tightfit/...
+        ./internal/capi/... ./internal/devices/... ./internal/engine/... ./internal/pressure/... \
+        ./otherpods/... ./tightfit/...
       ;;
     minors) bash plugins/test/minors.sh ;;
     kernels)
@@ -121,6 +123,8 @@ set +e
   run "$1"
 ) </dev/null >"$log" 2>&1
 status="$?"
+# User and system time of all processes of the step, for the summary of tests/run.sh.
+LC_ALL=C times >"${log%.log}.times"
 if [[ "$status" -ne 0 ]]; then
   grep -E '^ *--- FAIL|\*\*\*(Failed|Timeout|Exception)' "$log" | head -n 20
   tail -n 40 "$log"
