@@ -71,7 +71,7 @@ needs_go=""
 for step in "${steps[@]}"; do
   case "$step" in
     style) packages+=("${SETUP_STYLE[@]}") ;;
-    cpp | asan) packages+=("${SETUP_SHELLS[@]}") ;;
+    cpp | asan | install) packages+=("${SETUP_SHELLS[@]}") ;;
     lint | analyzer) packages+=("${SETUP_LINT[@]}") ;;
     clang) packages+=("${SETUP_LIBCXX[@]}") ;;
     instructions) packages+=("${SETUP_COUNTING[@]}") ;;

@@ -5,7 +5,7 @@ import pathlib
 import re
 from collections.abc import Iterator
 
-from pages import ROOT, Block
+from pages import ROOT, Block, blocks
 
 QUOTED = r""""(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'"""
 
@@ -28,11 +28,16 @@ def words(code: str) -> str:
     return re.sub(r"""[\s"'`,;()\[\]{}]+""", " ", f" {code} ")
 
 
-def reads(code: str, page: pathlib.Path) -> bool:
-    """Whether the code names the page. There are many READMEs, so these need their folder too."""
-    if page.name == "README.md" and page.is_relative_to(ROOT):
-        return f" {page.relative_to(ROOT)} " in code.replace("../", "")
-    return re.search(rf"[ /]{re.escape(page.name)} ", code) is not None
+def follows(code: str, page: pathlib.Path, block: Block) -> bool:
+    """Whether the code passes the page to a function that runs this block. Naming the page is not enough."""
+    name = re.escape(str(page.relative_to(ROOT) if page.is_relative_to(ROOT) else page))
+    if re.search(rf"""\b(?:scripts|follow)\((?:t, )?["']{name}["']""", code):
+        return True
+    # followPage runs the first block with its keyword.
+    pages = "|".join([f'"{name}"', *re.findall(rf'(\w+) +:?= "{name}"', code)])
+    shell = [each for each in blocks(page) if each.language == "sh"]
+    return any(next((each for each in shell if keyword in "\n".join(each.lines)), None) == block
+               for keyword in re.findall(rf'followPage\(t, (?:{pages}), "([^"]+)"', code))
 
 
 def problems(page: pathlib.Path, block: Block) -> Iterator[str]:
@@ -45,9 +50,9 @@ def problems(page: pathlib.Path, block: Block) -> Iterator[str]:
         if not path.is_file() or path.suffix == ".md":
             yield f"{name} is no test file"
             return
-        tests.append(words(without_comments(path.read_text(encoding="utf-8"), path.suffix)))
-    if any(reads(code, page) for code in tests):
+        tests.append(without_comments(path.read_text(encoding="utf-8"), path.suffix))
+    if any(follows(code, page, block) for code in tests):
         return
     for command in without_comments("\n".join(block.lines), ".sh").splitlines():
-        if command.strip() and not any(words(command) in code for code in tests):
+        if command.strip() and not any(words(command) in words(code) for code in tests):
             yield f"`{command.strip()}` is not run by {' or '.join(block.run_by)}"

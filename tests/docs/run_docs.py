@@ -8,7 +8,7 @@ any lines. `[exit N]` as the last line says that the command exits with N, which
 
 Other blocks:
   ```sh        is not run here. The line above it, <!-- run by PATH/OF/TEST... -->, names the tests that run it.
-               Outside their comments they must contain each command, or the name of the page, which they read.
+               Outside their comments they must contain each command, or pass the page to a function that runs the block.
   ```LANG file=PATH   must equal the file at PATH, line by line.
 Indented blocks, blocks without a language and other names for the shell are errors: they would hide commands.
 """

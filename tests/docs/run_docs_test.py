@@ -7,7 +7,7 @@ import tempfile
 import unittest
 
 import run_by
-from pages import ROOT, all_pages
+from pages import ROOT, Block, all_pages
 
 
 class CheckerTest(unittest.TestCase):
@@ -54,12 +54,15 @@ class CheckerTest(unittest.TestCase):
 
     def test_tests_that_run_the_block(self):
         self.expect(self.block_run_by({"a.sh": 'echo " # "; make \\\n all'}))
-        self.expect(self.block_run_by({"a.go": 'get("a://b"); os.ReadFile("manual/page.md")'}))
+        self.expect(self.block_run_by({"a.go": f'get("a://b"); followPage(t, "{self.folder}/page.md", "make")'}))
+        self.expect(self.block_run_by({"a.py": f'scripts("{self.folder}/page.md", __file__)'}))
         self.expect(self.block_run_by({"a.py": "run(['make', 'all'])", "b.sh": "make clean"}, "make all\nmake clean"))
 
     def test_tests_that_do_not(self):
         for name, source in (("a.sh", "true # make all, page.md"), ("a.sh", "cmake all; make allow; cat other-page.md"),
-                             ("a.py", '"""make all"""\n# page.md'), ("a.go", "// page.md\n/*\nmake all */")):
+                             ("a.py", '"""make all"""\n# page.md'), ("a.go", "// page.md\n/*\nmake all */"),
+                             ("a.py", f'open("{self.folder}/page.md")'),
+                             ("a.go", f'followPage(t, "{self.folder}/page.md", "clean")')):
             self.expect(self.block_run_by({name: source}), "`make all` is not run by")
         self.expect(self.block_run_by({"a.sh": "make all"}, "make all\nmake clean"), "`make clean` is not run by")
         self.expect("<!-- run by nothing.sh -->\n```sh\nmake\n```\n", "nothing.sh is no test file")
@@ -67,5 +70,5 @@ class CheckerTest(unittest.TestCase):
     def test_readmes(self):
         readmes = [ROOT / folder / "README.md" for folder in (".", "bench", "configs/deploy")]
         self.assertLessEqual(set(readmes), set(all_pages()))
-        code = run_by.words('read("../../bench/README.md")')
-        self.assertEqual([run_by.reads(code, page) for page in readmes], [False, True, False])
+        code, block = 'follow("bench/README.md")', Block(1, "sh")
+        self.assertEqual([run_by.follows(code, page, block) for page in readmes], [False, True, False])

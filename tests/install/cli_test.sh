@@ -58,18 +58,15 @@ grep -q 'tightfit explain' <<<"$help" || fail "tightfit --help does not show exp
 grep -q 'kubectl' <<<"$(kubectl-tightfit --help)" || fail "kubectl-tightfit --help does not say kubectl tightfit"
 grep -q 'kubectl tightfit' <<<"$(kubectl-tightfit explain --help)" || fail "its examples do not say kubectl tightfit"
 same "version" "$(tightfit version)" "$(kubectl-tightfit version)"
-if command -v kubectl >/dev/null; then
-  same "kubectl tightfit" "$(tightfit version)" "$(kubectl tightfit version)"
+same "kubectl tightfit" "$(tightfit version)" "$(kubectl tightfit version)"
+# kubectl calls this program from 1.26 on; Debian 12 has an older one.
+completed="$(kubectl_complete-tightfit expl 2>/dev/null)"
+grep -q '^explain' <<<"$completed" || fail "kubectl_complete-tightfit expl gives $completed"
+if [[ "$(kubectl version --client -o json | jq -r '.clientVersion.minor | rtrimstr("+")')" -ge 26 ]]; then
   completed="$(kubectl __complete tightfit expl 2>/dev/null)"
   grep -q '^explain' <<<"$completed" || fail "kubectl tightfit expl<TAB> gives $completed"
-else
-  echo "skipped: kubectl is not installed"
 fi
-if command -v man >/dev/null; then
-  page="$(MANPATH="$scratch/moved/share/man" MANWIDTH=80 man --warnings tightfit-explain 2>"$scratch/warnings")"
-  grep -q 'SYNOPSIS' <<<"$page" || fail "man tightfit-explain: $(cat "$scratch/warnings")"
-  [[ ! -s "$scratch/warnings" ]] || fail "man warns: $(cat "$scratch/warnings")"
-else
-  echo "skipped: man is not installed"
-fi
+page="$(MANPATH="$scratch/moved/share/man" MANWIDTH=80 man --warnings tightfit-explain 2>"$scratch/warnings")"
+grep -q 'SYNOPSIS' <<<"$page" || fail "man tightfit-explain: $(cat "$scratch/warnings")"
+[[ ! -s "$scratch/warnings" ]] || fail "man warns: $(cat "$scratch/warnings")"
 echo "the installed command line works"

@@ -45,7 +45,7 @@ run() {
     vet) tests/lint.sh --vet ;;
     lint) tests/lint/new_files.py ;;
     analyzer) tests/lint/new_files.py --analyzer ;;
-    build) build test tightfit tightfit_hpa tightfit_cli quantity_reader decisions device_answers ;;
+    build) build test tightfit tightfit_hpa tightfit_cli quantity_reader decisions device_answers yaml_reader ;;
     cpp)
       build test
       cpp_tests test -E "^cli\.($long_cli_tests)\$"
@@ -104,6 +104,13 @@ run() {
       ;;
     instructions) bench/instructions.py ;;
     emulation) tests/emulated.sh ;;
+    policies)
+      python3 bench/policies.py build/release/bin/tightfit >build/policies.md
+      if grep '^|' build/policies.md | grep -vxFf docs/policies.md; then
+        echo "error: docs/policies.md lacks these rows" >&2
+        exit 1
+      fi
+      ;;
     pages) tests/page/run.sh ;;
     container) tests/install/container_test.py ;;
     release) tests/install/release_test.py ;;

@@ -19,9 +19,9 @@ SETUP_GO="go1.26.8"
   SETUP_CLI=("${SETUP_DESK[@]}" libcli11-dev:header/CLI/CLI.hpp libspdlog-dev:header/spdlog/spdlog.h)
   SETUP_TESTS=("${SETUP_DESK[@]}" libgtest-dev:header/gtest/gtest.h libjansson-dev:header/jansson.h
     pkg-config:pkg-config git:git python3:python3 jq:jq
-    python3-jsonschema:python/jsonschema ccache:ccache)
+    python3-jsonschema:python/jsonschema ccache:ccache libyaml-cpp-dev:header/yaml-cpp/yaml.h)
   SETUP_STYLE=(clang-format-14:clang-format-14 shellcheck:shellcheck)
-  SETUP_SHELLS=(zsh:zsh fish:fish)
+  SETUP_SHELLS=(zsh:zsh fish:fish man-db:man kubernetes-client:kubectl)
   SETUP_LINT=(clang-tidy-19:clang-tidy-19 python3-venv:python/ensurepip)
   SETUP_LIBCXX=(clang-19:clang++-19 libc++-19-dev:/usr/lib/llvm-19/lib/libc++.so
     libc++abi-19-dev:/usr/lib/llvm-19/lib/libc++abi.so)

@@ -32,7 +32,7 @@ var (
 	zoneSeeds   = flag.Uint64("zone-seeds", 1, "how many random clusters lose a zone")
 )
 
-// A cluster is at rest if no pod has changed for so long.
+// A cluster is at rest if no pod has changed for so long, nor while the control plane then did other work.
 const quietPeriod = 4 * time.Second
 
 var quickKubelet = controllers.Options{StartDelay: 200 * time.Millisecond, StopDelay: 200 * time.Millisecond}
@@ -170,7 +170,7 @@ func awaitRollout(t *testing.T, w updatedWorkload, replicas int) {
 // podsAtRest lists the pods of a namespace; if `waits`, once they no longer change.
 func podsAtRest(t *testing.T, space string, waits bool) (pods []v1.Pod) {
 	t.Helper()
-	changed := time.Now()
+	changed, probed := time.Now(), false
 	must(t, wait.PollUntilContextTimeout(t.Context(), 250*time.Millisecond, patience, true, func(ctx context.Context) (bool, error) {
 		list, err := client.CoreV1().Pods(space).List(ctx, metav1.ListOptions{})
 		if err != nil {
@@ -178,14 +178,41 @@ func podsAtRest(t *testing.T, space string, waits bool) (pods []v1.Pod) {
 		}
 		// The message of a Pending pod changes with the nodes of other tests.
 		if !slices.EqualFunc(pods, list.Items, func(a, b v1.Pod) bool {
-			return a.UID == b.UID && a.Spec.NodeName == b.Spec.NodeName && a.Status.Phase == b.Status.Phase && b.DeletionTimestamp == nil
+			return a.UID == b.UID && a.Spec.NodeName == b.Spec.NodeName && a.Status.Phase == b.Status.Phase && b.DeletionTimestamp == nil &&
+				(b.Spec.NodeName == "" || b.Status.Phase != v1.PodPending)
 		}) {
-			changed = time.Now()
+			changed, probed = time.Now(), false
 		}
 		pods = list.Items
-		return !waits || time.Since(changed) > quietPeriod, nil
+		if !waits || probed {
+			return true, nil
+		}
+		if time.Since(changed) > quietPeriod {
+			probeControlPlane(t)
+			probed = true
+		}
+		return false, nil
 	}))
 	return pods
+}
+
+var probes atomic.Uint64
+
+// probeControlPlane returns once the controllers and the scheduler have dealt with new workloads, and so with what was
+// in their queues before. An overloaded machine is quiet, too. No node suits these pods, so they disturb nothing.
+func probeControlPlane(t *testing.T) {
+	t.Helper()
+	space, kinds := fmt.Sprint("probe-", probes.Add(1)), []string{"Deployment", "StatefulSet"}
+	_, err := client.CoreV1().Namespaces().Create(t.Context(), &v1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: space}}, metav1.CreateOptions{})
+	must(t, err)
+	for _, kind := range kinds {
+		applyObjects(t, updatedWorkload{Kind: kind, Namespace: space, Name: strings.ToLower(kind), Replicas: 1, MilliCPU: 1}.manifest(t))
+	}
+	eventually(t, "the scheduler's verdict on the probes", func(ctx context.Context) (bool, error) {
+		pods, err := client.CoreV1().Pods(space).List(ctx, metav1.ListOptions{})
+		return err == nil && len(pods.Items) == len(kinds) &&
+			!slices.ContainsFunc(pods.Items, func(p v1.Pod) bool { return len(p.Status.Conditions) == 0 }), err
+	})
 }
 
 // limitCPU creates a ResourceQuota in millicores. The API server charges it; in place of the quota controller,

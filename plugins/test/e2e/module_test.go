@@ -114,16 +114,18 @@ func TestSchedulerOfAnotherModule(t *testing.T) {
 	})
 }
 
+// scripts returns all blocks of shell commands in a page.
+func scripts(t *testing.T, page string) (all string) {
+	t.Helper()
+	for _, block := range regexp.MustCompile("(?ms)^```sh$(.*?)^```$").FindAllStringSubmatch(textOf(t, filepath.Join(root, page)), -1) {
+		all += block[1]
+	}
+	return all
+}
+
 // TestStepsOfThePage runs the commands of docs/own-scheduler.md exactly as written, in an empty folder.
 func TestStepsOfThePage(t *testing.T) {
-	page, err := os.ReadFile(filepath.Join(root, "docs/own-scheduler.md"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	steps := "set -e\n"
-	for _, block := range regexp.MustCompile("(?ms)^```sh$(.*?)^```$").FindAllSubmatch(page, -1) {
-		steps += string(block[1])
-	}
+	steps := "set -e\n" + scripts(t, "docs/own-scheduler.md")
 	clone, err := filepath.Abs(root)
 	if err != nil {
 		t.Fatal(err)

@@ -18,7 +18,7 @@ import (
 )
 
 var (
-	texts    = flag.Int("tightfit.yaml", 0, "texts to read")
+	texts    = flag.Int("tightfit.yaml", 10000, "texts to read")
 	seedFlag = flag.Uint64("tightfit.seed", 1, "seed of the random texts; 0 takes the clock")
 )
 
@@ -28,9 +28,6 @@ const refused = "error"
 // TestYAMLLibraries counts configurations with changed bytes that libyaml and yaml-cpp accept, refuse or read
 // differently from kube-scheduler. Only libyaml must never read one differently, because the library uses it.
 func TestYAMLLibraries(t *testing.T) {
-	if *texts == 0 {
-		t.Skip("needs libyaml-cpp-dev; tests/differential/yaml.sh runs it")
-	}
 	seed := *seedFlag
 	if seed == 0 {
 		seed = uint64(time.Now().UnixNano())
