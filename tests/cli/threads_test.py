@@ -4,6 +4,7 @@
 Runs on two threads give the bytes of runs on one. The step tsan runs this under the thread sanitizer.
 """
 
+import os
 import subprocess
 import sys
 import unittest
@@ -13,16 +14,20 @@ PROGRAM = Path(sys.argv.pop(1), "tightfit").resolve()
 EXAMPLE = Path(__file__).resolve().parents[2] / "configs/examples/compare"
 
 
-def compare(*flags):
+def compare(processors, flags):
+    """It takes a thread for each processor that it may use."""
+    allowed = sorted(os.sched_getaffinity(0))[:processors]
     command = [PROGRAM, "compare", "today.yaml", "pack-nodes", "-f", "cluster.json", "--orders=4", "-o", "json", *flags]
-    return subprocess.run(command, cwd=EXAMPLE, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
+    return subprocess.run(command, cwd=EXAMPLE, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False,
+                          preexec_fn=lambda: os.sched_setaffinity(0, allowed))
 
 
+@unittest.skipUnless(hasattr(os, "sched_getaffinity") and len(os.sched_getaffinity(0)) > 1, "needs two processors")
 class Threads(unittest.TestCase):
     def test_two_threads_answer_as_one(self):
         for flags in [], ["--rollouts=1"], ["--remove-nodes=worst-zone"], ["--duration=2h"]:
             with self.subTest(flags):
-                one, two = compare(*flags, "--threads=1"), compare(*flags, "--threads=2")
+                one, two = compare(1, flags), compare(2, flags)
                 self.assertEqual((one.returncode, two.returncode), (0, 0), one.stderr + two.stderr)
                 self.assertIn('"nodesUsed"', one.stdout)
                 self.assertEqual(one.stdout, two.stdout)
