@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
 # Builds a project in C that takes the library by FetchContent. Its build type must stay its own, and it
-# must need none of the command line's packages.
+# must need none of the command line's packages. Then builds a copy of src/lib and include alone.
 set -euo pipefail
 
 root="$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)"
@@ -28,6 +28,24 @@ if [[ "$command" =~ NDEBUG|-Wconversion ]]; then
   echo "error: the parent is compiled with our flags: $command" >&2
   exit 1
 fi
-cmake --build parent --parallel "${TIGHTFIT_JOBS:-2}"
+cmake --build parent --parallel "${TIGHTFIT_JOBS:-2}" 2>&1 | tee build.log
+if grep 'warning:' build.log; then
+  echo "error: the parent's build has warnings" >&2
+  exit 1
+fi
 parent/mine
 echo "the subproject works"
+
+mkdir -p copy/src
+cp -R "$root/include" copy
+cp -R "$root/src/lib" copy/src
+cmake -S copy/src/lib -B alone -DCMAKE_BUILD_TYPE=Debug -DCMAKE_CXX_FLAGS_DEBUG=-O0 -DCMAKE_UNITY_BUILD=ON
+cmake --build alone --parallel "${TIGHTFIT_JOBS:-2}"
+cc -Icopy/include -c "$root/configs/examples/score_two_nodes.c"
+"${CXX:-c++}" score_two_nodes.o alone/libtightfit.a -lyaml -o score_two_nodes
+scores="$(./score_two_nodes "$root/configs/examples/resource-bin-packing.yaml" | jq -sc 'map(.score)')"
+if [[ "$scores" != "[60,69]" ]]; then
+  echo "error: the library alone scores $scores" >&2
+  exit 1
+fi
+echo "the library builds alone"

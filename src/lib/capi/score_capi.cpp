@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <algorithm>
+#include <cstdio>
 
 #include "capi/guard.hpp"
 #include "capi/handles.hpp"
@@ -79,6 +80,14 @@ size_t tightfit_table_bytes(const tightfit_table* table) noexcept {
 
 namespace {
 
+// Does not allocate.
+tightfit_status wrong_count(size_t given, const char* owner, size_t wanted, tightfit_error* error) {
+  char text[128];
+  std::snprintf(text, sizeof text, "resource_count: %zu amounts given, the %s has %zu resources",
+                given, owner, wanted);
+  return invalid_argument(error, text);
+}
+
 // Checks the arguments that scoring and explaining one node share.
 tightfit_status check_node(const tightfit_policy* policy, const int64_t* allocatable,
                            const int64_t* allocated, const int64_t* pod_request,
@@ -88,7 +97,7 @@ tightfit_status check_node(const tightfit_policy* policy, const int64_t* allocat
     return invalid_argument(error, "allocatable, allocated or pod_request is NULL");
   }
   if (resource_count != policy->policy.resources.size()) {
-    return invalid_argument(error, "resource_count is not the policy's");
+    return wrong_count(resource_count, "policy", policy->policy.resources.size(), error);
   }
   return TIGHTFIT_OK;
 }
@@ -105,9 +114,11 @@ tightfit_status tightfit_score_rows(const tightfit_policy* policy, const tightfi
     if (!is_policy(policy)) return invalid_argument(error, "policy is not a policy handle");
     if (!is_table(table)) return invalid_argument(error, "table is not a table handle");
     if (pod_request == nullptr) return invalid_argument(error, "pod_request is NULL");
-    if (resource_count != policy->policy.resources.size() ||
-        resource_count != table->table.resource_count()) {
-      return invalid_argument(error, "resource_count is not the policy's and the table's");
+    if (resource_count != policy->policy.resources.size()) {
+      return wrong_count(resource_count, "policy", policy->policy.resources.size(), error);
+    }
+    if (resource_count != table->table.resource_count()) {
+      return wrong_count(resource_count, "table", table->table.resource_count(), error);
     }
     // In many languages an empty list has a null pointer.
     if (row_count == 0) return TIGHTFIT_OK;

@@ -22,6 +22,12 @@ function(tightfit_flags target)
   target_compile_options(${target} PRIVATE -Wall -Wextra -Wpedantic ${shadow} -Wconversion
     -Wno-sign-conversion $<$<COMPILE_LANGUAGE:CXX>:-Wnon-virtual-dtor>
     -ffp-contract=off -fno-fast-math -fstack-protector-strong)
+  # GCC 12's optimizer finds impossible sizes and uninitialized strings in the standard library's
+  # inlined code. A parent project can do nothing about that.
+  if(NOT PROJECT_IS_TOP_LEVEL)
+    target_compile_options(${target} PRIVATE "$<$<CXX_COMPILER_ID:GNU>:-Wno-array-bounds;-Wno-stringop-overflow>"
+      "$<$<CXX_COMPILER_ID:GNU>:-Wno-stringop-overread;-Wno-maybe-uninitialized>")
+  endif()
   # A parent project without a build type still gets a fast scorer.
   target_compile_options(${target} PRIVATE $<$<CONFIG:>:-O2>)
   # With -Og and with sanitizers GCC gives false warnings about uninitialized std::optional payloads.
