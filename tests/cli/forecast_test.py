@@ -229,14 +229,20 @@ class Traces(unittest.TestCase):
 
 class Restarts(unittest.TestCase):
     def test_recorded_restarts(self):
-        errors = []
-        for name, real in ("cluster1", [22, 27, 30]), ("cluster5", [27, 25, 26]):
-            files = [f"--filename={ROOT}/tests/cli/data/restarts/{name}.{kind}.json.gz" for kind in ("snapshot", "workloads")]
-            for rounds, used in enumerate(real, 1):
+        # Nodes in use after each restart, in each real run.
+        recorded = {"cluster1": [[22], [27], [30]], "cluster5": [[27], [25], [26]],
+                    "mixed1033": [[16], [20], [17]], "mixed922": [[25, 24, 24]]}
+        pairs = []
+        for name, restarts in recorded.items():
+            files = [f"--filename={file}" for file in sorted(ROOT.glob(f"tests/cli/data/restarts/{name}.*.json.gz"))]
+            for rounds, counts in enumerate(restarts, 1):
                 answer = document([], "compare", f"{ROOT}/configs/scheduler/pack.yaml", *files, f"--rollouts={rounds}",
                                   "--concurrent-rollouts=4", "--rollout-order=listed", "--orders=11")
-                errors.append(abs(answer["configurations"][0]["outcome"]["median"]["nodesUsed"] - used))
-        self.assertLessEqual(sum(errors) / len(errors), 3, errors)
+                outcome = answer["configurations"][0]["outcome"]
+                pairs += [(outcome["median"]["nodesUsed"], real) for real in counts]
+        best_constant = min(sum(abs(guess - real) for _, real in pairs) for guess in range(41))
+        self.assertGreater(best_constant / len(pairs), 3, "a constant must fail this test")
+        self.assertLessEqual(sum(abs(forecast - real) for forecast, real in pairs) / len(pairs), 2, pairs)
 
     def test_packing_saves_nodes_and_exposes_workloads(self):
         items = [*nodes("a1 a2 b1 b2"), *pods("web", "a1 b1", cpu="500m"), *pods("api", "a2 b2", cpu="500m")]
