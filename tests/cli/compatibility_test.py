@@ -3,8 +3,9 @@
 
 What a release offered is still there, and what it stored still opens.
 
-data/released/002764be.txt is the output of interface.py; 9bfbd0bf.txt has what that release had besides, except
-where the two collide (docs/upgrade.md). stored/ has files and answers that 002764be wrote. Never edit any of them.
+data/released/COMMIT.txt is the output of interface.py; 9bfbd0bf.txt has what that release had besides, except where it
+collides with 002764be (docs/upgrade.md). stored/ has files and answers that 002764be wrote, stored-c137f250/ those of
+c137f250. Never edit any of them.
 """
 
 import json
@@ -49,6 +50,13 @@ def lost(old, new, path=""):
         yield f"{path}: {old} became {new}"
 
 
+def members(value, path=""):
+    """The paths of all members, without the positions in lists."""
+    if isinstance(value, dict):
+        return {found for name, item in value.items() for found in {f"{path}.{name}"} | members(item, f"{path}.{name}")}
+    return {found for item in value for found in members(item, path)} if isinstance(value, list) else set()
+
+
 class Compatibility(unittest.TestCase):
     maxDiff = None
 
@@ -58,12 +66,16 @@ class Compatibility(unittest.TestCase):
         self.assertEqual(sorted(released - interface.interface(BINARIES)), [])
 
     def test_stored_files_give_the_same_answers(self):
-        for line in (STORED / "commands.txt").read_text().splitlines():
+        for folder, line in [(folder, line) for folder in (STORED, RELEASED / "stored-c137f250")
+                             for line in (folder / "commands.txt").read_text().splitlines()]:
             command, expected = line.split(" > ")
             with self.subTest(command):
-                done = run(command)
+                done = run(command, folder)
                 self.assertEqual(done.returncode, 0, done.stderr)
-                old, new = documents((STORED / expected).read_text()), documents(done.stdout)
+                old, new = documents((folder / expected).read_text()), documents(done.stdout)
+                if "forecast" in old[0] and "--merge" not in command:  # a corrected model may change its figures
+                    self.assertEqual(sorted(members(old) - members(new)), [])
+                    continue
                 if old[0].get("kind") == "ValidationReport":  # a new rule may add a note
                     old[0]["files"][0].pop("problems")
                     old[0]["summary"].pop("notes")
