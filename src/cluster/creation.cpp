@@ -27,12 +27,40 @@ std::vector<const Container*> every_container(const Pod& pod) {
   return all;
 }
 
-// The requests and limits of the pod as a whole.
-Container pod_totals(const Pod& pod, Semantics semantics, bool with_overhead) {
-  PodResourcesOptions options;
-  options.semantics = semantics;
-  options.exclude_overhead = !with_overhead;
+Container pod_totals(const Pod& pod, const PodResourcesOptions& options) {
   return {.requests = pod_requests(pod, options), .limits = pod_limits(pod, options)};
+}
+
+// The requests and limits that a LimitRange of type Pod checks. LimitRanger has sums of its own,
+// which also in 1.38 count a limit that only some containers have.
+Container totals_for_ranges(const Pod& pod) {
+  PodResourcesOptions options;
+  options.semantics = Semantics::k137;
+  options.exclude_overhead = true;
+  return pod_totals(pod, options);
+}
+
+// What a new pod with this spec needs of a quota.
+Container totals_of_new_pod(const Pod& pod, Semantics semantics) {
+  return pod_totals(pod, request_options(RequestUse::kFilter, semantics));
+}
+
+// What a pod that exists uses of a quota: its status counts too.
+Container totals_of_stored_pod(const Pod& pod, Semantics semantics) {
+  PodResourcesOptions options = request_options(RequestUse::kOnNode, semantics);
+  options.use_pod_level_status = semantics >= Semantics::k138;
+  return pod_totals(pod, options);
+}
+
+bool exceeds_ratio(const Quantity& limit, const Quantity& request, const Quantity& ratio,
+                   Semantics semantics) {
+  if (semantics < Semantics::k138) {
+    // In floating point, because the API server's rounding decides at the bound.
+    const auto real = [](const Quantity& value) { return static_cast<double>(thousandths(value)); };
+    return real(limit) / real(request) * 1000 > real(ratio);
+  }
+  // limit > request * ratio, without a product that could overflow.
+  return (thousandths(limit) * 1000 - 1) / thousandths(request) >= thousandths(ratio);
 }
 
 // "a maximum of cpu 500m ..., but its limit is 1"; "" if the amounts are within the bounds.
@@ -69,9 +97,7 @@ std::string broken_bound(const LimitBounds& bounds, const Container& own, Semant
     const Quantity* const limit = own.limits.find(ratio.first);
     if (request == nullptr || request->is_zero()) return say(kBound, ratio, "request", request);
     if (limit == nullptr || limit->is_zero()) return say(kBound, ratio, "limit", limit);
-    // In floating point, because the API server's rounding decides at the bound.
-    const auto real = [](const Quantity& value) { return static_cast<double>(thousandths(value)); };
-    if (real(*limit) / real(*request) * 1000 > real(ratio.second)) {
+    if (exceeds_ratio(*limit, *request, ratio.second, semantics)) {
       return say(kBound, ratio, "limit", limit) + " and a request of " + request->text(semantics);
     }
   }
@@ -96,7 +122,7 @@ std::string broken_default(const LimitRange& range, const Container& own, Semant
 std::optional<CreationRefusal> range_refusal(const LimitRange& range, const Pod& pod,
                                              Semantics semantics) {
   const std::vector<const Container*> containers = every_container(pod);
-  const Container whole = pod_totals(pod, semantics, /*with_overhead=*/false);
+  const Container whole = totals_for_ranges(pod);
   std::string broken;
   for (const LimitBounds& bounds : range.bounds) {
     for (const Container* each : bounds.of_pod ? std::vector{&whole} : containers) {
@@ -173,14 +199,22 @@ Int128 quota_use(std::string_view entry, const Container& totals) {
   return amount != nullptr ? thousandths(*amount) : 0;
 }
 
+// Whether the pod's own resources spare its containers from stating what the entry counts. Before
+// 1.38 any of them does.
+bool is_stated_by_pod(std::string_view entry, const Pod& pod, Semantics semantics) {
+  if (semantics < Semantics::k138) {
+    return has_pod_level_resource(pod.requests) || has_pod_level_resource(pod.limits);
+  }
+  const Container own{.requests = pod.requests, .limits = pod.limits};
+  return counted_by(entry, own) != nullptr;
+}
+
 // A quota on cpu or memory requires every container to state it.
 std::optional<CreationRefusal> unstated(const ResourceQuota& quota, std::string_view entry,
-                                        const Pod& pod) {
+                                        const Pod& pod, Semantics semantics) {
   const std::string_view resource = entry.substr(entry.find('.') + 1);
   if (resource != kCpu && resource != kMemory) return std::nullopt;
-  if (has_pod_level_resource(pod.requests) || has_pod_level_resource(pod.limits)) {
-    return std::nullopt;
-  }
+  if (is_stated_by_pod(entry, pod, semantics)) return std::nullopt;
   for (const Container* container : every_container(pod)) {
     if (counted_by(entry, *container) != nullptr) continue;
     return CreationRefusal{
@@ -200,7 +234,7 @@ Int128 use_of_pods(const Snapshot& snapshot, const ResourceQuota& quota, std::st
     if (pod.namespace_name != quota.namespace_name || is_to_be_created(pod)) continue;
     if (pod.state == PodState::kTerminal && entry != "count/pods") continue;
     if (!is_in_scope(quota, pod, pod.pod)) continue;
-    used += quota_use(entry, pod_totals(pod.pod, semantics, /*with_overhead=*/true));
+    used += quota_use(entry, totals_of_stored_pod(pod.pod, semantics));
   }
   return used;
 }
@@ -250,11 +284,11 @@ const PodCreation::Demand& PodCreation::demand_of(const SnapshotPod& pod) {
     if (range.namespace_name != pod.namespace_name || demand.refusal) continue;
     demand.refusal = range_refusal(range, spec, semantics_);
   }
-  const Container totals = pod_totals(spec, semantics_, /*with_overhead=*/true);
+  const Container totals = totals_of_new_pod(spec, semantics_);
   for (Allowance& allowance : allowances_of(pod.namespace_name)) {
     if (!is_in_scope(*allowance.quota, pod, spec)) continue;
     const std::string& entry = allowance.hard->first;
-    if (!demand.refusal) demand.refusal = unstated(*allowance.quota, entry, spec);
+    if (!demand.refusal) demand.refusal = unstated(*allowance.quota, entry, spec, semantics_);
     // A quota that is overdrawn still admits pods that need none of it.
     const Int128 amount = quota_use(entry, totals);
     if (amount > 0) demand.amounts.emplace_back(&allowance, amount);
