@@ -3,6 +3,7 @@
 package helm
 
 import (
+	"fmt"
 	"os"
 	"strings"
 	"testing"
@@ -40,8 +41,11 @@ func TestLeaseAndItsRole(t *testing.T) {
 		"lease: kube-scheduler":    "own/kube-scheduler",
 		"config: {profiles: [{}]}": "kube-system/kube-scheduler",
 		"config: {profiles: null}": "kube-system/kube-scheduler",
-		"config: {profiles: [{schedulerName: a}, {schedulerName: default-scheduler}]}": "kube-system/kube-scheduler",
-		"config: {leaderElection: {resourceName: a, resourceNamespace: b}}":            "b/a",
+		"config: {profiles: [{schedulerName: a}, {schedulerName: default-scheduler}]}":          "kube-system/kube-scheduler",
+		"config: {leaderElection: {resourceName: a, resourceNamespace: b}}":                     "b/a",
+		"args: [--leader-elect-resource-namespace=b]":                                           "b/tightfit-scheduler",
+		"{args: [--leader-elect-resource-name=c], config: {leaderElection: {resourceName: a}}}": "own/c",
+		"{args: [--leader-elect-resource-namespace=kube-system], config: {profiles: [{}]}}":     "kube-system/kube-scheduler",
 	} {
 		text, err := renderIn("own", values)
 		if err != nil {
@@ -53,6 +57,22 @@ func TestLeaseAndItsRole(t *testing.T) {
 			!strings.Contains(text, "resourceNames: ["+name+"]") ||
 			all["Role tightfit-scheduler-lease"].GetNamespace() != namespace || all["RoleBinding tightfit-scheduler-lease"].GetNamespace() != namespace {
 			t.Errorf("%s: want the Lease %s:\n%s", values, want, text)
+		}
+	}
+}
+
+func TestOneReplicaNeedsNoLeader(t *testing.T) {
+	for values, want := range map[string]struct{ elects, stopsFirst bool }{
+		"{replicas: 1}": {elects: true},
+		"{replicas: 1, config: {leaderElection: {leaderElect: false}}}":            {stopsFirst: true},
+		"{replicas: 1, args: [--leader-elect=false]}":                              {stopsFirst: true},
+		"{replicas: 1, args: [--leader-elect=false], config: {profiles: [{}]}}":    {},
+		"{args: [--leader-elect], config: {leaderElection: {leaderElect: false}}}": {elects: true},
+	} {
+		text := mustRender(t, values)
+		objects(t, text)
+		if !strings.Contains(text, fmt.Sprint("leaderElect: ", want.elects)) || strings.Contains(text, "maxSurge: 0") != want.stopsFirst {
+			t.Errorf("%s: want %+v:\n%s", values, want, text)
 		}
 	}
 }

@@ -147,7 +147,8 @@ func TestBadValues(t *testing.T) {
 		"serviceMonitor: {interval: often}", "image: {repository: ''}", "lease: kube-scheduler",
 		"{lease: mine, config: {profiles: [{}]}}", "config: {leaderElection: {leaderElect: false}}",
 		"{config: {profiles: [{}], leaderElection: {resourceNamespace: ops}}}", "args: [--leader-elect=false]",
-		"args: [--leader-elect-resource-name=mine]"} {
+		"args: [--leader-elect-resource-name]", "args: [--leader_elect=0]",
+		"{replicas: 3, args: [--leader-elect, --leader-elect=False]}", "args: [--leader-elect-resource-name=kube-scheduler]"} {
 		if _, err := render(values); err == nil {
 			t.Errorf("%s is not refused", values)
 		}

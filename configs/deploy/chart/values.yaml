@@ -5,7 +5,7 @@ image:
   pullPolicy: IfNotPresent
 imagePullSecrets: []
 
-# Only one is active; the others wait for the Lease.
+# Only one is active; the others wait for the Lease. Without leader election, at most 1.
 replicas: 2
 # The Lease's name. If empty: the cluster's kube-system/kube-scheduler if a profile is named
 # default-scheduler, else the release's name and namespace.

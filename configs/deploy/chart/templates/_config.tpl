@@ -5,33 +5,44 @@
 {{- end }}
 {{- end }}
 
-{{- /* The whole KubeSchedulerConfiguration. What the values say goes first.
+{{- /* The configuration's leaderElection. Flags go first, as they do in kube-scheduler, and then the values.
 Schedulers for the same pods must share a Lease, and those for different pods must not. */ -}}
-{{- define "config" -}}
+{{- define "tightfit.leaderElection" -}}
 {{- $replacement := ne (include "tightfit.isReplacement" .) "" -}}
-{{- $given := .Values.config.leaderElection | default dict -}}
+{{- $given := deepCopy (.Values.config.leaderElection | default dict) -}}
+{{- range .Values.args -}}
+  {{- $flag := splitn "=" 2 . -}}
+  {{- $name := replace "_" "-" $flag._0 -}}
+  {{- if eq $name "--leader-elect" -}}
+    {{- $_ := set $given "leaderElect" (not (has (lower (toString $flag._1)) (list "false" "f" "0"))) -}}
+  {{- else if eq $name "--leader-elect-resource-name" -}}
+    {{- $_ := set $given "resourceName" (required (printf "args: %s needs =NAME" $name) $flag._1) -}}
+  {{- else if eq $name "--leader-elect-resource-namespace" -}}
+    {{- $_ := set $given "resourceNamespace" (required (printf "args: %s needs =NAME" $name) $flag._1) -}}
+  {{- end -}}
+{{- end -}}
+{{- $elects := ne (toString $given.leaderElect) "false" -}}
 {{- $name := coalesce $given.resourceName .Values.lease (ternary "kube-scheduler" .Release.Name $replacement) -}}
 {{- $namespace := $given.resourceNamespace | default (ternary "kube-system" .Release.Namespace (and $replacement (eq $name "kube-scheduler"))) -}}
-{{- if and (not $replacement) (eq $name "kube-scheduler") (eq $namespace "kube-system") -}}
-{{- fail "lease: kube-system/kube-scheduler belongs to the cluster's scheduler, but no profile is named default-scheduler; choose another lease" -}}
+{{- $ofCluster := and (eq $name "kube-scheduler") (eq $namespace "kube-system") -}}
+{{- if and (not $elects) (gt (int .Values.replicas) 1) -}}
+  {{- fail "replicas: without leader election all replicas are active and overfill nodes; set replicas to 1, or remove leaderElect: false and --leader-elect=false" -}}
 {{- end -}}
-{{- if and $replacement (or (ne $name "kube-scheduler") (ne $namespace "kube-system")) (not $given.resourceName) -}}
-{{- fail "lease: with a Lease of its own, a default-scheduler profile is active beside the cluster's scheduler; remove it, or name that scheduler's Lease in config.leaderElection.resourceName and resourceNamespace" -}}
+{{- if and $elects $ofCluster (not $replacement) -}}
+  {{- fail "lease: kube-system/kube-scheduler belongs to the cluster's scheduler, but no profile is named default-scheduler; choose another lease" -}}
 {{- end -}}
-{{- if eq (toString $given.leaderElect) "false" -}}
-{{- fail "config.leaderElection.leaderElect: must be true, or two pods are active during a rollout" -}}
+{{- if and $elects $replacement (not $ofCluster) (not $given.resourceName) -}}
+  {{- fail "lease: with a Lease of its own, a default-scheduler profile is active beside the cluster's scheduler; remove it, or name that scheduler's Lease in config.leaderElection.resourceName and resourceNamespace" -}}
 {{- end -}}
-{{- range .Values.args -}}
-{{- if regexMatch "^--leader-elect(=|-resource-name|$)" (toString .) -}}
-{{- if not (regexMatch "^--leader-elect(=true)?$" (toString .)) -}}
-{{- fail (printf "args: %s could leave two schedulers active; name a Lease in config.leaderElection" .) -}}
-{{- end -}}
-{{- end -}}
-{{- end -}}
+{{- mergeOverwrite $given (dict "leaderElect" $elects "resourceName" $name "resourceNamespace" $namespace) | toYaml -}}
+{{- end }}
+
+{{- /* The whole KubeSchedulerConfiguration. What the values say goes first. */ -}}
+{{- define "config" -}}
 {{- $config := deepCopy .Values.config -}}
-{{- if not (or $replacement (hasKey $config "percentageOfNodesToScore")) -}}
-{{- $_ := set $config "percentageOfNodesToScore" 100 -}}
+{{- if not (or (include "tightfit.isReplacement" .) (hasKey $config "percentageOfNodesToScore")) -}}
+  {{- $_ := set $config "percentageOfNodesToScore" 100 -}}
 {{- end -}}
-{{- $lease := dict "leaderElect" true "resourceName" $name "resourceNamespace" $namespace -}}
-{{- merge $config (dict "apiVersion" "kubescheduler.config.k8s.io/v1" "kind" "KubeSchedulerConfiguration" "leaderElection" $lease) | toYaml }}
+{{- $_ := set $config "leaderElection" (include "tightfit.leaderElection" . | fromYaml) -}}
+{{- merge $config (dict "apiVersion" "kubescheduler.config.k8s.io/v1" "kind" "KubeSchedulerConfiguration") | toYaml }}
 {{- end }}

@@ -1,3 +1,4 @@
+{{- $config := include "config" . | fromYaml -}}
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -7,6 +8,15 @@ metadata:
     app.kubernetes.io/name: {{ .Release.Name }}
 spec:
   replicas: {{ .Values.replicas }}
+  {{- /* A replacement must stay until it has placed its successor. */}}
+  {{- if not (or $config.leaderElection.leaderElect (include "tightfit.isReplacement" .)) }}
+  # Without a leader, the old pod has to stop first.
+  strategy:
+    type: RollingUpdate
+    rollingUpdate:
+      maxSurge: 0
+      maxUnavailable: 1
+  {{- end }}
   selector:
     matchLabels:
       app.kubernetes.io/name: {{ .Release.Name }}
