@@ -119,7 +119,8 @@ def main():
         # As the second scheduler's Deployment.
         deployment = (ROOT / "configs/deploy/second-scheduler/scheduler.yaml").read_text()
         user = re.search(r"runAsUser: (\d+)", deployment)[1]
-        inside(image, entrypoint + " --help", user=f"--userspec={user}:{user}", stdout=subprocess.DEVNULL)
+        for program in (entrypoint, "/bin/kube-scheduler"):  # the second as OpenShift's operator
+            inside(image, program + " --help", user=f"--userspec={user}:{user}", stdout=subprocess.DEVNULL)
     print("the image's scheduler starts, as root and as the Deployment's user")
 
 
