@@ -2,6 +2,8 @@ module tightfit.dev
 
 go 1.27.0
 
+toolchain go1.27.5
+
 require (
 	github.com/agnivade/levenshtein v1.2.1
 	github.com/dustin/go-humanize v1.0.1

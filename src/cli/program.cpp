@@ -15,6 +15,7 @@
 #include "cli/command.hpp"
 #include "cli/input_policy.hpp"
 #include "cli/log.hpp"
+#include "cli/upstream_versions.hpp"
 #include "core/semantics.hpp"
 #include "tightfit/tightfit.h"
 
@@ -33,6 +34,10 @@ std::string version_text() {
   text += "semantics " + std::string(semantics_name(kDefaultSemantics)) + " (of " +
           std::string(kSemanticsNames.front()) + " to " + std::string(kSemanticsNames.back()) +
           ")\n";
+  for (std::size_t i = 0; i < kSemanticsNames.size(); ++i) {
+    text += "  " + std::string(kSemanticsNames[i]) + " follows Kubernetes " +
+            std::string(kUpstreamVersions[i]) + "\n";
+  }
   return text;
 }
 

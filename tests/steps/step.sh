@@ -84,6 +84,7 @@ run() {
         ./internal/capi/... ./internal/devices/... ./internal/engine/... ./internal/pressure/... \
         ./otherpods/... ./tightfit/...
       ;;
+    patches) bash plugins/test/patches.sh ;;
     minors) bash plugins/test/minors.sh ;;
     kernels)
       go_tests -tags=tightfit_archive -run '^TestScoresEqualUpstream$' ./test/differential -tightfit.comparisons=300000

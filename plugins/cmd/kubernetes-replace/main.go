@@ -3,7 +3,7 @@
 // Command kubernetes-replace prints the replace lines that the go.mod of a program with k8s.io/kubernetes
 // needs for a version of Kubernetes:
 //
-//	go run tightfit.dev/plugins/cmd/kubernetes-replace v1.37.2 >>go.mod
+//	go run tightfit.dev/plugins/cmd/kubernetes-replace v1.MINOR.PATCH >>go.mod
 //
 // That module takes its parts, such as k8s.io/api, from folders of its own repository. Other modules must
 // name their release.
@@ -19,8 +19,8 @@ import (
 )
 
 func main() {
-	if len(os.Args) != 2 || !regexp.MustCompile(`^v1\.\d+\.\d+$`).MatchString(os.Args[1]) {
-		fmt.Fprintln(os.Stderr, "usage: kubernetes-replace VERSION, such as v1.37.2")
+	if len(os.Args) != 2 || !regexp.MustCompile(`^v1\.\d+\.\d+(-[a-z]+\.\d+)?$`).MatchString(os.Args[1]) {
+		fmt.Fprintln(os.Stderr, "usage: kubernetes-replace v1.MINOR.PATCH")
 		os.Exit(2)
 	}
 	lines, err := replaceLines(os.Args[1])

@@ -26,20 +26,8 @@ func (e *Engine) Unmodelled(pod *v1.Pod) string {
 		return "resource_claims"
 	case slices.ContainsFunc(spec.Volumes, restrictsNodes) && !e.knowsVolumes(pod):
 		return "volumes"
-	case spec.Affinity != nil && (dependsOnPatch(spec.Affinity.PodAffinity) || dependsOnPatch((*v1.PodAffinity)(spec.Affinity.PodAntiAffinity))):
-		return "namespace_selector"
 	}
 	return ""
-}
-
-// dependsOnPatch reports whether a term's meaning depends on the patch release. The engine's rules go by minor.
-func dependsOnPatch(terms *v1.PodAffinity) bool {
-	if terms == nil {
-		return false
-	}
-	depends := func(term v1.PodAffinityTerm) bool { return release.DependsOnPatch(term.NamespaceSelector) }
-	return slices.ContainsFunc(terms.RequiredDuringSchedulingIgnoredDuringExecution, depends) ||
-		slices.ContainsFunc(terms.PreferredDuringSchedulingIgnoredDuringExecution, func(term v1.WeightedPodAffinityTerm) bool { return depends(term.PodAffinityTerm) })
 }
 
 // restrictsNodes reports whether a plugin may look at the volume.

@@ -1,13 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package minors compares the module files with each other and with the documentation.
+// Package minors compares the module files with each other and with the versions that the documentation and the
+// command line name.
 package minors
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
+	"net/http"
+	"net/http/httptest"
 	"os"
 	"os/exec"
+	"path"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -102,21 +107,71 @@ func TestTestedMinorsHaveModuleFiles(t *testing.T) {
 	}
 }
 
-// The README's table must have exactly the releases that can be built.
-func TestTheTableNamesTheModuleFiles(t *testing.T) {
-	var want []string
-	for _, name := range names(t) {
-		m := read(t, name)
-		goMinor := strings.Join(strings.Split(m.Go, ".")[:2], ".")
-		want = append(want, fmt.Sprintf("| %s | `%s` | %s | %s |",
-			m.version("k8s.io/kubernetes"), name, m.version("go.etcd.io/etcd/server/v3"), goMinor))
-	}
-	text, err := os.ReadFile(filepath.Join(root, "plugins/README.md"))
+func text(t *testing.T, name string) string {
+	t.Helper()
+	content, err := os.ReadFile(filepath.Join(root, name))
 	if err != nil {
 		t.Fatal(err)
 	}
-	row := regexp.MustCompile("(?m)^\\|.*\\| `[^`]*\\.mod` \\|.*$")
-	if got := row.FindAllString(string(text), -1); !slices.Equal(got, want) {
-		t.Errorf("plugins/README.md has\n%s\nwant\n%s", strings.Join(got, "\n"), strings.Join(want, "\n"))
+	return string(content)
+}
+
+// The table must have the versions that tightfit version prints, and exactly the releases that can be built.
+func TestTheTableNamesTheModuleFiles(t *testing.T) {
+	builds := map[string]string{}
+	for _, name := range names(t) {
+		m := read(t, name)
+		builds[m.version("k8s.io/kubernetes")] = fmt.Sprintf("`%s` | %s", name, strings.TrimPrefix(semver.MajorMinor("v"+m.Go), "v"))
 	}
+	var want []string
+	for _, found := range regexp.MustCompile(`"v((1\.\d+)\.[^"]+)"`).FindAllStringSubmatch(text(t, "src/cli/upstream_versions.hpp"), -1) {
+		want = append(want, fmt.Sprintf("| `k8s-%s` | %s | %s |", found[2], found[1], cmp.Or(builds[found[1]], "none | -")))
+		delete(builds, found[1])
+	}
+	if len(builds) > 0 {
+		t.Errorf("src/cli/upstream_versions.hpp lacks %v", builds)
+	}
+	if got := regexp.MustCompile("(?m)^\\| `k8s-1\\..*$").FindAllString(text(t, "docs/exactness.md"), -1); !slices.Equal(got, want) {
+		t.Errorf("docs/exactness.md has\n%s\nwant\n%s", strings.Join(got, "\n"), strings.Join(want, "\n"))
+	}
+}
+
+func TestANewerPatchIsNoticed(t *testing.T) {
+	var linked []string
+	for _, name := range names(t) {
+		linked = append(linked, "v"+read(t, name).version("k8s.io/kubernetes"))
+	}
+	for name, test := range map[string]struct {
+		served []string
+		passes bool
+	}{
+		"older patches and newer minors": {append([]string{semver.MajorMinor(linked[0]) + ".0-alpha.1", "v1.99.0"}, linked...), true},
+		"a newer patch":                  {append([]string{semver.MajorMinor(linked[1]) + ".100"}, linked...), false},
+		"a minor that is not listed":     {linked[1:], false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			command := exec.Command("bash", filepath.Join(root, "plugins/test/patches.sh"))
+			command.Env = append(os.Environ(), "GOPROXY="+proxyWith(t, test.served), "GOSUMDB=off", "GOMODCACHE="+t.TempDir(),
+				"GOTOOLCHAIN=local")
+			out, err := command.CombinedOutput()
+			if (err == nil) != test.passes || strings.Count(string(out), "is the newest") < len(linked)-1 {
+				t.Errorf("ended with %v:\n%s", err, out)
+			}
+		})
+	}
+}
+
+// proxyWith returns the address of a module proxy that lists these versions of Kubernetes.
+func proxyWith(t *testing.T, versions []string) string {
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		answer := "module k8s.io/kubernetes\n"
+		if file := path.Base(r.URL.Path); file == "list" {
+			answer = strings.Join(versions, "\n")
+		} else if version, isInfo := strings.CutSuffix(file, ".info"); isInfo {
+			answer = fmt.Sprintf(`{"Version": %q}`, version)
+		}
+		_, _ = fmt.Fprint(w, answer) // the client reports it
+	}))
+	t.Cleanup(server.Close)
+	return server.URL
 }

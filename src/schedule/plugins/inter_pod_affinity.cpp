@@ -181,9 +181,9 @@ std::optional<Terms> incoming_terms(const Cycle& cycle, const std::vector<PodAff
         }
       }
       std::sort(term->namespaces.begin(), term->namespaces.end());
-      // Before 1.37 the selector stays and is matched against an empty set of labels, so one that
-      // only excludes labels selects every namespace.
-      if (cycle.profile.semantics >= Semantics::k137) {
+      // In 1.34 the selector stays and is matched against an empty set of labels, so one that only
+      // excludes labels selects every namespace.
+      if (cycle.profile.semantics >= Semantics::k135) {
         term->namespace_selector = Selector::nothing();
       }
     }

@@ -151,11 +151,13 @@ TEST(InterPodAffinity, SelectsNamespacesByRelease) {
   own.namespace_selector = LabelSelector{};
   EXPECT_EQ(ask(cluster, filtering(), lonely).reason(1), Reason::kPodAntiAffinity);
 
-  // Only the namespace "dev" is not prod, but up to 1.36 such a selector matches all namespaces.
+  // Only the namespace "dev" is not prod, but in 1.34 such a selector matches all namespaces.
   own.namespace_selector = select("env", SelectorOperator::kNotIn, {"prod"});
   Profile profile = filtering();
   EXPECT_EQ(ask(cluster, profile, lonely).reason(1), Reason::kNone);
-  profile.semantics = Semantics::k136;
+  profile.semantics = Semantics::k135;
+  EXPECT_EQ(ask(cluster, profile, lonely).reason(1), Reason::kNone);
+  profile.semantics = Semantics::k134;
   EXPECT_EQ(ask(cluster, profile, lonely).reason(1), Reason::kPodAntiAffinity);
 }
 

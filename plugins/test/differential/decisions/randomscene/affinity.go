@@ -6,8 +6,6 @@ import (
 	v1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
-
-	"tightfit.dev/plugins/internal/release"
 )
 
 func (r *random) affinity() *v1.Affinity {
@@ -115,10 +113,6 @@ func (r *random) podTerm() v1.PodAffinityTerm {
 	}
 	if r.often("namespace selector", 50) {
 		term.NamespaceSelector = r.namespaceSelector()
-		// A known difference (docs/exactness.md): our rule is that of 1.35.4, and a later patch release is linked.
-		if release.Minor == "1.35" && release.DependsOnPatch(term.NamespaceSelector) {
-			term.NamespaceSelector = nil
-		}
 	}
 	if term.LabelSelector != nil && r.often("match label keys", 30) {
 		if r.chance(70) {
