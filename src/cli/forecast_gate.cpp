@@ -19,7 +19,7 @@ bool fails_in_any_run(const std::vector<Condition>& conditions,
   for (const Condition& condition : conditions) {
     Comparison telling = comparison;
     const std::int64_t than = condition.other == Condition::Other::kNow
-                                  ? comparison.now[condition.measure]
+                                  ? comparison.baseline[condition.measure]
                                   : condition.number;
     for (ComparedConfiguration& compared : telling.configurations) {
       const auto met = std::ranges::find_if(compared.runs, [&](const auto& run) {

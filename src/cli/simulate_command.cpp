@@ -172,7 +172,7 @@ class SimulateCommand final : public Command {
                                 const Timeline& timeline) {
     for (const TimelineStep& step : timeline.steps) {
       Comparison comparison;
-      comparison.now = timeline.steps.front().values;
+      comparison.baseline = timeline.steps.front().values;
       comparison.configurations.push_back({time_text(step.time), {step.values}, {}});
       if (report_failed(conditions, measurer.measures(), comparison)) return true;
     }

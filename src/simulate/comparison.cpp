@@ -43,6 +43,7 @@ Comparison compare(const Measurer& measurer, const std::vector<Configuration>& c
   const Scene& scene = measurer.scene();
   Comparison comparison;
   comparison.now = measurer.measure_now();
+  comparison.baseline = measurer.measure(nodes_now(scene));
   for (const Configuration& configuration : configurations) {
     comparison.configurations.push_back({configuration.name, {}, {}});
     comparison.configurations.back().runs.resize(options.orders);
@@ -204,7 +205,7 @@ Result<Condition> parse_condition(std::string_view text, const std::vector<Measu
 std::vector<std::size_t> find_failed(const Condition& condition, const Comparison& comparison) {
   const std::vector<ComparedConfiguration>& all = comparison.configurations;
   std::int64_t than = condition.number;
-  if (condition.other == Condition::Other::kNow) than = comparison.now[condition.measure];
+  if (condition.other == Condition::Other::kNow) than = comparison.baseline[condition.measure];
   if (condition.other == Condition::Other::kConfiguration) {
     than = all[condition.configuration].median(condition.measure);
   }

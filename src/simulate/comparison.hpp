@@ -30,7 +30,9 @@ struct ComparedConfiguration {
 };
 
 struct Comparison {
-  std::vector<std::int64_t> now;  // by measure
+  // By measure, the cluster as it is: with the price of all nodes, and counted as the runs are.
+  std::vector<std::int64_t> now;
+  std::vector<std::int64_t> baseline;
   std::vector<ComparedConfiguration> configurations;
 };
 

@@ -185,7 +185,8 @@ Forecast make_forecast(const Forecaster& forecaster,
                        const std::vector<Configuration>& configurations,
                        const ComparisonOptions& options) {
   Forecast forecast;
-  forecast.comparison.now = values_now(forecaster);
+  forecast.comparison.now = values_now(forecaster, true);
+  forecast.comparison.baseline = values_now(forecaster, false);
   forecast.comparison.configurations.resize(configurations.size());
   forecast.configurations.resize(configurations.size());
   std::vector<ConfigurationRuns> all;

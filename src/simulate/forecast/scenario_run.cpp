@@ -216,12 +216,12 @@ RunDetails ScenarioRun::details() {
   return details;
 }
 
-std::vector<std::int64_t> values_now(const Forecaster& forecaster) {
+std::vector<std::int64_t> values_now(const Forecaster& forecaster, bool prices_empty_nodes) {
   const loop::ClusterState& state = forecaster.cluster().state;
   ValueSetter setter(forecaster, state);
   Int128 price = 0;
   for (const loop::LiveNode& node : state.nodes()) price += node.price;
-  setter.set("monthlyPrice", price * kHoursAMonth);
+  if (prices_empty_nodes) setter.set("monthlyPrice", price * kHoursAMonth);
   if (const std::optional<Period>& period = forecaster.scenario().period) {
     setter.set_bill(
         {0, 0, Int128{period->duration} * std::ssize(state.nodes()), price * period->duration});
