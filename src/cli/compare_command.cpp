@@ -1,20 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <algorithm>
-#include <optional>
 #include <utility>
 
 #include "base/text.hpp"
-#include "cli/command.hpp"
-#include "cli/doubt_warning.hpp"
-#include "cli/forecast_options.hpp"
-#include "cli/log.hpp"
-#include "cli/simulate_options.hpp"
-#include "cli/text_file.hpp"
-#include "kube/source/byte_source.hpp"
-#include "report/cluster_report.hpp"
-#include "simulate/comparison.hpp"
-#include "simulate/shard.hpp"
-#include "simulate/simulation.hpp"
+#include "cli/study_options.hpp"
 
 namespace tightfit::cli {
 namespace {
@@ -47,6 +36,7 @@ class CompareCommand final : public Command {
   }
 
   void define(CLI::App& app) override {
+    study_.compares = true;
     filled(app.add_option("config,-c,--config", files_,
                           "KubeSchedulerConfiguration or NodeResourcesFitArgs, or a name: default, "
                           "a strategy, or a ready-made policy such as pack-nodes; the others are "
@@ -58,122 +48,51 @@ class CompareCommand final : public Command {
                           "of each pod's schedulerName")
                ->type_name("NAME")
                ->group("Configuration"));
-    scene_.define(app);
-    scene_.define_trace(app);
-    between(app.add_option("--orders", orders_,
+    study_.scene.define(app);
+    study_.scene.define_trace(app);
+    between(app.add_option("--orders", study_.orders,
                            "How many orders of arrival to try: the real one, then shuffled ones. "
                            "Default: 1; a forecast makes 3 to 101 runs, by the size of the cluster")
                 ->type_name("N")
                 ->group("Input"),
             1, 10'000);
-    forecast_.define(app);
+    study_.forecast.define(app);
     filled(
-        app.add_option("--shard", shard_,
+        app.add_option("--shard", study_.shard,
                        "Make only a part of the runs, such as 3/64 of them, and write what --merge "
                        "takes")
             ->type_name("I/N")
             ->group("Many machines"));
-    filled(app.add_option("--merge", shards_,
+    filled(app.add_option("--merge", study_.merged,
                           "Output of --shard, or a folder with it, whose runs are not made again; "
                           "may be repeated")
                ->type_name("FILE")
                ->allow_extra_args(false)
                ->group("Many machines"));
-    prices_.define(app);
-    output_.define(app, {"html"});
-    fail_on_.define(app);
+    study_.define_output(app, {"html"});
   }
 
   Outcome run(Invocation& invocation) override {
     if (files_.empty()) return Failure{ExitCode::kUsage, {"no configurations are given"}};
-    if (!shard_.empty() && !fail_on_.texts.empty()) {
+    if (!study_.shard.empty() && !study_.fail_on.empty()) {
       return Failure{ExitCode::kUsage, {"--fail-on needs all runs: take it with --merge"}};
     }
     const auto piped = std::count(files_.begin(), files_.end(), "-");
     if (piped > 1) return Failure{ExitCode::kUsage, {"standard input can be read only once"}};
-    ASSIGN_OR_RETURN(prices, prices_.load());
-    scene_.over_time = forecast_.given();
-    ASSIGN_OR_RETURN(read, scene_.read(invocation, piped > 0, true));
-    const Scene& scene = *read;
+    ASSIGN_OR_RETURN(prices, study_.prices.load());
+    study_.scene.over_time = study_.forecast.given();
+    ASSIGN_OR_RETURN(scene, study_.scene.read(invocation, piped > 0, true));
     std::vector<Configuration> configurations;
     for (const std::string& file : files_) {
       ASSIGN_OR_RETURN(loaded, load_configuration(file, profile_, invocation.semantics));
       configurations.push_back(std::move(loaded));
       configurations.back().name = visible_text(short_name(file));
     }
-
-    ComparisonListing listing;
-    listing.style = output_.style(invocation);
-    listing.semantics = invocation.semantics;
-    warn_of_unpriced(scene, prices, invocation);
-    const Measurer measurer(scene, prices);
-    for (Configuration& configuration : configurations) adopt_pods(scene, configuration);
-    if (scene_.over_time) {
-      const auto merge = [&](const ScenarioKey& key, ComparisonOptions& options) {
-        return add_shards(measurer, configurations, key, options);
-      };
-      return forecast_.answer({scene_, measurer, prices, configurations, output_, fail_on_, true,
-                               false, orders_, 0, merge, !shard_.empty()},
-                              invocation);
-    }
-    RETURN_IF_FAILED(forecast_.check_unused());
-    std::vector<std::string> names;
-    for (const Configuration& configuration : configurations) {
-      names.push_back(configuration.name);
-      for (std::string& reason : not_considered(scene, configuration)) {
-        auto& all = listing.not_considered;
-        if (std::find(all.begin(), all.end(), reason) == all.end()) all.push_back(reason);
-      }
-    }
-    warn_of_doubts(listing.not_considered, output_.format);
-    ASSIGN_OR_RETURN(conditions, fail_on_.parse(measurer.measures(), names));
-    ComparisonOptions options;
-    options.orders = static_cast<std::size_t>(std::max<std::int64_t>(1, orders_));
-    RETURN_IF_FAILED(add_shards(measurer, configurations, {}, options));
-    Comparison comparison = run_all(measurer, configurations, options);
-    if (!shard_.empty()) {
-      invocation.out = shard_text(measurer, configurations, comparison);
-      return ExitCode::kFine;
-    }
-    if (scene_.manifests.empty()) check_drains(measurer, configurations.front(), comparison);
-    if (listing.style.format == OutputFormat::kCsv) log_note(kNotAForecast);
-    invocation.out = output_.format == "html" ? comparison_page(measurer, comparison, listing)
-                                              : comparison_report(measurer, comparison, listing);
-    return report_failed(conditions, measurer.measures(), comparison) ? ExitCode::kFindings
-                                                                      : ExitCode::kFine;
+    if (!study_.is_forecast()) RETURN_IF_FAILED(study_.forecast.check_unused());
+    return study_.answer(Measurer(*scene, prices), std::move(configurations), invocation);
   }
 
  private:
-  // Reads which runs to make, and the runs of other shards.
-  std::optional<Failure> add_shards(const Measurer& measurer,
-                                    const std::vector<Configuration>& configurations,
-                                    const ScenarioKey& key, ComparisonOptions& options) const {
-    if (!shard_.empty()) {
-      const std::optional<Shard> shard = parse_shard(shard_);
-      if (!shard) {
-        return Failure{ExitCode::kUsage,
-                       {"--shard: must be one such as 0/8 to 7/8, got \"" + shard_ + "\""}};
-      }
-      options.shard = *shard;
-    }
-    for (const std::string& name : shards_) {
-      const Result<std::vector<std::string>> files = input_files(name, false);
-      if (!files.ok()) {
-        return Failure{ExitCode::kUnreadable, {name + ": " + files.status().message}};
-      }
-      for (const std::string& file : files.value()) {
-        const Result<std::string> text = read_text_file(file);
-        if (!text.ok()) return Failure{ExitCode::kUnreadable, {text.status().message}};
-        const Status status =
-            add_shard(text.value(), measurer, configurations, options.orders, options.known, key);
-        if (status.ok()) continue;
-        return Failure{ExitCode::kUnreadable,
-                       {file_place(file, {status.line, status.column}) + status.message}};
-      }
-    }
-    return std::nullopt;
-  }
-
   // The name for columns: without folders if that is unambiguous.
   std::string short_name(const std::string& file) const {
     const auto base = [](const std::string& path) { return path.substr(path.rfind('/') + 1); };
@@ -185,14 +104,7 @@ class CompareCommand final : public Command {
 
   std::vector<std::string> files_;
   std::string profile_;
-  SceneInputs scene_;
-  ForecastOptions forecast_;
-  std::int64_t orders_ = 0;  // 0: not given
-  std::string shard_;
-  std::vector<std::string> shards_;
-  PriceOptions prices_;
-  OutputOptions output_;
-  FailOn fail_on_;
+  StudyOptions study_;
 };
 
 const Registered<CompareCommand> kCompareCommand;

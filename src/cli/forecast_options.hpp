@@ -1,46 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include <cstdint>
-#include <functional>
-#include <optional>
 #include <string>
 #include <vector>
 
-#include "cli/command.hpp"
 #include "cli/node_autoscaler_options.hpp"
 #include "cli/simulate_options.hpp"
-#include "simulate/forecast/timeline.hpp"
-
-namespace tightfit {
-
-struct Scenario;
-namespace loop {
-class NodeGroups;
-}
-
-}  // namespace tightfit
+#include "simulate/forecast/forecast.hpp"
 
 namespace tightfit::cli {
 
-// What simulate and compare have read, and how they answer.
-struct ForecastRequest {
-  const SceneInputs& inputs;
-  const Measurer& measurer;
-  const Prices& prices;
-  const std::vector<Configuration>& configurations;
-  const OutputOptions& output;
-  const FailOn& fail_on;
-  bool compares = false;
-  bool all_rows = false;
-  std::int64_t runs = 0;  // 0: by the size of the cluster
-  std::uint64_t seed = 0;
-  // Of compare: fills in the shard and the known runs, for a scenario with this key.
-  std::function<std::optional<Failure>(const ScenarioKey&, ComparisonOptions&)> add_shards{};
-  bool writes_shard = false;
-};
-
-// The flags that say what happens to a cluster, and the forecast that they ask for.
+// The flags that say what happens to a cluster.
 class ForecastOptions {
  public:
   void define(CLI::App& app);
@@ -50,14 +20,15 @@ class ForecastOptions {
   // Fails with kUsage if a flag is given that only a forecast has a use for.
   std::optional<Failure> check_unused() const;
 
-  Outcome answer(const ForecastRequest& request, Invocation& invocation) const;
+  // The Nodes of --node-group.
+  Result<Snapshot, Failure> read_groups(Semantics semantics) const;
+  Result<Scenario, Failure> make_scenario(const Scene& scene, const loop::LoadedCluster& cluster,
+                                          const loop::NodeGroups& groups,
+                                          std::optional<ClusterTrace> trace,
+                                          Semantics semantics) const;
 
  private:
   bool has_period() const;
-  Result<Scenario, Failure> make_scenario(const ForecastRequest& request,
-                                          const loop::LoadedCluster& cluster,
-                                          const loop::NodeGroups& groups,
-                                          Semantics semantics) const;
 
   std::int64_t rollouts_ = 0;
   std::int64_t concurrent_ = 4;
@@ -70,15 +41,7 @@ class ForecastOptions {
   std::string node_start_;
   std::string pod_start_;
   std::string pod_stop_;
-  std::string currency_;
   NodeAutoscalerOptions autoscaler_;
 };
-
-// The scene's cluster for the event loop. It exists until the process ends.
-const loop::LoadedCluster& load_cluster(const SceneInputs& inputs, const Scene& scene,
-                                        const Prices& prices, Semantics semantics);
-// Fails with kUnreadable, and names the file of the trace.
-Result<ClusterTrace, Failure> trace_of(const SceneInputs& inputs,
-                                       const loop::LoadedCluster& cluster);
 
 }  // namespace tightfit::cli

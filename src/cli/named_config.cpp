@@ -6,6 +6,7 @@
 
 #include "base/text.hpp"
 #include "cli/text_file.hpp"
+#include "lint/lint.hpp"
 
 namespace tightfit::cli {
 namespace {

@@ -1,15 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <algorithm>
 
-#include "base/time.hpp"
-#include "cli/cluster_input.hpp"
-#include "cli/command.hpp"
-#include "cli/doubt_warning.hpp"
-#include "cli/forecast_options.hpp"
-#include "cli/log.hpp"
-#include "cli/simulate_options.hpp"
-#include "report/cluster_report.hpp"
-#include "simulate/simulation.hpp"
+#include "cli/study_options.hpp"
 
 namespace tightfit::cli {
 
@@ -50,145 +42,74 @@ class SimulateCommand final : public Command {
   }
 
   void define(CLI::App& app) override {
-    scene_.define(app);
-    app.add_flag("--from-empty", from_empty_,
+    study_.scene.define(app);
+    app.add_flag("--from-empty", study_.from_empty,
                  "Also place running pods again, as if the cluster were new")
         ->group("Input");
-    scene_.define_trace(app);
-    between(app.add_option("--seed", seed_,
+    study_.scene.define_trace(app);
+    between(app.add_option("--seed", study_.seed,
                            "Shuffle the pods first; a number always gives the same order. Default: "
                            "the order in which they came")
                 ->type_name("N")
                 ->group("Input"),
             1, 1'000'000'000);
-    forecast_.define(app);
-    between(app.add_option("--orders", orders_,
+    study_.forecast.define(app);
+    between(app.add_option("--orders", study_.orders,
                            "How many runs to make, which differ in ties and timing. Default: 3 to "
                            "101, by the size of the cluster")
                 ->type_name("N")
                 ->group("Forecast"),
             1, 10'000);
     config_.define(app);
-    prices_.define(app);
-    output_.define(app, {"html", "svg"});
-    fail_on_.define(app);
-    app.add_flag("--all", all_, "Print all rows. Default: 10 in tables")->group("Output");
+    study_.define_output(app, {"html", "svg"});
+    app.add_flag("--all", study_.all_rows, "Print all rows. Default: 10 in tables")
+        ->group("Output");
   }
 
   Outcome run(Invocation& invocation) override {
-    ASSIGN_OR_RETURN(prices, prices_.load());
-    if (from_empty_ && forecast_.given()) {
+    ASSIGN_OR_RETURN(prices, study_.prices.load());
+    if (study_.from_empty && study_.forecast.given()) {
       return Failure{ExitCode::kUsage,
                      {"--from-empty: a forecast begins with the cluster as it is"}};
     }
-    scene_.over_time = forecast_.given();
-    ASSIGN_OR_RETURN(read, scene_.read(invocation, config_.file == "-", from_empty_));
-    const Scene& scene = *read;
+    study_.scene.over_time = study_.forecast.given();
+    ASSIGN_OR_RETURN(scene, study_.scene.read(invocation, config_.file == "-", study_.from_empty));
     ASSIGN_OR_RETURN(configuration,
                      load_configuration(config_.file, config_.profile, invocation.semantics));
-    if (forecast_.given() || (scene_.over_time && !scene_.trace)) {
-      adopt_pods(scene, configuration);
-      warn_of_unpriced(scene, prices, invocation);
-      return forecast_.answer({scene_,
-                               Measurer(scene, prices),
-                               prices,
-                               {configuration},
-                               output_,
-                               fail_on_,
-                               false,
-                               all_,
-                               orders_,
-                               static_cast<std::uint64_t>(seed_)},
-                              invocation);
-    }
-    RETURN_IF_FAILED(forecast_.check_unused());
-    if (orders_ > 0) {
-      return Failure{ExitCode::kUsage, {"--orders: needs a forecast; --seed tries another order"}};
-    }
-    if (output_.format == "svg" && !scene_.trace) {
-      return Failure{ExitCode::kUsage, {"-o svg draws what changes over time: it needs --trace"}};
-    }
-    if (output_.format == "html" && scene_.trace) {
-      return Failure{ExitCode::kUsage, {"-o html shows one moment: with --trace take -o svg"}};
-    }
-    if (seed_ > 0 && scene_.trace) {
-      return Failure{ExitCode::kUsage, {"--seed: with --trace, pods come when the trace says so"}};
-    }
-    if (scene.asked_count() == 0 && !scene_.trace) return nothing_to_place(scene.snapshot());
-    adopt_pods(scene, configuration);
-
-    SimulationListing listing;
-    listing.style = output_.style(invocation);
-    listing.semantics = invocation.semantics;
-    listing.configuration = configuration.name;
-    std::optional<ClusterTrace> trace;
-    const loop::LoadedCluster* cluster = nullptr;
-    if (scene_.trace) {
-      cluster = &load_cluster(scene_, scene, prices, invocation.semantics);
-      ASSIGN_OR_RETURN(matched, trace_of(scene_, *cluster));
-      trace = std::move(matched);
-    }
-    listing.not_considered = trace ? not_considered(scene.snapshot_cluster(),
-                                                    traced_pods(*cluster, *trace), configuration)
-                                   : not_considered(scene, configuration);
-    warn_of_doubts(listing.not_considered, output_.format);
-    listing.top = all_ || listing.style.format != OutputFormat::kTable ? 0 : 10;
-    warn_of_unpriced(scene, prices, invocation);
-    const Measurer measurer(scene, prices);
-    ASSIGN_OR_RETURN(conditions, fail_on_.parse(measurer.measures(), {}));
-    if (scene_.trace) {
-      const Timeline timeline = [&] {
-        ProgressLine line("scaling workloads", false);
-        return run_timeline(measurer, *cluster, configuration, *trace, from_empty_, line.counter());
-      }();
-      invocation.out = output_.format == "svg" ? svg_charts(timeline_charts(measurer, timeline))
-                                               : timeline_report(measurer, timeline, listing);
-      return fails_at_any_time(conditions, measurer, timeline) ? ExitCode::kFindings
-                                                               : ExitCode::kFine;
-    }
-    ComparisonOptions options;
-    options.seed = static_cast<std::uint64_t>(seed_);
-    const Comparison comparison = run_all(measurer, {configuration}, options);
-    invocation.out = output_.format == "html" ? simulation_page(measurer, comparison, listing)
-                                              : simulation_report(measurer, comparison, listing);
-    return report_failed(conditions, measurer.measures(), comparison) ? ExitCode::kFindings
-                                                                      : ExitCode::kFine;
+    if (!study_.is_forecast()) RETURN_IF_FAILED(check_placement(*scene));
+    return study_.answer(Measurer(*scene, prices), {configuration}, invocation);
   }
 
  private:
-  Failure nothing_to_place(const Snapshot& snapshot) const {
+  // Refuses flags that have no use without a forecast, and a scene that leaves nothing to do.
+  std::optional<Failure> check_placement(const Scene& scene) const {
+    RETURN_IF_FAILED(study_.forecast.check_unused());
+    if (study_.orders > 0) {
+      return Failure{ExitCode::kUsage, {"--orders: needs a forecast; --seed tries another order"}};
+    }
+    if (study_.output.format == "svg" && !study_.scene.trace) {
+      return Failure{ExitCode::kUsage, {"-o svg draws what changes over time: it needs --trace"}};
+    }
+    if (study_.output.format == "html" && study_.scene.trace) {
+      return Failure{ExitCode::kUsage, {"-o html shows one moment: with --trace take -o svg"}};
+    }
+    if (study_.seed > 0 && study_.scene.trace) {
+      return Failure{ExitCode::kUsage, {"--seed: with --trace, pods come when the trace says so"}};
+    }
+    if (scene.asked_count() > 0 || study_.scene.trace) return std::nullopt;
+    const Snapshot& snapshot = scene.snapshot();
     const bool has_manifest =
         std::any_of(snapshot.pods.begin(), snapshot.pods.end(), [](const SnapshotPod& pod) {
           return pod.state == PodState::kTemplate && !pod.has_workload;
         });
     std::string problem = "no pod waits for a node; --from-empty places all pods again";
     if (has_manifest) problem = "no pod waits for a node; --pods takes manifests of workloads";
-    if (from_empty_) problem = "the input has no pod that could be placed again";
-    return {ExitCode::kUsage, {std::move(problem)}};
+    if (study_.from_empty) problem = "the input has no pod that could be placed again";
+    return Failure{ExitCode::kUsage, {std::move(problem)}};
   }
 
-  // Reports the first step at which a condition is met.
-  static bool fails_at_any_time(const std::vector<Condition>& conditions, const Measurer& measurer,
-                                const Timeline& timeline) {
-    for (const TimelineStep& step : timeline.steps) {
-      Comparison comparison;
-      comparison.baseline = timeline.steps.front().values;
-      comparison.configurations.push_back({time_text(step.time), {step.values}, {}});
-      if (report_failed(conditions, measurer.measures(), comparison)) return true;
-    }
-    return false;
-  }
-
-  SceneInputs scene_;
+  StudyOptions study_;
   ConfigOptions config_;
-  PriceOptions prices_;
-  OutputOptions output_;
-  FailOn fail_on_;
-  ForecastOptions forecast_;
-  std::int64_t orders_ = 0;  // 0: by the size of the cluster
-  std::int64_t seed_ = 0;    // 0: not shuffled
-  bool from_empty_ = false;
-  bool all_ = false;
 };
 
 const Registered<SimulateCommand> kSimulateCommand;

@@ -12,7 +12,6 @@
 #include "cli/time_format_option.hpp"
 #include "kube/source/input_gaps.hpp"
 #include "prices/price_text.hpp"
-#include "report/cluster_report.hpp"
 
 namespace tightfit::cli {
 namespace {
@@ -114,11 +113,15 @@ void PriceOptions::define(CLI::App& app) {
   filled(app.add_option("--price-label", label, "The label of nodes that contains their price")
              ->type_name("LABEL")
              ->group(kPrices));
+  filled(app.add_option("--currency", currency, "The currency of the prices, such as USD")
+             ->type_name("NAME")
+             ->group(kPrices));
 }
 
 Result<Prices, Failure> PriceOptions::load() const {
   Prices prices;
   prices.label = label;
+  prices.currency = visible_text(currency);
   if (!flat.empty()) {
     prices.otherwise = parse_money(flat);
     if (!prices.otherwise) {
@@ -189,52 +192,6 @@ void warn_of_unpriced(const Scene& scene, const Prices& prices, Invocation& invo
                                           ", have no price and count") +
                         " as free (--price sets one)";
   invocation.caveats.push_back(invocation.unpriced);
-}
-
-Comparison run_all(const Measurer& measurer, const std::vector<Configuration>& configurations,
-                   ComparisonOptions options) {
-  ProgressLine line("placing pods", false);
-  options.progress = line.counter();
-  return compare(measurer, configurations, options);
-}
-
-void FailOn::define(CLI::App& app) {
-  filled(
-      app.add_option("--fail-on", texts,
-                     "Exit with 1 if this is true, such as \"nodesUsed > today\": a measure of -o "
-                     "json and a number, \"now\" or a configuration; may be repeated")
-          ->type_name("CONDITION")
-          ->allow_extra_args(false)
-          ->group("Output"));
-}
-
-Result<std::vector<Condition>, Failure> FailOn::parse(const std::vector<Measure>& measures,
-                                                      const std::vector<std::string>& names) const {
-  std::vector<Condition> conditions;
-  for (const std::string& text : texts) {
-    Result<Condition> condition = parse_condition(text, measures, names);
-    if (!condition.ok()) {
-      return Failure{ExitCode::kUsage, {"--fail-on: " + condition.status().message}};
-    }
-    conditions.push_back(std::move(condition.value()));
-  }
-  return conditions;
-}
-
-bool report_failed(const std::vector<Condition>& conditions, const std::vector<Measure>& measures,
-                   const Comparison& comparison) {
-  bool failed = false;
-  for (const Condition& condition : conditions) {
-    for (const std::size_t place : find_failed(condition, comparison)) {
-      const ComparedConfiguration& compared = comparison.configurations[place];
-      const Measure& measure = measures[condition.measure];
-      log_error(condition.text + ": " + measure.name + " is " +
-                measure_text(measure, compared.median(condition.measure), OutputFormat::kWide) +
-                (compared.name.empty() ? "" : " with " + compared.name));
-      failed = true;
-    }
-  }
-  return failed;
 }
 
 }  // namespace tightfit::cli

@@ -9,7 +9,6 @@
 #include "cli/command.hpp"
 #include "prices/price_table.hpp"
 #include "simulate/comparison.hpp"
-#include "simulate/shard.hpp"
 #include "simulate/trace.hpp"
 
 // Shared by commands that place many pods.
@@ -40,6 +39,7 @@ struct PriceOptions {
   std::string flat;
   std::string file;
   std::string label;
+  std::string currency;
   PriceChoices choices;
 
   void define(CLI::App& app);
@@ -56,22 +56,5 @@ void adopt_pods(const Scene& scene, Configuration& configuration);
 
 // Makes the answer begin with the nodes without a price, which count as free.
 void warn_of_unpriced(const Scene& scene, const Prices& prices, Invocation& invocation);
-
-// compare() with a progress line on the terminal.
-Comparison run_all(const Measurer& measurer, const std::vector<Configuration>& configurations,
-                   ComparisonOptions options);
-
-// Conditions under which the exit status is 1.
-struct FailOn {
-  std::vector<std::string> texts;
-
-  void define(CLI::App& app);
-  Result<std::vector<Condition>, Failure> parse(const std::vector<Measure>& measures,
-                                                const std::vector<std::string>& names) const;
-};
-
-// Whether one of the conditions is met. Logs which one, and for which configuration.
-bool report_failed(const std::vector<Condition>& conditions, const std::vector<Measure>& measures,
-                   const Comparison& comparison);
 
 }  // namespace tightfit::cli

@@ -8,14 +8,16 @@
 #include "cli/cluster_input.hpp"
 #include "cli/command.hpp"
 #include "cli/log.hpp"
-#include "cli/suggest.hpp"
+#include "cli/simulate_options.hpp"
 #include "cli/text_file.hpp"
 #include "config/embedded_config.hpp"
 #include "kube/source/byte_source.hpp"
 #include "lint/lint.hpp"
 #include "lint/migrate.hpp"
+#include "report/input_notice.hpp"
 #include "report/lint_report.hpp"
 #include "report/policy_migration.hpp"
+#include "report/suggestion_report.hpp"
 
 namespace tightfit::cli {
 
@@ -124,8 +126,28 @@ class ValidateCommand final : public Command {
     cluster_.ask_about(Scope::kPlacement);
     ASSIGN_OR_RETURN(snapshot, keep_until_exit(cluster_.read(invocation)));
     if (snapshot.nodes.empty()) return no_nodes(cluster_.inputs);
-    ASSIGN_OR_RETURN(text, suggest_configuration(snapshot, target.kind, invocation));
-    invocation.out = std::move(text);
+    target.semantics = invocation.semantics;
+    SceneOptions options;
+    options.from_empty = true;
+    options.preemption = true;
+    const Scene& scene = keep_until_exit(Scene(snapshot, options));
+    warn_of_lost_pods(scene.lost_pods());
+    Configuration defaults{
+        "", load_scheduler_config(default_candidate().text, target.semantics).profiles};
+    std::vector<std::string> doubts;
+    if (scene.asked_count() > 0) {
+      adopt_pods(scene, defaults);
+      doubts = not_considered(scene, defaults);
+    }
+    const Measurer measurer(scene, {});
+    const auto made = suggest_configuration(measurer, defaults, target,
+                                            ProgressLine("placing pods", false).counter());
+    if (!made.ok()) return Failure{ExitCode::kUnreadable, {made.status()}};
+    if (scene.asked_count() > 0 && made.value().best == 0) {
+      log_note("no policy does better, so this is kube-scheduler's default");
+    }
+    invocation.out = suggestion_report(measurer, made.value(),
+                                       input_notice(invocation.input, target.semantics), doubts);
     return ExitCode::kFine;
   }
 

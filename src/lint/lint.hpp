@@ -42,6 +42,10 @@ struct ClusterFacts {
 
 ClusterFacts collect_facts(const Snapshot& snapshot);
 
+// The text of a file in configs/policies, by its name without the extension; "" for other names.
+// CMake makes the function of the files.
+std::string_view ready_policy(std::string_view name);
+
 // Which of the ready-made policies (configs/policies) fits a cluster.
 struct PolicySuggestion {
   std::string policy;  // the name of the file without its extension

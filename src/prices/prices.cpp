@@ -43,7 +43,8 @@ std::optional<Money> parse_money(std::string_view text) {
   return money;
 }
 
-std::string money_text(Money money) {
+std::string money_text(Money money, std::string_view currency) {
+  if (!currency.empty()) return money_text(money).append(" ").append(currency);
   const Money cents = (std::max(money, -money) + kUnit / 200) / (kUnit / 100);
   const std::string part = std::to_string(cents % 100);
   return (money < 0 && cents > 0 ? "-" : "") + std::to_string(cents / 100) +

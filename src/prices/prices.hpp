@@ -18,8 +18,8 @@ using Money = std::int64_t;
 // Reads a plain decimal number that is not negative, such as "0.192". Returns nothing for other
 // texts.
 std::optional<Money> parse_money(std::string_view text);
-// With two digits after the point, rounded: "1234.50".
-std::string money_text(Money money);
+// With two digits after the point, rounded: "1234.50", "1234.50 USD".
+std::string money_text(Money money, std::string_view currency = "");
 
 inline constexpr std::int64_t kHoursAMonth = 730;
 
@@ -30,6 +30,7 @@ struct Prices {
   PricesByName by_name;            // of a node or of an instance type
   std::string label;               // the value of this label is the price; "": none
   std::optional<Money> otherwise;  // of all other nodes
+  std::string currency;            // "": not known
 
   bool empty() const { return by_name.empty() && label.empty() && !otherwise; }
   // The price of the node, or nothing if it is not known.

@@ -49,10 +49,12 @@ struct CapacityListing {
 std::string capacity_report(const SnapshotCluster& cluster, const Capacity& capacity,
                             const CapacityListing& listing);
 
-struct SimulationListing {
+// How simulate and compare answer.
+struct StudyListing {
   OutputStyle style;
   Semantics semantics = kDefaultSemantics;
-  std::string configuration;  // "": kube-scheduler's defaults
+  bool compares = false;      // otherwise there is one configuration
+  std::string configuration;  // the first one; "": kube-scheduler's defaults
   std::vector<std::string> not_considered;
   std::size_t top = 0;  // rows; 0: all
 };
@@ -60,7 +62,7 @@ struct SimulationListing {
 // Where the pods of the scene would go, in one line and then by group; which ones would wait and
 // why; the measures; and how full the nodes would be. The comparison has one configuration.
 std::string simulation_report(const Measurer& measurer, const Comparison& comparison,
-                              const SimulationListing& listing);
+                              const StudyListing& listing);
 
 // Its first sentences: "7 of 9 pods would find a node, and 2 pods would be preempted. 8 of 12 nodes
 // would be used, 7 are now."
@@ -95,15 +97,12 @@ std::vector<Standing> standings(const Placement& placement);
 // What a cluster would look like over time: in one or two lines, as curves, which pods would wait
 // and why, and each measure's mean with its range. CSV and documents have every step.
 std::string timeline_report(const Measurer& measurer, const Timeline& timeline,
-                            const SimulationListing& listing);
+                            const StudyListing& listing);
 
 // Only the curves.
 std::vector<Chart> timeline_charts(const Measurer& measurer, const Timeline& timeline);
 
 // Measures of placements, for people and for programs.
-
-// "empty nodes".
-std::string measure_title(const Measure& measure);
 
 // "12", "61.4%", "1562.20", "1.5Gi". In kCsv plain numbers.
 std::string measure_text(const Measure& measure, std::int64_t value, OutputFormat format);
@@ -133,19 +132,20 @@ struct MeasureColumn {
   std::vector<std::int64_t> highest;
 };
 
-// A row for each measure. In kTable without those that tell little.
+// A row for each measure, in kTable without those that tell little; then the note, unless it is "".
 std::string measure_table(const std::vector<Measure>& measures,
-                          const std::vector<MeasureColumn>& columns, const OutputStyle& style);
+                          const std::vector<MeasureColumn>& columns, const OutputStyle& style,
+                          const std::string& note);
 
 inline constexpr char kNotAForecast[] = "Not a forecast: all pods are placed afresh at one moment.";
-inline constexpr char kPriceOfNow[] =
-    "The price now includes empty nodes; elsewhere they count as removed.";
 
-struct ComparisonListing {
-  OutputStyle style;
-  Semantics semantics = kDefaultSemantics;
-  std::vector<std::string> not_considered;
-};
+// Says what NOW leaves out to count the price as the runs do, and the currency;
+// "" if there is nothing to say.
+std::string price_note(const Measurer& measurer, const Comparison& comparison,
+                       bool with_currency = true);
+// The same as members of a document, where they apply.
+void add_price_note(Json& json, const Measurer& measurer, const Comparison& comparison,
+                    bool with_currency = true);
 
 // What each configuration would change compared with the first one, in a few sentences each.
 std::vector<std::string> comparison_verdicts(const Measurer& measurer,
@@ -154,7 +154,7 @@ std::vector<std::string> comparison_verdicts(const Measurer& measurer,
 // What each configuration would change compared with the first one, in a sentence. Then all numbers
 // side by side, and the pods that would wait.
 std::string comparison_report(const Measurer& measurer, const Comparison& comparison,
-                              const ComparisonListing& listing);
+                              const StudyListing& listing);
 
 // A row for the cluster as it is, and one for each run.
 std::string comparison_csv(const std::vector<Measure>& measures, const Comparison& comparison,
@@ -166,8 +166,8 @@ std::string page_head(const std::string& title, std::string_view style = {});
 // The same answers as an HTML page to share. It needs no network, and is readable without scripts.
 // Equal comparisons give equal pages.
 std::string comparison_page(const Measurer& measurer, const Comparison& comparison,
-                            const ComparisonListing& listing);
+                            const StudyListing& listing);
 std::string simulation_page(const Measurer& measurer, const Comparison& comparison,
-                            const SimulationListing& listing);
+                            const StudyListing& listing);
 
 }  // namespace tightfit

@@ -204,8 +204,8 @@ class Page {
       const auto text = [&](std::int64_t value) {
         return measure_text(measures[i], value, OutputFormat::kTable);
       };
-      out_ += "<tr>" + element("th scope=row", measure_title(measures[i])) +
-              number_cell(text(comparison_.now[i]));
+      out_ += "<tr>" + element("th scope=row", measures[i].title) +
+              number_cell(text(comparison_.baseline[i]));
       for (const ComparedConfiguration& compared : comparison_.configurations) {
         const std::int64_t lowest = compared.lowest(i);
         const std::int64_t highest = compared.highest(i);
@@ -218,6 +218,8 @@ class Page {
       out_ += "</tr>\n";
     }
     out_ += "</tbody></table></div>\n";
+    const std::string note = price_note(measurer_, comparison_);
+    if (!note.empty()) out_ += element("p class=soft", note) + "\n";
   }
 
   void add_map(const Picture& picture, std::size_t number, const Pool& pool, std::size_t first) {
@@ -401,7 +403,7 @@ std::string page_head(const std::string& title, std::string_view style) {
 }
 
 std::string comparison_page(const Measurer& measurer, const Comparison& comparison,
-                            const ComparisonListing& listing) {
+                            const StudyListing& listing) {
   std::string names;
   for (const ComparedConfiguration& compared : comparison.configurations) {
     names += (names.empty() ? "" : ", ") + compared.name;
@@ -417,13 +419,12 @@ std::string comparison_page(const Measurer& measurer, const Comparison& comparis
     words.context += " They came in " + std::to_string(orders) +
                      " orders: numbers are medians, with the range in brackets.";
   }
-  if (measurer.find("monthlyPrice")) words.context += std::string(" ") + kPriceOfNow;
   words.context += not_considered_text(listing.not_considered);
   return Page(measurer, comparison).text(words);
 }
 
 std::string simulation_page(const Measurer& measurer, const Comparison& comparison,
-                            const SimulationListing& listing) {
+                            const StudyListing& listing) {
   return Page(measurer, comparison)
       .text({"tightfit simulate",
              {simulation_headline(measurer, comparison, listing.not_considered)},

@@ -12,65 +12,39 @@ namespace tightfit {
 
 namespace {
 
-constexpr std::pair<std::string_view, std::string_view> kTitles[] = {
-    {"nodesUsed", "nodes used"},
-    {"nodesEmpty", "empty nodes"},
-    {"podsPlaced", "pods with a node"},
-    {"podsWaiting", "pods without a node"},
-    {"podsLost", "running pods that would lose their node"},
-    {"podsMoved", "pods that would move"},
-    {"monthlyPrice", "price a month"},
-    {"nodes", "nodes"},
-    {"podsPreempted", "pods preempted"},
-    {"rolloutsStalled", "rollouts that stall"},
-    {"workloadsDown", "workloads that lose all replicas"},
-    {"downIfNodeFails", "workloads down if a node fails"},
-    {"downIfZoneFails", "workloads down if a zone fails"},
-    {"nodesAdded", "nodes added"},
-    {"addedPrice", "price of added nodes a month"},
-    {"nodeHours", "node-hours"},
-    {"totalPrice", "price of the period"},
-    {"evictions", "evictions"},
-    {"waitMinutes", "minutes that pods wait"},
-    {"longestWaitSeconds", "longest wait in seconds"},
-};
-
 std::string tenths_text(std::int64_t tenths) {
   return std::to_string(tenths / 10) + "." + std::to_string(tenths % 10);
 }
 
 // Whether to show the row to people even if nothing changes in it.
 bool is_shown(const Measure& measure, const std::vector<MeasureColumn>& columns, std::size_t row) {
-  if (measure.name == "podsPlaced") return false;
-  if (measure.name.starts_with("nodes") || measure.name == "podsWaiting") return true;
+  if (measure.id == MeasureId::kPodsPlaced) return false;
+  if (measure.name.starts_with("nodes") || measure.id == MeasureId::kPodsWaiting) return true;
   return std::any_of(columns.begin(), columns.end(), [&](const MeasureColumn& column) {
     return column.values[row] != 0 || (!column.highest.empty() && column.highest[row] != 0);
   });
 }
 
-// Explains why equal placements can differ in price; "" if they cannot.
-std::string price_note(const std::vector<Measure>& measures,
-                       const std::vector<MeasureColumn>& columns) {
-  if (columns.empty() || columns.front().heading != "NOW") return "";
-  const auto is_positive = [&](std::string_view name) {
-    for (std::size_t i = 0; i < measures.size(); ++i) {
-      if (measures[i].name == name) return columns.front().values[i] > 0;
-    }
-    return false;
-  };
-  return is_positive("nodesEmpty") && is_positive("monthlyPrice") ? kPriceOfNow : "";
-}
-
 }  // namespace
 
-std::string measure_title(const Measure& measure) {
-  for (const auto& [name, title] : kTitles) {
-    if (measure.name == name) return std::string(title);
+std::string price_note(const Measurer& measurer, const Comparison& comparison, bool with_currency) {
+  if (measurer.prices().empty()) return "";
+  const std::string& currency = measurer.prices().currency;
+  if (comparison.now == comparison.baseline) {
+    return currency.empty() || !with_currency ? "" : "Prices are in " + currency + ".";
   }
-  const std::string resource(measure.resource());
-  if (measure.group() == "requested") return resource + " requested on used nodes";
-  if (measure.group() == "stranded") return resource + " free but not usable";
-  return "largest average-shaped pod: " + resource;
+  return "Prices count only used nodes. With its empty ones, the cluster costs " +
+         money_text(comparison.now[measurer.place(MeasureId::kMonthlyPrice)], currency) +
+         " a month now.";
+}
+
+void add_price_note(Json& json, const Measurer& measurer, const Comparison& comparison,
+                    bool with_currency) {
+  const std::string& currency = measurer.prices().currency;
+  if (with_currency && !currency.empty()) json["currency"] = currency;
+  if (comparison.now == comparison.baseline) return;
+  json["usedNodesPriceNow"] =
+      money_text(comparison.baseline[measurer.place(MeasureId::kMonthlyPrice)]);
 }
 
 std::string measure_text(const Measure& measure, std::int64_t value, OutputFormat format) {
@@ -141,14 +115,15 @@ void add_spread(Json& json, const Measurer& measurer, const SimulationRun& run) 
 }
 
 std::string measure_table(const std::vector<Measure>& measures,
-                          const std::vector<MeasureColumn>& columns, const OutputStyle& style) {
+                          const std::vector<MeasureColumn>& columns, const OutputStyle& style,
+                          const std::string& note) {
   std::vector<TableColumn> headings = {{""}};
   for (const MeasureColumn& column : columns) headings.push_back({column.heading, true});
   Table table(std::move(headings));
   for (std::size_t i = 0; i < measures.size(); ++i) {
     const Measure& measure = measures[i];
     if (style.format == OutputFormat::kTable && !is_shown(measure, columns, i)) continue;
-    std::vector<Cell> cells = {{measure_title(measure)}};
+    std::vector<Cell> cells = {{measure.title}};
     const auto text = [&](std::int64_t value) {
       return measure_text(measure, value, style.format);
     };
@@ -160,14 +135,13 @@ std::string measure_table(const std::vector<Measure>& measures,
     }
     table.add(std::move(cells));
   }
-  const std::string note = price_note(measures, columns);
   return table.text(style) + (note.empty() ? "" : "\n" + wrapped("", note, style.width));
 }
 
 namespace {
 
 std::string comparison_document(const Measurer& measurer, const Comparison& comparison,
-                                const ComparisonListing& listing) {
+                                const StudyListing& listing) {
   const std::vector<Measure>& measures = measurer.measures();
   Json document = make_document("Comparison");
   document["caveat"] = kNotAForecast;
@@ -176,6 +150,7 @@ std::string comparison_document(const Measurer& measurer, const Comparison& comp
   document["nodes"] = measurer.scene().node_count();
   document["pods"] = measurer.scene().asked_count();
   document["now"] = measures_json(measures, comparison.now);
+  add_price_note(document, measurer, comparison);
   document["fillNow"] = fill_json(measurer.fill(nodes_now(measurer.scene())));
   document["configurations"] = Json::array();
   for (const ComparedConfiguration& compared : comparison.configurations) {
@@ -224,7 +199,7 @@ std::string comparison_csv(const std::vector<Measure>& measures, const Compariso
 }
 
 std::string comparison_report(const Measurer& measurer, const Comparison& comparison,
-                              const ComparisonListing& listing) {
+                              const StudyListing& listing) {
   const OutputStyle& style = listing.style;
   if (style.format == OutputFormat::kJson || style.format == OutputFormat::kYaml) {
     return comparison_document(measurer, comparison, listing);
@@ -241,11 +216,12 @@ std::string comparison_report(const Measurer& measurer, const Comparison& compar
     }
     text += wrapped("", sentence, style.width);
   }
-  std::vector<MeasureColumn> columns = {{"NOW", comparison.now, {}, {}}};
+  std::vector<MeasureColumn> columns = {{"NOW", comparison.baseline, {}, {}}};
   for (const ComparedConfiguration& compared : all) {
     columns.push_back(column_of(compared, measurer.measures().size()));
   }
-  text += (text.empty() ? "" : "\n") + measure_table(measurer.measures(), columns, style);
+  text += (text.empty() ? "" : "\n") +
+          measure_table(measurer.measures(), columns, style, price_note(measurer, comparison));
   for (const ComparedConfiguration& compared : all) {
     const std::string waiting = refused_table(measurer.scene(), compared.first.refused, style);
     if (!waiting.empty()) text += "\n" + visible_text(compared.name) + ":\n" + waiting;

@@ -71,35 +71,36 @@ std::string exposure_text(const Scene& scene, const ComparedConfiguration& first
 
 std::string comparison_verdict(const Measurer& measurer, const ComparedConfiguration& first,
                                const ComparedConfiguration& other) {
-  const auto more = [&](std::string_view name) -> std::int64_t {
-    const auto place = measurer.find(name);
+  const auto more = [&](MeasureId id) -> std::int64_t {
+    const auto place = find_measure(measurer.measures(), id);
     return place ? other.median(*place) - first.median(*place) : 0;
   };
-  const std::size_t used = measurer.place("nodesUsed");
+  const std::size_t used = measurer.place(MeasureId::kNodesUsed);
   std::string text =
       fmt::format("{} uses {} of {}, {} uses {}.", other.name, other.median(used),
                   counted(static_cast<std::int64_t>(measurer.scene().node_count()), "node"),
                   first.name, first.median(used));
 
-  const std::int64_t lost = other.highest(measurer.place("podsLost"));
-  const std::int64_t waiting = more("podsWaiting");
+  const std::int64_t lost = other.highest(measurer.place(MeasureId::kPodsLost));
+  const std::int64_t waiting = more(MeasureId::kPodsWaiting);
   if (lost > 0) {
     text += fmt::format(" {}{} would lose {} node.",
-                        lost > other.lowest(measurer.place("podsLost")) ? "Up to " : "",
+                        lost > other.lowest(measurer.place(MeasureId::kPodsLost)) ? "Up to " : "",
                         counted(lost, "running pod"), lost == 1 ? "its" : "their");
   }
-  if (waiting != 0 && waiting != more("podsLost")) {
+  if (waiting != 0 && waiting != more(MeasureId::kPodsLost)) {
     text += fmt::format(" {} would be unschedulable.",
                         counted(std::abs(waiting), waiting > 0 ? "more pod" : "fewer pod"));
   } else if (waiting < 0) {
     text += fmt::format(" {} leaves {} without a node.", first.name, counted(-waiting, "more pod"));
   }
 
-  const std::int64_t price = more("monthlyPrice");
-  if (price > 0) return text + " Its nodes cost " + money_text(price) + " more a month.";
-  if (price == 0 && more("nodesUsed") >= 0) return text;
+  const std::string& currency = measurer.prices().currency;
+  const std::int64_t price = more(MeasureId::kMonthlyPrice);
+  if (price > 0) return text + " Its nodes cost " + money_text(price, currency) + " more a month.";
+  if (price == 0 && more(MeasureId::kNodesUsed) >= 0) return text;
   if (lost > 0 || waiting > 0) return text + " That is no saving.";
-  if (price < 0) text += " Its nodes cost " + money_text(-price) + " less a month.";
+  if (price < 0) text += " Its nodes cost " + money_text(-price, currency) + " less a month.";
   text += exposure_text(measurer.scene(), first, other);
   text += protected_nodes_text(measurer, other.first);
   return other.drain_suffices ? text + " Draining alone frees the same nodes." : text;

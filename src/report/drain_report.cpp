@@ -203,6 +203,7 @@ std::string drain_document(const Scene& scene, const DrainPlan& plan, const Drai
   if (!listing.prices.empty()) {
     document["monthlySaving"] = money_text(monthly_saving(scene, plan, listing.prices));
   }
+  if (!listing.prices.currency.empty()) document["currency"] = listing.prices.currency;
   document["replays"] = plan.replays;
   document["requested"] = {{"cpu", remaining_percent(plan, 0)},
                            {"memory", remaining_percent(plan, 1)}};
@@ -267,7 +268,7 @@ std::string drain_headline(const Scene& scene, const DrainPlan& plan, const Pric
                                  drained > 1 ? " together, in this order" : "");
   if (drained == 0) return text;
   const Money saved = monthly_saving(scene, plan, prices);
-  if (saved > 0) text += " It saves " + money_text(saved) + " a month.";
+  if (saved > 0) text += " It saves " + money_text(saved, prices.currency) + " a month.";
   if (std::any_of(nodes.begin(), nodes.end(), [](const auto& one) { return !one.moved.empty(); })) {
     text += fmt::format(" Every recreated pod found a node in all {} replays.", plan.replays);
   }

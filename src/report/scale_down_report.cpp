@@ -137,7 +137,8 @@ std::optional<Money> monthly_price_of(const SnapshotNodes& nodes, const Prices& 
 std::string price_remark(const SnapshotNodes& nodes, const Prices& prices) {
   if (prices.empty() || nodes.empty()) return "";
   const std::optional<Money> price = monthly_price_of(nodes, prices);
-  return price ? fmt::format(" ({} a month)", money_text(*price)) : " (price unknown)";
+  return price ? fmt::format(" ({} a month)", money_text(*price, prices.currency))
+               : " (price unknown)";
 }
 
 Json node_list_json(const SnapshotNodes& nodes, const Prices& prices) {
@@ -172,7 +173,7 @@ std::string workload_table(std::vector<BlockingWorkload> workloads, const Prices
     table.add({{workload.name},
                {std::to_string(workload.nodes.size())},
                {overlap ? std::to_string(workload.alone) : ""},
-               {price ? money_text(*price) : "-"},
+               {price ? money_text(*price, prices.currency) : "-"},
                {std::string(workload.example.rule)},
                {blocker_text(workload.example)}});
   }

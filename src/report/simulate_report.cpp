@@ -96,7 +96,7 @@ std::vector<std::string> reasons_by_pod(const SimulationRun& run) {
 }
 
 std::string simulation_document(const Measurer& measurer, const Comparison& comparison,
-                                const SimulationListing& listing) {
+                                const StudyListing& listing) {
   const ComparedConfiguration& compared = comparison.configurations.front();
   const SimulationRun& run = compared.first;
   const Scene& scene = measurer.scene();
@@ -107,6 +107,7 @@ std::string simulation_document(const Measurer& measurer, const Comparison& comp
   document["nodes"] = scene.node_count();
   document["now"] = measures_json(measurer.measures(), comparison.now);
   document["then"] = measures_json(measurer.measures(), compared.runs.front());
+  add_price_note(document, measurer, comparison);
   document["fillNow"] = fill_json(measurer.fill(nodes_now(scene)));
   add_spread(document, measurer, run);
   document["pods"] = Json::array();
@@ -199,9 +200,9 @@ std::string simulation_headline(const Measurer& measurer, const Comparison& comp
   const std::vector<std::int64_t>& now = comparison.now;
   const std::vector<std::int64_t>& then = comparison.configurations.front().runs.front();
   const std::size_t preempted = comparison.configurations.front().first.preempted.size();
-  const std::int64_t placed = then[measurer.place("podsPlaced")];
+  const std::int64_t placed = then[measurer.place(MeasureId::kPodsPlaced)];
   const auto pods = static_cast<std::int64_t>(measurer.scene().asked_count());
-  const std::size_t used = measurer.place("nodesUsed");
+  const std::size_t used = measurer.place(MeasureId::kNodesUsed);
   std::string text =
       placed == pods
           ? (pods == 1 ? "The pod" : "All " + counted(pods, "pod")) + " would find a node"
@@ -217,7 +218,7 @@ std::string simulation_headline(const Measurer& measurer, const Comparison& comp
 }
 
 std::string simulation_report(const Measurer& measurer, const Comparison& comparison,
-                              const SimulationListing& listing) {
+                              const StudyListing& listing) {
   const Scene& scene = measurer.scene();
   const ComparedConfiguration& compared = comparison.configurations.front();
   const SimulationRun& run = compared.first;
@@ -252,10 +253,11 @@ std::string simulation_report(const Measurer& measurer, const Comparison& compar
   }
   text += preempted_table(scene, run, names, listing.top, style);
   const std::string waiting = refused_table(scene, run.refused, style);
-  text += (waiting.empty() ? "" : "\n" + waiting) + "\n" +
-          measure_table(measurer.measures(),
-                        {{"NOW", comparison.now, {}, {}}, {"THEN", compared.runs.front(), {}, {}}},
-                        style);
+  text +=
+      (waiting.empty() ? "" : "\n" + waiting) + "\n" +
+      measure_table(measurer.measures(),
+                    {{"NOW", comparison.baseline, {}, {}}, {"THEN", compared.runs.front(), {}, {}}},
+                    style, price_note(measurer, comparison));
   text += "\n" + fill_table(measurer.fill(nodes_now(scene)), measurer.fill(run.nodes), style);
   const std::string ties = ties_text(tie_width(run));
   return text + (ties.empty() ? "" : "\n" + wrapped("", ties, style.width));
@@ -311,7 +313,7 @@ std::vector<WaitGroup> wait_groups(const Timeline& timeline) {
 // "From 7 to 12 of 12 nodes would be used within 20h. 3 pods would wait for one, up to 5m."
 std::string headline(const Measurer& measurer, const Timeline& timeline,
                      const MeasureColumn& column, const std::vector<std::string>& not_considered) {
-  const std::size_t used = measurer.place("nodesUsed");
+  const std::size_t used = measurer.place(MeasureId::kNodesUsed);
   const std::int64_t span = timeline.steps.back().time - timeline.steps.front().time;
   const std::string most = std::to_string(column.highest[used]);
   std::string text = (column.lowest[used] == column.highest[used]
@@ -369,12 +371,13 @@ std::string steps_csv(const Measurer& measurer, const Timeline& timeline,
 }
 
 std::string timeline_document(const Measurer& measurer, const Timeline& timeline,
-                              const SimulationListing& listing) {
+                              const StudyListing& listing) {
   Json document = make_document("Timeline");
   document["semantics"] = semantics_name(listing.semantics);
   document["configuration"] = listing.configuration.empty() ? Json() : Json(listing.configuration);
   document["notConsidered"] = listing.not_considered;
   document["nodes"] = measurer.scene().node_count();
+  add_price_note(document, measurer, {});
   document["preempted"] = timeline.preempted;
   document["steps"] = Json::array();
   for (const TimelineStep& step : timeline.steps) {
@@ -405,7 +408,7 @@ std::string timeline_document(const Measurer& measurer, const Timeline& timeline
 std::vector<Chart> timeline_charts(const Measurer& measurer, const Timeline& timeline) {
   std::vector<std::int64_t> times;
   for (const TimelineStep& step : timeline.steps) times.push_back(step.time);
-  const auto chart = [&](const char* title, const char* measure, ChartColor color) {
+  const auto chart = [&](const char* title, MeasureId measure, ChartColor color) {
     Chart made = time_chart(title, times);
     ChartSeries& series = made.series.emplace_back();
     series.color = color;
@@ -415,15 +418,15 @@ std::vector<Chart> timeline_charts(const Measurer& measurer, const Timeline& tim
     }
     return made;
   };
-  std::vector<Chart> charts = {chart("nodes used", "nodesUsed", ChartColor::kBlue)};
+  std::vector<Chart> charts = {chart("nodes used", MeasureId::kNodesUsed, ChartColor::kBlue)};
   if (!timeline.waits.empty()) {
-    charts.push_back(chart("pods without a node", "podsWaiting", ChartColor::kRed));
+    charts.push_back(chart("pods without a node", MeasureId::kPodsWaiting, ChartColor::kRed));
   }
   return charts;
 }
 
 std::string timeline_report(const Measurer& measurer, const Timeline& timeline,
-                            const SimulationListing& listing) {
+                            const StudyListing& listing) {
   const OutputStyle& style = listing.style;
   if (style.format == OutputFormat::kJson || style.format == OutputFormat::kYaml) {
     return timeline_document(measurer, timeline, listing);
@@ -435,7 +438,7 @@ std::string timeline_report(const Measurer& measurer, const Timeline& timeline,
   text += "\n" + terminal_charts(timeline_charts(measurer, timeline), style, kChartRows);
   const std::string waits = waits_table(timeline, style);
   return text + (waits.empty() ? "" : "\n" + waits) + "\n" +
-         measure_table(measurer.measures(), {column}, style);
+         measure_table(measurer.measures(), {column}, style, price_note(measurer, {}));
 }
 
 }  // namespace tightfit

@@ -3,9 +3,8 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <optional>
+#include <functional>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "base/status.hpp"
@@ -49,43 +48,25 @@ struct ComparisonOptions {
   std::size_t orders = 1;        // how many orders of arrival are tried; at least 1
   std::uint64_t seed = 0;        // of the first order; the others have the next numbers
   unsigned threads = 0;          // 0: one for each processor
-  Progress* progress = nullptr;  // counts pods
+  Progress* progress = nullptr;  // of the runs that are made
   Shard shard = {};              // runs of other shards stay empty
   KnownRuns known = {};          // not run again, except for the order of the scene
 };
 
-// The result does not depend on the number of threads.
+// The one loop over configurations and seeds. Makes the runs that the options ask for, several at a
+// time: `run` gets the index of a configuration and the number of a run, adds `steps` to the
+// progress, and returns the values. The result does not depend on the number of threads.
+std::vector<ComparedConfiguration> run_study(
+    const std::vector<Configuration>& configurations, const ComparisonOptions& options,
+    std::size_t steps,
+    const std::function<std::vector<std::int64_t>(std::size_t, std::size_t)>& run);
+
+// A study whose runs place the pods of the scene. Progress counts pods.
 Comparison compare(const Measurer& measurer, const std::vector<Configuration>& configurations,
                    const ComparisonOptions& options);
 
 // Marks the configurations whose empty nodes could be drained right now, with `today` in place. It
 // takes many replays, so clusters of more than 2,000 pods are not checked. It needs all first runs.
 void check_drains(const Measurer& measurer, const Configuration& today, Comparison& comparison);
-
-// A condition that makes a comparison fail if it is true: "nodesUsed > today", "podsLost > 0",
-// "stranded.cpu >= 10%".
-struct Condition {
-  enum class Operator : std::uint8_t { kLess, kLessEqual, kGreater, kGreaterEqual, kEqual, kOther };
-
-  std::string text;
-  std::size_t measure = 0;
-  Operator op = Operator::kGreater;
-  // What the measure is compared with: the value of a configuration, the value of the cluster as it
-  // is now, or a number.
-  enum class Other : std::uint8_t { kConfiguration, kNow, kNumber } other = Other::kNumber;
-  std::size_t configuration = 0;
-  std::int64_t number = 0;
-
-  bool holds(std::int64_t value, std::int64_t than) const;
-};
-
-// "MEASURE OPERATOR VALUE". A configuration has its name from `names`, with or without the part
-// after the last dot. Errors are one line.
-Result<Condition> parse_condition(std::string_view text, const std::vector<Measure>& measures,
-                                  const std::vector<std::string>& names);
-
-// The configurations whose medians meet the condition. A configuration that the condition names is
-// not checked. If it names none and there are several, the first one is not checked.
-std::vector<std::size_t> find_failed(const Condition& condition, const Comparison& comparison);
 
 }  // namespace tightfit

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "simulate/measures.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <cstddef>
 #include <numeric>
@@ -23,20 +25,62 @@ std::int64_t share(Int128 part, Int128 whole) {
   return whole > 0 ? schedule::saturated(part * 1000 / whole) : 0;
 }
 
+struct MeasureTraits {
+  std::string_view name;
+  std::string_view title;  // {}: the resource
+  MeasureUnit unit = MeasureUnit::kCount;
+};
+
+// By MeasureId.
+constexpr MeasureTraits kMeasureTraits[] = {
+    {"nodesUsed", "nodes used"},
+    {"nodesEmpty", "empty nodes"},
+    {"podsPlaced", "pods with a node"},
+    {"podsWaiting", "pods without a node"},
+    {"podsLost", "running pods that would lose their node"},
+    {"podsMoved", "pods that would move"},
+    {"monthlyPrice", "price a month", MeasureUnit::kMoney},
+    {"requested", "{} requested on used nodes", MeasureUnit::kPercent},
+    {"stranded", "{} free but not usable", MeasureUnit::kPercent},
+    {"largestPod", "largest average-shaped pod: {}", MeasureUnit::kAmount},
+    {"nodes", "nodes"},
+    {"podsPreempted", "pods preempted"},
+    {"rolloutsStalled", "rollouts that stall"},
+    {"workloadsDown", "workloads that lose all replicas"},
+    {"downIfNodeFails", "workloads down if a node fails"},
+    {"downIfZoneFails", "workloads down if a zone fails"},
+    {"nodesAdded", "nodes added"},
+    {"addedPrice", "price of added nodes a month", MeasureUnit::kMoney},
+    {"nodeHours", "node-hours"},
+    {"totalPrice", "price of the period", MeasureUnit::kMoney},
+    {"evictions", "evictions"},
+    {"waitMinutes", "minutes that pods wait"},
+    {"longestWaitSeconds", "longest wait in seconds"},
+};
+static_assert(std::ssize(kMeasureTraits) == static_cast<int>(MeasureId::kLongestWaitSeconds) + 1);
+
 }  // namespace
+
+Measure::Measure(MeasureId which, std::string_view of_resource) : id(which) {
+  const MeasureTraits& traits = kMeasureTraits[static_cast<std::size_t>(id)];
+  name = fmt::format("{}{}{}", traits.name, of_resource.empty() ? "" : ".", of_resource);
+  title = fmt::format(fmt::runtime(traits.title), of_resource);
+  unit = traits.unit;
+}
 
 Measurer::Measurer(const Scene& scene, const Prices& prices)
     : scene_(scene),
-      has_prices_(!prices.empty()),
+      prices_(prices),
       total_cpu_(scene.mix().total(schedule::kMilliCpu)),
       total_memory_(scene.mix().total(schedule::kMemory)) {
-  for (const char* name :
-       {"nodesUsed", "nodesEmpty", "podsPlaced", "podsWaiting", "podsLost", "podsMoved"}) {
-    measures_.push_back({name, MeasureUnit::kCount});
+  using enum MeasureId;
+  for (const auto id :
+       {kNodesUsed, kNodesEmpty, kPodsPlaced, kPodsWaiting, kPodsLost, kPodsMoved}) {
+    measures_.emplace_back(id);
   }
-  if (has_prices_) measures_.push_back({"monthlyPrice", MeasureUnit::kMoney});
+  if (!prices.empty()) measures_.emplace_back(kMonthlyPrice);
   for (NodeId node = 0; node < scene.node_count(); ++node) {
-    prices_.push_back(prices.of(scene.node(node)).value_or(0) * kHoursAMonth);
+    monthly_.push_back(prices.of(scene.node(node)).value_or(0) * kHoursAMonth);
   }
 
   const schedule::PodFacts& facts = scene.cluster().facts();
@@ -63,22 +107,17 @@ Measurer::Measurer(const Scene& scene, const Prices& prices)
             [&](schedule::ResourceId a, schedule::ResourceId b) {
               return facts.resource_name(a) < facts.resource_name(b);
             });
-  for (const char* group : {"requested.", "stranded."}) {
-    for (const schedule::ResourceId id : resources_) {
-      measures_.push_back({group + std::string(facts.resource_name(id)), MeasureUnit::kPercent});
-    }
+  for (const MeasureId group : {kRequested, kStranded}) {
+    for (const auto id : resources_) measures_.emplace_back(group, facts.resource_name(id));
   }
-  for (const char* name : {"largestPod.cpu", "largestPod.memory"}) {
-    measures_.push_back({name, MeasureUnit::kAmount});
-  }
+  for (const char* resource : {"cpu", "memory"}) measures_.emplace_back(kLargestPod, resource);
   fitting_.emplace(scene.mix(), resources_);
 }
 
-std::optional<std::size_t> Measurer::find(std::string_view name) const {
-  for (std::size_t i = 0; i < measures_.size(); ++i) {
-    if (measures_[i].name == name) return i;
-  }
-  return std::nullopt;
+std::optional<std::size_t> find_measure(const std::vector<Measure>& measures, MeasureId id) {
+  const auto found = std::ranges::find(measures, id, &Measure::id);
+  if (found == measures.end()) return std::nullopt;
+  return static_cast<std::size_t>(found - measures.begin());
 }
 
 std::vector<std::vector<std::int64_t>> Measurer::requested(const std::vector<NodeId>& nodes) const {
@@ -141,9 +180,10 @@ std::vector<std::int64_t> Measurer::measure(const std::vector<NodeId>& nodes) co
   for (std::size_t i = 0; i < nodes.size(); ++i) {
     const NodeId before = scene_.pods()[i].before;
     const bool placed = nodes[i] != kNoNode;
-    if (!scene_.pods()[i].stays || !placed) ++values[place(placed ? "podsPlaced" : "podsWaiting")];
+    if (!scene_.pods()[i].stays || !placed)
+      ++values[place(placed ? MeasureId::kPodsPlaced : MeasureId::kPodsWaiting)];
     if (before == kNoNode || before == nodes[i]) continue;
-    ++values[place(placed ? "podsMoved" : "podsLost")];
+    ++values[place(placed ? MeasureId::kPodsMoved : MeasureId::kPodsLost)];
   }
   add_capacity(nodes, values);
   return values;
@@ -151,8 +191,9 @@ std::vector<std::int64_t> Measurer::measure(const std::vector<NodeId>& nodes) co
 
 std::vector<std::int64_t> Measurer::measure_now() const {
   std::vector<std::int64_t> values = measure(nodes_now(scene_));
-  if (has_prices_) {
-    values[place("monthlyPrice")] = std::accumulate(prices_.begin(), prices_.end(), Money{0}, sum);
+  if (!prices_.empty()) {
+    values[place(MeasureId::kMonthlyPrice)] =
+        std::accumulate(monthly_.begin(), monthly_.end(), Money{0}, sum);
   }
   return values;
 }
@@ -175,7 +216,7 @@ void Measurer::add_capacity(const std::vector<NodeId>& nodes,
   }
   CapacitySums sums;
   for (NodeId node = 0; node < in_use.size(); ++node) {
-    NodeLoad load{node, in_use[node], prices_[node], cluster.room(node).pods - pods[node]};
+    NodeLoad load{node, in_use[node], monthly_[node], cluster.room(node).pods - pods[node]};
     for (std::size_t i = 0; i < resources_.size(); ++i) {
       load.allocatable.push_back(cluster.allocatable(node, resources_[i]));
       load.requested.push_back(amounts[i][node]);
@@ -239,17 +280,17 @@ CapacitySums Measurer::capacity_of(const NodeLoad& node) const {
 }
 
 void Measurer::set_capacity(const CapacitySums& sums, std::vector<std::int64_t>& values) const {
-  values[place("nodesUsed")] = sums.used;
-  values[place("nodesEmpty")] = sums.nodes - sums.used;
-  if (has_prices_) values[place("monthlyPrice")] = schedule::saturated(sums.price);
+  values[place(MeasureId::kNodesUsed)] = sums.used;
+  values[place(MeasureId::kNodesEmpty)] = sums.nodes - sums.used;
+  if (!prices_.empty()) values[place(MeasureId::kMonthlyPrice)] = schedule::saturated(sums.price);
   for (std::size_t i = 0; i < sums.resources.size(); ++i) {
     const CapacitySums::OfResource& each = sums.resources[i];
-    values[place("requested.cpu") + i] = share(each.used_requested, each.used_allocatable);
-    values[place("stranded.cpu") + i] = share(each.stranded, each.allocatable);
+    values[place(MeasureId::kRequested) + i] = share(each.used_requested, each.used_allocatable);
+    values[place(MeasureId::kStranded) + i] = share(each.stranded, each.allocatable);
   }
   constexpr std::int64_t kMi = std::int64_t{1} << 20;
-  values[place("largestPod.cpu")] = sums.largest_cpu;
-  values[place("largestPod.memory")] = schedule::saturated(
+  values[place(MeasureId::kLargestPod)] = sums.largest_cpu;
+  values[place(MeasureId::kLargestPod) + 1] = schedule::saturated(
       Int128{sums.largest_cpu} * total_memory_ / std::max<std::int64_t>(1, total_cpu_) / kMi * kMi);
 }
 

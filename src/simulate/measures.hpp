@@ -28,11 +28,41 @@ enum class MeasureUnit : std::uint8_t {
   kAmount,   // of a resource: milli-CPU or bytes
 };
 
+enum class MeasureId : std::uint8_t {
+  kNodesUsed,   // with pods that could be elsewhere, or of the control plane
+  kNodesEmpty,  // all others: nothing on them would need another place
+  kPodsPlaced,  // in a forecast, all new pods with a node
+  kPodsWaiting,
+  kPodsLost,      // they run now and would have no node
+  kPodsMoved,     // they run now and would run on another node
+  kMonthlyPrice,  // of used nodes, but see Scenario::pays_empty_nodes(); needs prices
+  kRequested,     // of a resource: the share of the used nodes' capacity
+  kStranded,      // the share that is free but that the cluster's mix of pods cannot use
+  kLargestPod,    // that still fits somewhere, shaped as all pods together
+  kNodes,         // all of them. From here on, only forecasts have the measures
+  kPodsPreempted,
+  kRolloutsStalled,  // they are not complete in the end
+  kWorkloadsDown,    // they lose all running pods with the lost nodes
+  kDownIfNodeFails,  // the most that would, with one more node
+  kDownIfZoneFails,
+  kNodesAdded,
+  kAddedPrice,
+  kNodeHours,  // of the period
+  kTotalPrice,
+  kEvictions,    // by cluster-autoscaler
+  kWaitMinutes,  // of pods that get a node in the end
+  kLongestWaitSeconds,
+};
+
 // A number by which placements are compared.
 struct Measure {
+  explicit Measure(MeasureId which, std::string_view of_resource = "");
+
+  MeasureId id;
   // Its name in output and in conditions. Some measures exist for each resource, such as
   // "stranded.cpu".
   std::string name;
+  std::string title;  // "empty nodes"
   MeasureUnit unit = MeasureUnit::kCount;
 
   // The parts before and after the first dot: "stranded" and "cpu".
@@ -41,6 +71,9 @@ struct Measure {
     return group().size() < name.size() ? std::string_view(name).substr(group().size() + 1) : "";
   }
 };
+
+// The index of the first such measure.
+std::optional<std::size_t> find_measure(const std::vector<Measure>& measures, MeasureId id);
 
 // How full a node is.
 struct NodeFill {
@@ -87,17 +120,6 @@ struct CapacitySums {
   void add(const CapacitySums& other, int sign);
 };
 
-// Measures of a scene:
-//   nodesUsed     nodes that have pods which could be elsewhere, and those of the control plane
-//   nodesEmpty    all others: they could be drained, and nothing would need another place
-//   podsPlaced, podsWaiting
-//   podsLost      they run now and would have no node
-//   podsMoved     they run now and would run on another node
-//   monthlyPrice  of the nodes that are used; only with prices
-//   requested.R   how much of the used nodes' capacity pods request
-//   stranded.R    how much of all capacity is free but not usable, because the pods that may go
-//                 there and need some of it lack something else; by the cluster's own mix of pods
-//   largestPod.R  the largest pod that still fits somewhere, shaped as all pods together
 class Measurer {
  public:
   // The scene must outlive this.
@@ -105,9 +127,9 @@ class Measurer {
 
   const Scene& scene() const { return scene_; }
   const std::vector<Measure>& measures() const { return measures_; }
-  std::optional<std::size_t> find(std::string_view name) const;
+  const Prices& prices() const { return prices_; }
   // The index of a measure that all scenes have.
-  std::size_t place(std::string_view name) const { return *find(name); }
+  std::size_t place(MeasureId id) const { return *find_measure(measures_, id); }
 
   // The values by measure if the pods are on these nodes. Thread-safe.
   std::vector<std::int64_t> measure(const std::vector<schedule::NodeId>& nodes) const;
@@ -141,8 +163,8 @@ class Measurer {
   std::vector<Measure> measures_;
   std::vector<schedule::ResourceId> resources_;
   std::optional<FittingPods> fitting_;  // set once the resources are known
-  std::vector<Money> prices_;           // a month, by node
-  bool has_prices_ = false;
+  std::vector<Money> monthly_;          // prices, by node
+  Prices prices_;
   std::int64_t total_cpu_ = 0;  // of the mix of pods
   std::int64_t total_memory_ = 0;
 };

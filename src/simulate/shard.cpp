@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "simulate/shard.hpp"
 
+#include <fmt/ranges.h>
+
 #include <algorithm>
 #include <charconv>
 #include <cstdint>
@@ -17,15 +19,6 @@ namespace {
 constexpr std::string_view kKind = "ComparisonShard";
 constexpr std::string_view kShardVersion = "tightfit.dev/v1alpha1";
 constexpr std::string_view kJsonBlanks = " \t\r\n";
-
-std::string numbers_text(const std::vector<std::int64_t>& numbers) {
-  std::string text = "[";
-  for (const std::int64_t number : numbers) {
-    if (text.size() > 1) text += ",";
-    text += std::to_string(number);
-  }
-  return text + "]";
-}
 
 // A text that is the same for all shards of one comparison.
 std::string comparison_key(const Measurer& measurer,
@@ -135,7 +128,7 @@ Status add_part(std::string_view text, std::size_t begin, const std::string& key
   if (kind == nullptr || kind->text != kKind || comparison == nullptr || runs == nullptr) {
     return fail(0, "expected output of compare --shard");
   }
-  const std::size_t kept = measurer.place("requested.memory") + 1;
+  const std::size_t kept = measurer.place(MeasureId::kRequested) + 2;
   const bool has_other_mix = comparison->text != key;
   const std::size_t count = scenario.text.empty() ? measurer.measures().size() : scenario.values;
   if (key_without_mix(comparison->text, kept) != key_without_mix(key, kept) ||
@@ -155,6 +148,11 @@ Status add_part(std::string_view text, std::size_t begin, const std::string& key
     if (!is_below(place, known.size()) || !is_below(order, known.front().size()) ||
         (!has_other_mix && values.size() != count)) {
       return fail(run->offset, "expected a run of the comparison, got " + describe(*run));
+    }
+    // Such a run has another price, and is made again.
+    if (scenario.pays_empty_nodes && document.root->find("paysEmptyNodes") == nullptr &&
+        values[measurer.place(MeasureId::kNodesEmpty)] > 0) {
+      continue;
     }
     if (has_other_mix) {
       const Configuration& configuration = configurations[static_cast<std::size_t>(place->integer)];
@@ -186,15 +184,15 @@ std::string shard_text(const Measurer& measurer, const std::vector<Configuration
   std::string text = R"({"apiVersion": ")" + std::string(kShardVersion) + R"(", "kind": ")";
   text.append(kKind).append("\",\n \"comparison\": ");
   append_json_string(text, comparison_key(measurer, configurations, orders) + scenario.text);
+  if (scenario.pays_empty_nodes) text += ",\n \"paysEmptyNodes\": true";
   text += ",\n \"runs\": [";
   const char* separator = "\n";
   for (std::size_t place = 0; place < configurations.size(); ++place) {
     for (std::size_t order = 0; order < orders; ++order) {
       const std::vector<std::int64_t>& run = comparison.configurations[place].runs[order];
       if (run.empty()) continue;
-      text += separator;
-      text += "  {\"configuration\": " + std::to_string(place) +
-              ", \"order\": " + std::to_string(order) + ", \"values\": " + numbers_text(run) + "}";
+      text += fmt::format(R"({}  {{"configuration": {}, "order": {}, "values": [{}]}})", separator,
+                          place, order, fmt::join(run, ","));
       separator = ",\n";
     }
   }

@@ -18,7 +18,8 @@ std::optional<Shard> parse_shard(std::string_view text);
 // What sets the runs of a forecast apart from those of other comparisons; empty for a placement.
 struct ScenarioKey {
   std::string text{};
-  std::size_t values = 0;  // of a run
+  std::size_t values = 0;         // of a run
+  bool pays_empty_nodes = false;  // monthlyPrice counts them, as not all stored parts do
 };
 
 // The finished runs of a comparison, with a text that identifies the comparison.

@@ -22,6 +22,10 @@ import interface
 BINARIES = Path(sys.argv.pop(1)).resolve()
 RELEASED = Path(__file__).resolve().parent / "data/released"
 STORED = RELEASED / "stored"
+# Stored answers that were wrong. This one left out two empty nodes of 312.44 that nothing removes.
+CORRECTED = {"expected/merge-forecast.json": [
+    f"[0].configurations[1].{place}.monthlyPrice: 2115.54 became 2740.42"
+    for place in ("runs[0]", "runs[1]", "runs[2]", "outcome.median", "outcome.lowest", "outcome.highest")]}
 
 
 def run(command, folder=STORED):
@@ -79,7 +83,7 @@ class Compatibility(unittest.TestCase):
                 if old[0].get("kind") == "ValidationReport":  # a new rule may add a note
                     old[0]["files"][0].pop("problems")
                     old[0]["summary"].pop("notes")
-                self.assertEqual(list(lost(old, new)), [])
+                self.assertEqual(list(lost(old, new)), CORRECTED.get(expected, []))
 
     def test_unknown_versions_are_refused_by_name(self):
         merge = "compare today.yaml pack.yaml -f snapshot.json --orders 3 --merge parts"

@@ -4,7 +4,7 @@
 #include "base/time.hpp"
 #include "core/policy.hpp"
 #include "report/explain_words.hpp"
-#include "report/forecast/forecast_parts.hpp"
+#include "report/forecast/forecast_report.hpp"
 #include "simulate/loop/live_measures.hpp"
 
 namespace tightfit {
@@ -91,7 +91,7 @@ Json outcome_json(const ForecastView& view, std::size_t configuration) {
     Json& item = json["samples"].emplace_back();
     item["nodes"] = sample.nodes;
     item["podsWaiting"] = sample.waiting;
-    if (forecaster.find("monthlyPrice")) {
+    if (forecaster.find(MeasureId::kMonthlyPrice)) {
       item["monthlyPrice"] = money_text(schedule::saturated(Int128{sample.price} * kHoursAMonth));
     }
   }
@@ -133,7 +133,7 @@ Json forecast_json(const ForecastView& view) {
   json["assumptions"] = forecast_assumptions(view);
   json["runs"] = view.compared(0).runs.size();
   json["inputTime"] = taken > 0 ? Json(time_text(taken * 1000)) : Json();
-  json["currency"] = text_or_null(view.listing.currency);
+  json["currency"] = text_or_null(view.currency());
   return json;
 }
 
@@ -142,7 +142,7 @@ Json forecast_json(const ForecastView& view) {
 std::string forecast_document(const ForecastView& view) {
   const Forecaster& forecaster = view.forecaster;
   const std::vector<Measure>& measures = forecaster.measures();
-  const ForecastListing& listing = view.listing;
+  const StudyListing& listing = view.listing;
   const loop::ClusterState& state = forecaster.cluster().state;
   Json document = make_document(listing.compares ? "Comparison" : "Simulation");
   const std::string caveat = forecast_caveat(forecaster);
@@ -153,6 +153,7 @@ std::string forecast_document(const ForecastView& view) {
   document["forecast"] = forecast_json(view);
   document["nodes"] = state.nodes().size();
   document["now"] = measures_json(measures, view.forecast.comparison.now);
+  add_price_note(document, forecaster.measurer(), view.forecast.comparison, false);
   document["fillNow"] = fill_json(loop::live_fill(state));
   if (!listing.compares) {
     const std::size_t shown = view.forecast.configurations.front().shown;

@@ -8,7 +8,7 @@
 #include "core/policy.hpp"
 #include "report/cause_words.hpp"
 #include "report/explain_words.hpp"
-#include "report/forecast/forecast_parts.hpp"
+#include "report/forecast/forecast_report.hpp"
 
 namespace tightfit {
 namespace {
@@ -34,14 +34,14 @@ std::string scrolled(const std::string& label, const std::string& content) {
 
 std::string facts_line(const ForecastView& view) {
   const loop::LoadedCluster& cluster = view.forecaster.cluster();
-  const std::string& currency = view.listing.currency;
+  const std::string& currency = view.currency();
   std::string text = fmt::format(
       "{} and {}, {}, by the rules of {}.", counted(std::ssize(cluster.state.nodes()), "node"),
       counted(std::ssize(cluster.state.pods()), "pod"),
       cluster.taken > 0 ? "as of " + time_text(cluster.taken * 1000).substr(0, 10)
                         : "from an input without a date",
       semantics_name(view.listing.semantics));
-  if (!view.forecaster.find("monthlyPrice")) return text;
+  if (!view.forecaster.find(MeasureId::kMonthlyPrice)) return text;
   return text + (currency.empty() ? " Prices are in the currency of their source (--currency)."
                                   : " Prices are in " + currency + ".");
 }
@@ -74,9 +74,10 @@ std::string numbers_table(const ForecastView& view) {
     const auto text = [&](std::int64_t value) {
       return measure_text(measure, value, OutputFormat::kTable);
     };
-    const bool is_harm = measure.name == "podsLost" || measure.name == "podsWaiting" ||
-                         measure.name == "rolloutsStalled" || measure.name == "workloadsDown";
-    out += "<tr>" + tagged("th scope=row", measure_title(measure));
+    const bool is_harm =
+        measure.id == MeasureId::kPodsLost || measure.id == MeasureId::kPodsWaiting ||
+        measure.id == MeasureId::kRolloutsStalled || measure.id == MeasureId::kWorkloadsDown;
+    out += "<tr>" + tagged("th scope=row", measure.title);
     for (const MeasureColumn& column : columns) {
       const bool has_runs = !column.highest.empty();
       const bool is_bad = is_harm && has_runs && column.highest[i] > columns.front().values[i];
@@ -89,8 +90,10 @@ std::string numbers_table(const ForecastView& view) {
     }
     out += "</tr>\n";
   }
+  const std::string note = view.note();
   return "<h2>Side by side</h2>\n<p class=soft>The median of the runs, and their range.</p>\n" +
-         scrolled("Side by side", out + "</tbody></table>");
+         scrolled("Side by side", out + "</tbody></table>") +
+         (note.empty() ? "" : tagged("p class=soft", note));
 }
 
 std::string details_table(const ForecastTable& table, const std::string& title) {
@@ -119,11 +122,9 @@ std::string details_table(const ForecastTable& table, const std::string& title) 
 
 }  // namespace
 
-std::string forecast_page(const Forecaster& forecaster, const Forecast& forecast,
-                          const ForecastListing& listing) {
-  const ForecastView view{forecaster, forecast, listing};
+std::string forecast_page(const ForecastView& view) {
   std::string out = page_head("tightfit forecast", kForecastStyle) + opening(view);
-  const std::vector<Chart> charts = forecast_charts(forecaster, forecast, listing);
+  const std::vector<Chart> charts = forecast_charts(view);
   if (!charts.empty()) {
     out += "<h2>Over time</h2>\n<p class=soft>One of the runs.</p>\n<div class=chart>" +
            scrolled("Over time", svg_charts(charts)) + "</div>\n";

@@ -10,7 +10,6 @@
 #include "base/text.hpp"
 #include "report/cause_words.hpp"
 #include "report/explain_words.hpp"
-#include "report/forecast/forecast_parts.hpp"
 
 namespace tightfit {
 namespace {
@@ -18,16 +17,16 @@ namespace {
 constexpr std::size_t kForecastChartRows = 8;
 
 bool tells_little(const ForecastView& view, const Measure& measure, std::size_t place) {
-  if (measure.name == "nodes") {
+  if (measure.id == MeasureId::kNodes) {
     return view.compared(0).highest(place) == view.forecast.comparison.now[place] &&
            !view.forecaster.scenario().period;
   }
-  return measure.group() == "stranded" || measure.group() == "largestPod" ||
-         measure.name == "podsMoved" || measure.name == "podsPlaced" ||
-         measure.name == "nodesEmpty" || measure.name == "nodesAdded";
+  return measure.id == MeasureId::kStranded || measure.id == MeasureId::kLargestPod ||
+         measure.id == MeasureId::kPodsMoved || measure.id == MeasureId::kPodsPlaced ||
+         measure.id == MeasureId::kNodesEmpty || measure.id == MeasureId::kNodesAdded;
 }
 
-std::string table_text(const ForecastTable& table, const ForecastListing& listing) {
+std::string table_text(const ForecastTable& table, const StudyListing& listing) {
   Table shown(table.columns);
   const std::size_t rows =
       listing.top > 0 ? std::min(listing.top, table.rows.size()) : table.rows.size();
@@ -38,7 +37,7 @@ std::string table_text(const ForecastTable& table, const ForecastListing& listin
 }
 
 std::string forecast_text(const ForecastView& view) {
-  const ForecastListing& listing = view.listing;
+  const StudyListing& listing = view.listing;
   const int width = listing.style.width;
   std::vector<std::string> paragraphs;
   for (ForecastSentence& sentence : forecast_summary(view)) {
@@ -54,7 +53,7 @@ std::string forecast_text(const ForecastView& view) {
   std::string text;
   for (const std::string& paragraph : paragraphs) text += wrapped("", paragraph, width);
   if (view.forecaster.scenario().period) {
-    std::vector<Chart> charts = forecast_charts(view.forecaster, view.forecast, listing);
+    std::vector<Chart> charts = forecast_charts(view);
     charts.resize(1);
     text += "\n" + terminal_charts(charts, listing.style, kForecastChartRows);
   }
@@ -66,8 +65,8 @@ std::string forecast_text(const ForecastView& view) {
   }
   const ForecastMeasures numbers =
       forecast_measures(view, listing.style.format == OutputFormat::kWide);
-  text +=
-      "\n" + measure_table(numbers.measures, numbers.columns, listing.style) + "\nAssumptions:\n";
+  text += "\n" + measure_table(numbers.measures, numbers.columns, listing.style, view.note()) +
+          "\nAssumptions:\n";
   for (const std::string& each : forecast_assumptions(view)) text += wrapped("- ", each, width);
   return text;
 }
@@ -124,12 +123,12 @@ ForecastMeasures forecast_measures(const ForecastView& view, bool all) {
   const std::vector<Measure>& measures = view.forecaster.measures();
   std::vector<std::size_t> order(measures.size());
   std::iota(order.begin(), order.end(), std::size_t{0});
-  std::ranges::stable_partition(order,
-                                [&](std::size_t place) { return measures[place].name == "nodes"; });
+  std::ranges::stable_partition(
+      order, [&](std::size_t place) { return measures[place].id == MeasureId::kNodes; });
   for (const std::size_t place : order) {
     if (!all && tells_little(view, measures[place], place)) continue;
     numbers.measures.push_back(measures[place]);
-    numbers.columns.front().values.push_back(view.forecast.comparison.now[place]);
+    numbers.columns.front().values.push_back(view.forecast.comparison.baseline[place]);
     for (std::size_t i = 0; i < view.count(); ++i) {
       MeasureColumn& column = numbers.columns[i + 1];
       column.values.push_back(view.compared(i).median(place));
@@ -140,9 +139,8 @@ ForecastMeasures forecast_measures(const ForecastView& view, bool all) {
   return numbers;
 }
 
-std::vector<Chart> forecast_charts(const Forecaster& forecaster, const Forecast& forecast,
-                                   const ForecastListing& listing) {
-  const ForecastView view{forecaster, forecast, listing};
+std::vector<Chart> forecast_charts(const ForecastView& view) {
+  const Forecaster& forecaster = view.forecaster;
   const std::optional<Period>& period = forecaster.scenario().period;
   std::vector<Chart> charts;
   const auto count = std::ssize(view.details(0).samples);
@@ -176,8 +174,8 @@ std::vector<Chart> forecast_charts(const Forecaster& forecaster, const Forecast&
     }
   };
   add(period ? "nodes" : "nodes used", &Sample::nodes, 1);
-  if (forecaster.find("monthlyPrice")) {
-    const std::string unit = listing.currency.empty() ? "price" : listing.currency;
+  if (forecaster.find(MeasureId::kMonthlyPrice)) {
+    const std::string unit = view.currency().empty() ? "price" : view.currency();
     add(unit + (period ? " an hour" : " an hour, of used nodes"), &Sample::price, 1e6);
   }
   add("pods without a node", &Sample::waiting, 1);
@@ -186,26 +184,24 @@ std::vector<Chart> forecast_charts(const Forecaster& forecaster, const Forecast&
   return charts;
 }
 
-std::vector<std::string> forecast_warnings(const Forecaster& forecaster, const Forecast& forecast,
-                                           const ForecastListing& listing) {
+std::vector<std::string> forecast_warnings(const ForecastView& view) {
   std::vector<std::string> warnings;
-  if (forecaster.scenario().period) warnings.push_back(forecast_caveat(forecaster));
-  for (ForecastSentence& sentence : forecast_summary({forecaster, forecast, listing})) {
+  if (view.forecaster.scenario().period) warnings.push_back(forecast_caveat(view.forecaster));
+  for (ForecastSentence& sentence : forecast_summary(view)) {
     if (sentence.is_risk) warnings.push_back(std::move(sentence.text));
   }
   return warnings;
 }
 
-std::string forecast_report(const Forecaster& forecaster, const Forecast& forecast,
-                            const ForecastListing& listing) {
-  const ForecastView view{forecaster, forecast, listing};
+std::string forecast_report(const ForecastView& view) {
+  const StudyListing& listing = view.listing;
   const OutputFormat format = listing.style.format;
   if (format == OutputFormat::kJson || format == OutputFormat::kYaml) {
     return forecast_document(view);
   }
   if (format == OutputFormat::kCsv) {
     return listing.compares
-               ? comparison_csv(forecaster.measures(), forecast.comparison, listing.style)
+               ? comparison_csv(view.forecaster.measures(), view.forecast.comparison, listing.style)
                : outcomes_csv(view.details(0), listing.style);
   }
   if (format != OutputFormat::kName || listing.compares) return forecast_text(view);

@@ -8,7 +8,7 @@
 #include "base/text.hpp"
 #include "hpa/autoscaler_model.hpp"
 #include "report/explain_words.hpp"
-#include "report/forecast/forecast_parts.hpp"
+#include "report/forecast/forecast_report.hpp"
 #include "simulate/forecast/node_addition.hpp"
 
 namespace tightfit {
@@ -31,9 +31,7 @@ struct Range {
   }
   std::string money(const std::string& currency) const {
     const std::string least = money_text(lowest);
-    const std::string most = money_text(highest);
-    return (least == most ? least : least + " to " + most) + (currency.empty() ? "" : " ") +
-           currency;
+    return (least == money_text(highest) ? "" : least + " to ") + money_text(highest, currency);
   }
 };
 
@@ -49,7 +47,7 @@ class Story {
 
   const std::string& name() const { return view_.compared(configuration_).name; }
   // Zeros for a measure that the scenario lacks.
-  Range range(std::string_view measure) const {
+  Range range(MeasureId measure) const {
     const auto place = forecaster_.find(measure);
     return place ? range(*place) : Range();
   }
@@ -57,7 +55,7 @@ class Story {
   std::vector<ForecastSentence> tell() {
     if (scenario_.finds_additions) tell_additions();
     tell_updates();
-    if (scenario_.restarts.rounds > 0) tell_restarts();
+    if (!scenario_.pays_empty_nodes()) tell_restarts();  // later steps change the number
     if (scenario_.loss.kind != NodeLoss::Kind::kNone) tell_loss();
     if (scenario_.period) tell_period();
     tell_pods();
@@ -69,7 +67,7 @@ class Story {
     const ComparedConfiguration& compared = view_.compared(configuration_);
     return {compared.lowest(place), compared.highest(place)};
   }
-  std::int64_t now(std::string_view measure) const {
+  std::int64_t now(MeasureId measure) const {
     return view_.forecast.comparison.now[*forecaster_.find(measure)];
   }
   void say(std::string text, bool is_risk = false) {
@@ -83,15 +81,15 @@ class Story {
       parts.push_back(fmt::format("{}={}", loop::shape_name(*shape), nodes));
     }
     std::string text =
-        fmt::format("{} ({})", range("nodesAdded").of("node"), fmt::join(parts, ", "));
-    if (!forecaster_.find("addedPrice")) return text;
-    return text + " for " + range("addedPrice").money(view_.listing.currency) + " a month";
+        fmt::format("{} ({})", range(MeasureId::kNodesAdded).of("node"), fmt::join(parts, ", "));
+    if (!forecaster_.find(MeasureId::kAddedPrice)) return text;
+    return text + " for " + range(MeasureId::kAddedPrice).money(view_.currency()) + " a month";
   }
 
   void tell_additions() {
-    if (range("nodesAdded").highest > 0) {
+    if (range(MeasureId::kNodesAdded).highest > 0) {
       say("The cheapest addition found is " + additions_text() + ".");
-    } else if (range("podsWaiting").highest + range("podsLost").highest == 0) {
+    } else if (range(MeasureId::kPodsWaiting).highest + range(MeasureId::kPodsLost).highest == 0) {
       say("No node needs to be added.");
     } else if (scenario_.loss.selectors.empty()) {
       say("No new node would help.");
@@ -172,16 +170,15 @@ class Story {
   }
 
   void tell_restarts() {
-    // Later steps change the number.
-    if (scenario_.period || scenario_.loss.kind != NodeLoss::Kind::kNone) return;
-    const Range used = range("nodesUsed");
+    const Range used = range(MeasureId::kNodesUsed);
     std::string text = fmt::format(
         "After {}, {} of {} {} used{}; {} now.", counted(scenario_.restarts.rounds, "restart"),
-        used.text(), range("nodes").of("node"), used.verb("is", "are"),
-        forecaster_.find("monthlyPrice")
-            ? ", for " + range("monthlyPrice").money(view_.listing.currency) + " a month"
+        used.text(), range(MeasureId::kNodes).of("node"), used.verb("is", "are"),
+        forecaster_.find(MeasureId::kMonthlyPrice)
+            ? ", for " + range(MeasureId::kMonthlyPrice).money(view_.currency()) + " a month"
             : "",
-        fmt::format("{} {}", now("nodesUsed"), now("nodesUsed") == 1 ? "is" : "are"));
+        fmt::format("{} {}", now(MeasureId::kNodesUsed),
+                    now(MeasureId::kNodesUsed) == 1 ? "is" : "are"));
     say(std::move(text));
   }
 
@@ -196,7 +193,7 @@ class Story {
     }
     say(fmt::format("{} {} {} a new node.", text, counted(loss.displaced, "pod"),
                     loss.displaced == 1 ? "needs" : "need"));
-    const Range down = range("workloadsDown");
+    const Range down = range(MeasureId::kWorkloadsDown);
     if (down.highest == 0) return say("Every workload keeps a replica.");
     std::vector<std::string> names;
     for (const HitWorkload& hit : loss.workloads) {
@@ -208,22 +205,23 @@ class Story {
   }
 
   void tell_period() {
-    const std::string& currency = view_.listing.currency;
-    const bool has_prices = forecaster_.find("totalPrice").has_value();
+    const std::string& currency = view_.currency();
+    const bool has_prices = forecaster_.find(MeasureId::kTotalPrice).has_value();
     const auto bill = [&](Range hours, Range price) {
       return hours.of("node-hour") + (has_prices ? " for " + price.money(currency) : "");
     };
-    const std::int64_t price = has_prices ? now("totalPrice") : 0;
-    say(fmt::format("In {} the cluster needs {}; today's nodes would be {}.",
-                    period_text(scenario_.period->duration),
-                    bill(range("nodeHours"), range("totalPrice")),
-                    bill({now("nodeHours"), now("nodeHours")}, {price, price})));
-    const Range evictions = range("evictions");
-    const std::int64_t longest = range("longestWaitSeconds").highest;
+    const std::int64_t price = has_prices ? now(MeasureId::kTotalPrice) : 0;
+    say(fmt::format(
+        "In {} the cluster needs {}; today's nodes would be {}.",
+        period_text(scenario_.period->duration),
+        bill(range(MeasureId::kNodeHours), range(MeasureId::kTotalPrice)),
+        bill({now(MeasureId::kNodeHours), now(MeasureId::kNodeHours)}, {price, price})));
+    const Range evictions = range(MeasureId::kEvictions);
+    const std::int64_t longest = range(MeasureId::kLongestWaitSeconds).highest;
     say(fmt::format("{} {} evicted, and {}.", evictions.of("pod"), evictions.verb("is", "are"),
                     longest == 0 ? "none waits for a new node"
                                  : fmt::format("pods wait {} in all, up to {} each",
-                                               range("waitMinutes").of("minute"),
+                                               range(MeasureId::kWaitMinutes).of("minute"),
                                                period_text(longest * loop::kSecond))));
   }
 
@@ -232,24 +230,24 @@ class Story {
     if (!scenario_.finds_additions && !scenario_.additions.empty()) {
       say("This adds " + additions_text() + ".");
     }
-    const Range lost = range("podsLost");
-    const Range waiting = range("podsWaiting");
+    const Range lost = range(MeasureId::kPodsLost);
+    const Range waiting = range(MeasureId::kPodsWaiting);
     if (lost.highest > 0) {
       say(fmt::format("In the end {} {} than now.", lost.of("fewer pod"), lost.verb("runs", "run")),
           true);
     }
     if (waiting.highest > 0) {
       say(fmt::format("{} {} no node ({} now).", waiting.of("pod"), waiting.verb("has", "have"),
-                      now("podsWaiting")),
-          waiting.highest > now("podsWaiting"));
+                      now(MeasureId::kPodsWaiting)),
+          waiting.highest > now(MeasureId::kPodsWaiting));
     } else if (lost.highest == 0 && (is_plain || forecaster_.updates().empty())) {
       say("Every pod has a node.");
     }
-    if (const Range preempted = range("podsPreempted"); preempted.highest > 0) {
+    if (const Range preempted = range(MeasureId::kPodsPreempted); preempted.highest > 0) {
       say(fmt::format("{} {} preempted.", preempted.of("pod"), preempted.verb("is", "are")));
     }
     if (!details_.stalled_restarts.empty()) {
-      const Range stalled = range("rolloutsStalled");
+      const Range stalled = range(MeasureId::kRolloutsStalled);
       say(fmt::format("{} {}.", stalled.of("rollout"), stalled.verb("stalls", "stall")), true);
     }
   }
@@ -264,37 +262,35 @@ class Story {
 
 // "up to 3 running pods lose their node"; "" if it does no more harm than the first.
 std::string harm_text(const Story& first, const Story& other) {
-  const auto excess = [&](std::string_view measure) {
+  const auto excess = [&](MeasureId measure) {
     return Range{0, other.range(measure).highest - first.range(measure).highest};
   };
   const auto up_to = [](Range more, const std::string& what, const char* one, const char* many) {
     return fmt::format("up to {} {}", counted(more.highest, "more " + what),
                        more.highest == 1 ? one : many);
   };
-  if (const Range more = excess("podsLost"); more.highest > 0) {
+  if (const Range more = excess(MeasureId::kPodsLost); more.highest > 0) {
     return up_to(more, "running pod", "loses its node", "lose their node");
   }
-  if (const Range more = excess("rolloutsStalled"); more.highest > 0) {
+  if (const Range more = excess(MeasureId::kRolloutsStalled); more.highest > 0) {
     return up_to(more, "rollout", "stalls", "stall");
   }
-  const Range more = excess("podsWaiting");
+  const Range more = excess(MeasureId::kPodsWaiting);
   return more.highest > 0 ? up_to(more, "pod", "is unschedulable", "are unschedulable") : "";
 }
 
 // The measure that configurations are chosen by, and its unit; none if the scenario saves nothing.
-std::optional<std::pair<std::string_view, std::string>> saved_measure(
-    const Forecaster& forecaster) {
+std::optional<std::pair<MeasureId, std::string>> saved_measure(const Forecaster& forecaster) {
   // What is left after a loss says nothing about the bill.
-  const bool restarts = forecaster.scenario().restarts.rounds > 0 &&
-                        forecaster.scenario().loss.kind == NodeLoss::Kind::kNone;
+  const bool restarts = !forecaster.scenario().pays_empty_nodes();
   const bool finds = forecaster.scenario().finds_additions;
-  const std::tuple<bool, std::string_view, const char*> choices[] = {
-      {true, "totalPrice", ""},
-      {true, "nodeHours", "node-hour"},
-      {finds, "addedPrice", " a month"},
-      {finds, "nodesAdded", "new node"},
-      {restarts, "monthlyPrice", " a month"},
-      {restarts, "nodesUsed", "node"}};
+  const std::tuple<bool, MeasureId, const char*> choices[] = {
+      {true, MeasureId::kTotalPrice, ""},
+      {true, MeasureId::kNodeHours, "node-hour"},
+      {finds, MeasureId::kAddedPrice, " a month"},
+      {finds, MeasureId::kNodesAdded, "new node"},
+      {restarts, MeasureId::kMonthlyPrice, " a month"},
+      {restarts, MeasureId::kNodesUsed, "node"}};
   for (const auto& [applies, name, unit] : choices) {
     if (applies && forecaster.find(name)) return std::pair(name, unit);
   }
@@ -322,8 +318,8 @@ ForecastSentence recommend(const ForecastView& view) {
     best = other.name();
   }
   if (!best.empty()) {
-    std::string amount = saved->first.ends_with("Price")
-                             ? saving.money(view.listing.currency) + saved->second
+    std::string amount = Measure(saved->first).unit == MeasureUnit::kMoney
+                             ? saving.money(view.currency()) + saved->second
                              : saving.of(saved->second);
     if (const auto& period = view.forecaster.scenario().period) {
       amount += " in " + period_text(period->duration);
@@ -347,8 +343,8 @@ void tell_exposure(const ForecastView& view, std::vector<ForecastSentence>& sent
   const Story first(view, 0);
   for (std::size_t i = 1; i < view.count(); ++i) {
     const Story other(view, i);
-    for (const auto& [measure, what] :
-         {std::pair("downIfNodeFails", "node"), std::pair("downIfZoneFails", "zone")}) {
+    for (const auto& [measure, what] : {std::pair(MeasureId::kDownIfNodeFails, "node"),
+                                        std::pair(MeasureId::kDownIfZoneFails, "zone")}) {
       const std::int64_t most = other.range(measure).highest;
       const std::int64_t before = first.range(measure).highest;
       if (most <= before) continue;

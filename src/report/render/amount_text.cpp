@@ -5,32 +5,12 @@
 #include <string_view>
 #include <utility>
 
-#include "api/quantity.hpp"
 #include "core/arithmetic.hpp"
 
 namespace tightfit {
 
-namespace {
-
-bool counts_bytes(std::string_view resource) {
-  return resource == kMemory || resource == kEphemeralStorage ||
-         resource.rfind("hugepages-", 0) == 0;
-}
-
-}  // namespace
-
-std::string quantity_text(std::string_view resource, std::int64_t amount) {
-  if (resource == kCpu) return Quantity::of(amount, -3).canonical_text(kDefaultSemantics);
-  if (!counts_bytes(resource)) return std::to_string(amount);
-  const bool negative = amount < 0;
-  const std::uint64_t magnitude =
-      negative ? 0 - static_cast<std::uint64_t>(amount) : static_cast<std::uint64_t>(amount);
-  return Quantity(Decimal(negative, Natural(magnitude), 0), QuantityFormat::kBinarySI)
-      .canonical_text(kDefaultSemantics);
-}
-
 std::string amount_text(std::string_view resource, std::int64_t amount) {
-  if (!counts_bytes(resource)) return quantity_text(resource, amount);
+  if (!is_in_bytes(resource)) return quantity_text(resource, amount);
   if (amount < 0) return "-" + amount_text(resource, amount == INT64_MIN ? INT64_MAX : -amount);
   constexpr std::string_view kUnits[] = {"", "Ki", "Mi", "Gi", "Ti", "Pi", "Ei"};
   std::size_t unit = 0;
@@ -55,7 +35,7 @@ std::string amount_text(std::string_view resource, std::int64_t amount, OutputFo
 std::string exact_text(std::string_view resource, std::int64_t amount) {
   constexpr std::size_t kReadable = 8;
   std::string exact = quantity_text(resource, amount);
-  if (exact.size() <= kReadable || !counts_bytes(resource)) return exact;
+  if (exact.size() <= kReadable || !is_in_bytes(resource)) return exact;
   return exact + " (about " + amount_text(resource, amount) + ")";
 }
 

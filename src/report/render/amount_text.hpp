@@ -9,15 +9,13 @@
 #include <string_view>
 #include <vector>
 
-#include "api/resource_list.hpp"
+#include "cluster/quantity_text.hpp"
 #include "report/render/table.hpp"
 
 namespace tightfit {
 
 // Amounts of a resource: milli-CPU for cpu, else bytes or counts.
 
-// As a Kubernetes quantity, exact: "500m", "1536Mi", "3".
-std::string quantity_text(std::string_view resource, std::int64_t amount);
 // For people: bytes with a unit, at most three digits before the point and two after it: "1.5Gi".
 std::string amount_text(std::string_view resource, std::int64_t amount);
 // In the style of the format: exact in kWide, a plain integer in kCsv, and for people in others.

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "simulate/forecast/forecast.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <numeric>
 #include <set>
@@ -15,33 +17,17 @@
 namespace tightfit {
 namespace {
 
-// Makes the runs of one configuration, and explains them.
+// Explains the runs of one configuration.
 class ConfigurationRuns {
  public:
   ConfigurationRuns(const Forecaster& forecaster, const Configuration& configuration,
-                    const ComparisonOptions& options, ComparedConfiguration& compared,
+                    const ComparisonOptions& options, const ComparedConfiguration& compared,
                     ConfigurationForecast& result)
       : forecaster_(forecaster),
         configuration_(configuration),
         options_(options),
         runs_(compared.runs),
         result_(result) {}
-
-  void plan() const {
-    result_.additions = forecaster_.scenario().additions;
-    if (!forecaster_.scenario().finds_additions) return;
-    std::vector<std::uint64_t> seeds(options_.orders);
-    std::iota(seeds.begin(), seeds.end(), options_.seed);
-    result_.additions = find_additions(forecaster_, configuration_, seeds);
-  }
-
-  // Calls for different runs may be concurrent.
-  void make(std::size_t number) const {
-    ScenarioRun run = start(number);
-    run.run();
-    runs_[number] = run.values();
-    if (number == 0 && options_.shard.count == 1) result_.details = run.details();
-  }
 
   void explain() const {
     // A period takes long, and its first run is as telling as any.
@@ -80,8 +66,9 @@ class ConfigurationRuns {
 
   std::vector<std::int64_t> harm(std::size_t number) const {
     std::vector<std::int64_t> values;
-    for (const char* name : {"rolloutsStalled", "podsLost", "podsWaiting", "workloadsDown"}) {
-      if (const auto place = forecaster_.find(name)) values.push_back(runs_[number][*place]);
+    for (const MeasureId id : {MeasureId::kRolloutsStalled, MeasureId::kPodsLost,
+                               MeasureId::kPodsWaiting, MeasureId::kWorkloadsDown}) {
+      if (const auto place = forecaster_.find(id)) values.push_back(runs_[number][*place]);
     }
     return values;
   }
@@ -111,9 +98,28 @@ class ConfigurationRuns {
   const Forecaster& forecaster_;
   const Configuration& configuration_;
   const ComparisonOptions& options_;
-  std::vector<std::vector<std::int64_t>>& runs_;
+  const std::vector<std::vector<std::int64_t>>& runs_;
   ConfigurationForecast& result_;
 };
+
+// A change that does not show starts a rollout too. One rollout can take the room of another, or
+// free it, so no choice of them is the worst: a few are tried in every combination, and more than
+// that each alone and all together.
+std::vector<std::set<std::size_t>> hidden_changes_to_try(const std::set<std::size_t>& alike) {
+  constexpr std::size_t kMostCombined = 5;
+  std::vector<std::set<std::size_t>> choices;
+  for (const std::size_t place : alike) {
+    const std::size_t before = alike.size() <= kMostCombined ? choices.size() : 0;
+    choices.push_back({place});
+    for (std::size_t i = 0; i < before; ++i) {
+      std::set<std::size_t> more = choices[i];
+      more.insert(place);
+      choices.push_back(std::move(more));
+    }
+  }
+  if (alike.size() > kMostCombined) choices.push_back(alike);
+  return choices;
+}
 
 }  // namespace
 
@@ -141,31 +147,47 @@ Forecaster::Forecaster(const Measurer& measurer, const loop::LoadedCluster& clus
     zones.insert(loop::zone_name(node));
   }
   zones.erase("");
-  const bool has_prices = measurer.find("monthlyPrice").has_value();
+  const bool has_prices = !measurer.prices().empty();
   const bool moves_all = scenario_.restarts.rounds > 0 || period;
   const bool adds = scenario_.finds_additions || !scenario_.additions.empty();
-  const auto add = [&](bool is_used, const char* name, MeasureUnit unit = MeasureUnit::kCount) {
-    if (is_used) measures_.push_back({name, unit});
+  const auto add = [&](bool is_used, std::initializer_list<MeasureId> ids) {
+    for (const MeasureId id : ids) {
+      if (is_used) measures_.emplace_back(id);
+    }
   };
-  add(true, "nodes");
-  add(true, "podsPreempted");
-  add(true, "rolloutsStalled");
-  add(scenario_.loss.kind != NodeLoss::Kind::kNone, "workloadsDown");
-  add(moves_all, "downIfNodeFails");
-  add(moves_all && zones.size() > 1, "downIfZoneFails");
-  add(adds, "nodesAdded");
-  add(adds && has_prices, "addedPrice", MeasureUnit::kMoney);
-  add(period.has_value(), "nodeHours");
-  add(period && has_prices, "totalPrice", MeasureUnit::kMoney);
-  for (const char* name : {"evictions", "waitMinutes", "longestWaitSeconds"}) {
-    add(period.has_value(), name);
-  }
+  using enum MeasureId;
+  add(true, {kNodes, kPodsPreempted, kRolloutsStalled});
+  add(scenario_.loss.kind != NodeLoss::Kind::kNone, {kWorkloadsDown});
+  add(moves_all, {kDownIfNodeFails});
+  add(moves_all && zones.size() > 1, {kDownIfZoneFails});
+  add(adds, {kNodesAdded});
+  add(adds && has_prices, {kAddedPrice});
+  add(period.has_value(), {kNodeHours});
+  add(period && has_prices, {kTotalPrice});
+  add(period.has_value(), {kEvictions, kWaitMinutes, kLongestWaitSeconds});
 }
 
-std::optional<std::size_t> Forecaster::find(std::string_view name) const {
-  const auto found = std::ranges::find(measures_, name, &Measure::name);
-  if (found == measures_.end()) return std::nullopt;
-  return static_cast<std::size_t>(found - measures_.begin());
+std::set<std::size_t> Forecaster::alike_manifests() const {
+  std::set<std::size_t> places;
+  // A trace takes manifests as templates, not as updates.
+  if (scenario_.period && scenario_.period->trace) return places;
+  for (std::size_t i = 0; i < changes_.size(); ++i) {
+    if (changes_[i].keeps_pods() || changes_[i].kind == ChangeKind::kAssumed) places.insert(i);
+  }
+  return places;
+}
+
+std::vector<const SnapshotPod*> Forecaster::pods_to_place() const {
+  const Scene& scene = measurer_.scene();
+  std::vector<const SnapshotPod*> pods;
+  for (const ScenePod& pod : scene.pods()) pods.push_back(pod.source);
+  if (scenario_.restarts.rounds > 0 || scenario_.period ||
+      scenario_.loss.kind != NodeLoss::Kind::kNone) {
+    for (const SnapshotPod& pod : scene.snapshot().pods) {
+      if (pod.state == PodState::kBound && !belongs_to_node(pod)) pods.push_back(&pod);
+    }
+  }
+  return pods;
 }
 
 std::size_t Forecaster::default_runs() const {
@@ -181,40 +203,77 @@ std::size_t Forecaster::default_runs() const {
   return std::clamp<std::size_t>(300'000 / pods, 3, 101);
 }
 
+Status check_scenario(const Forecaster& forecaster) {
+  const auto is_zero = [](const auto& count) { return count && count->value == 0; };
+  for (const UpdateStrategy& each : forecaster.measurer().scene().snapshot().updates) {
+    if (each.created || !is_zero(each.max_surge) || !is_zero(each.max_unavailable)) continue;
+    return {StatusCode::kInvalidConfig, 0, 0,
+            object_title(each.kind, each.namespace_name, each.name) +
+                ": rollingUpdate.maxUnavailable: may not be 0 when maxSurge is 0"};
+  }
+  Int128 rollouts = forecaster.scenario().restarts.rounds;
+  Int128 events = 0;
+  if (const std::optional<Period>& period = forecaster.scenario().period) {
+    if (period->rollout_interval > 0) rollouts += period->duration / period->rollout_interval;
+    if (period->trace) events = period->trace->pod_events;
+  }
+  // A rollout creates and deletes each pod once.
+  events += 2 * rollouts * std::ssize(forecaster.cluster().state.pods());
+  if (events <= kMostPodEvents) return {};
+  return {StatusCode::kInvalidArgument, 0, 0,
+          fmt::format("a run would create and delete about {} pods, and the limit is {}; "
+                      "take fewer rollouts",
+                      schedule::saturated(events), kMostPodEvents)};
+}
+
 Forecast make_forecast(const Forecaster& forecaster,
                        const std::vector<Configuration>& configurations,
                        const ComparisonOptions& options) {
-  Forecast forecast;
-  forecast.comparison.now = values_now(forecaster, true);
-  forecast.comparison.baseline = values_now(forecaster, false);
-  forecast.comparison.configurations.resize(configurations.size());
-  forecast.configurations.resize(configurations.size());
-  std::vector<ConfigurationRuns> all;
-  std::vector<std::pair<std::size_t, std::size_t>> jobs;
-  for (std::size_t place = 0; place < configurations.size(); ++place) {
-    ComparedConfiguration& compared = forecast.comparison.configurations[place];
-    compared.name = configurations[place].name;
-    if (!options.known.empty()) compared.runs = options.known[place];
-    compared.runs.resize(options.orders);
-    all.emplace_back(forecaster, configurations[place], options, compared,
-                     forecast.configurations[place]);
-    for (std::size_t number = 0; number < options.orders; ++number) {
-      const bool is_own =
-          (place * options.orders + number) % options.shard.count == options.shard.index;
-      if (is_own && (number == 0 || compared.runs[number].empty())) {
-        jobs.emplace_back(place, number);
-      }
+  const Scenario& scenario = forecaster.scenario();
+  std::vector<ConfigurationForecast> results(configurations.size());
+  std::vector<std::uint64_t> seeds(options.orders);
+  std::iota(seeds.begin(), seeds.end(), options.seed);
+  for_each_index(results.size(), 1, options.threads, [&](std::size_t i) {
+    results[i].additions = scenario.finds_additions
+                               ? find_additions(forecaster, configurations[i], seeds)
+                               : scenario.additions;
+  });
+  const auto make = [&](std::size_t i, std::size_t number) {
+    ScenarioRun run(forecaster, configurations[i], results[i].additions, seeds[number]);
+    run.run();
+    std::vector<std::int64_t> values = run.values();
+    if (number == 0 && options.shard.count == 1) results[i].details = run.details();
+    if (options.progress != nullptr) ++options.progress->done;
+    return values;
+  };
+  Comparison made{values_now(forecaster, true), values_now(forecaster, scenario.pays_empty_nodes()),
+                  run_study(configurations, options, 1, make)};
+  for_each_index(options.shard.count == 1 ? results.size() : 0, 1, options.threads,
+                 [&](std::size_t i) {
+                   ConfigurationRuns(forecaster, configurations[i], options, made.configurations[i],
+                                     results[i])
+                       .explain();
+                 });
+  return {std::move(made), std::move(results)};
+}
+
+std::optional<std::pair<Forecaster, Forecast>> find_hidden_failure(
+    const Forecaster& forecaster, const std::vector<Configuration>& configurations,
+    const std::vector<Condition>& conditions, const ComparisonOptions& options) {
+  if (conditions.empty()) return std::nullopt;
+  for (const auto& changed : hidden_changes_to_try(forecaster.alike_manifests())) {
+    Scenario scenario = forecaster.scenario();
+    scenario.hidden_changes = changed;
+    Forecaster other(forecaster.measurer(), forecaster.cluster(), forecaster.groups(),
+                     std::move(scenario));
+    // Without progress, and without the runs that shards have made.
+    Forecast then = make_forecast(other, configurations, {options.orders, options.seed});
+    if (std::ranges::any_of(judge(conditions, then.comparison, Bounds::kEveryRun),
+                            &Breach::fails)) {
+      return std::pair(std::move(other), std::move(then));
     }
   }
-  if (options.progress != nullptr) options.progress->total = jobs.size();
-  for_each_index(all.size(), 1, options.threads, [&](std::size_t i) { all[i].plan(); });
-  for_each_index(jobs.size(), 1, options.threads, [&](std::size_t job) {
-    all[jobs[job].first].make(jobs[job].second);
-    if (options.progress != nullptr) ++options.progress->done;
-  });
-  if (options.shard.count > 1) return forecast;
-  for_each_index(all.size(), 1, options.threads, [&](std::size_t i) { all[i].explain(); });
-  return forecast;
+  return std::nullopt;
 }
 
 }  // namespace tightfit

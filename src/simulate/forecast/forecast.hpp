@@ -7,11 +7,11 @@
 #include <string>
 #include <vector>
 
-#include "simulate/comparison.hpp"
 #include "simulate/forecast/node_loss.hpp"
 #include "simulate/forecast/restarts.hpp"
 #include "simulate/forecast/scenario.hpp"
 #include "simulate/forecast/updates.hpp"
+#include "simulate/gate.hpp"
 #include "simulate/loop/node_groups.hpp"
 #include "simulate/shard.hpp"
 
@@ -32,18 +32,7 @@ inline constexpr std::size_t kUpdateValues = 7;
 
 // A cluster, and what is to happen to it. Refers to the first three arguments, which must be of one
 // scene. Many threads can read it.
-//
-// Its measures are those of a Measurer, where podsPlaced counts all new pods with a node, and of
-// these the ones that the scenario has a use for:
-//   nodes                  all of them
-//   podsPreempted
-//   rolloutsStalled        they are not complete in the end
-//   workloadsDown          they lose all running pods with the lost nodes
-//   downIfNodeFails, downIfZoneFails   the most that would, with one more node or zone
-//   nodesAdded, addedPrice (a month)
-//   nodeHours, totalPrice  of the period
-//   evictions              by cluster-autoscaler
-//   waitMinutes, longestWaitSeconds    of pods that get a node in the end
+// Its measures are those of a Measurer, and the further ones that the scenario has a use for.
 class Forecaster {
  public:
   Forecaster(const Measurer& measurer, const loop::LoadedCluster& cluster,
@@ -58,12 +47,18 @@ class Forecaster {
   const std::vector<Change>& updates() const { return updates_; }
 
   const std::vector<Measure>& measures() const { return measures_; }
-  std::optional<std::size_t> find(std::string_view name) const;
+  std::optional<std::size_t> find(MeasureId id) const { return find_measure(measures_, id); }
   // Where a run has this value, and how many it has.
   std::size_t place(std::size_t update, UpdateValue value) const {
     return measures_.size() + update * kUpdateValues + static_cast<std::size_t>(value);
   }
   std::size_t value_count() const { return measures_.size() + updates_.size() * kUpdateValues; }
+
+  // The places in changes() of the manifests whose pods look as before.
+  std::set<std::size_t> alike_manifests() const;
+
+  // The pods of the input that the scenario may place.
+  std::vector<const SnapshotPod*> pods_to_place() const;
 
   // How many runs take a few seconds, within bounds.
   std::size_t default_runs() const;
@@ -77,6 +72,10 @@ class Forecaster {
   std::vector<Change> updates_;
   std::vector<Measure> measures_;
 };
+
+// Fails, in one line, for an update strategy that the API server refuses (kInvalidConfig), or if a
+// run would create and delete more than kMostPodEvents pods (kInvalidArgument).
+Status check_scenario(const Forecaster& forecaster);
 
 ScenarioKey scenario_key(const Forecaster& forecaster);
 
@@ -133,5 +132,11 @@ struct Forecast {
 Forecast make_forecast(const Forecaster& forecaster,
                        const std::vector<Configuration>& configurations,
                        const ComparisonOptions& options);
+
+// Looks for manifests whose pods look as before, and whose rollout would make a condition fail.
+// Returns the first such forecast, whose scenario names them in `hidden_changes`.
+std::optional<std::pair<Forecaster, Forecast>> find_hidden_failure(
+    const Forecaster& forecaster, const std::vector<Configuration>& configurations,
+    const std::vector<Condition>& conditions, const ComparisonOptions& options);
 
 }  // namespace tightfit

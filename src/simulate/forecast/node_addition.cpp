@@ -1,12 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "simulate/forecast/node_addition.hpp"
 
+#include <fmt/ranges.h>
+
 #include <algorithm>
+#include <charconv>
 #include <map>
 #include <set>
 #include <tuple>
 #include <utility>
 
+#include "base/text.hpp"
 #include "simulate/forecast/scenario_run.hpp"
 #include "simulate/loop/pod_specs.hpp"
 #include "simulate/loop/scale_up.hpp"
@@ -232,6 +236,41 @@ bool has_all_prices(const loop::NodeGroups& groups) {
 NodeAdditions find_additions(const Forecaster& forecaster, const Configuration& configuration,
                              const std::vector<std::uint64_t>& seeds) {
   return AdditionSearch(forecaster, configuration, seeds).search();
+}
+
+std::string find_added_nodes(const std::vector<std::string>& words, const loop::ClusterState& state,
+                             const loop::NodeGroups& groups, Scenario& scenario) {
+  constexpr std::int64_t kMostAddedNodes = 5000;
+  std::int64_t all = 0;
+  for (const std::string& word : words) {
+    if (word == "auto") {
+      scenario.finds_additions = true;
+      continue;
+    }
+    const std::string name = word.substr(0, word.rfind('='));
+    const char* const last = word.data() + word.size();
+    std::int64_t nodes = -1;
+    if (name == word || std::from_chars(&word[name.size()] + 1, last, nodes).ptr != last ||
+        nodes < 1 || nodes > kMostAddedNodes - all) {
+      return fmt::format("must be auto or GROUP=N, with 1 to {} nodes in all, got {}",
+                         kMostAddedNodes, tightfit::quoted(word));
+    }
+    all += nodes;
+    const std::vector<const loop::NodeShape*> shapes = groups.find(name);
+    if (shapes.empty()) {
+      std::vector<std::string> names;
+      for (const auto* shape : groups.find(name.substr(0, name.rfind('/')))) {
+        names.push_back(loop::shape_name(*shape));
+      }
+      if (names.empty()) names = groups.names();
+      return fmt::format(
+          "there is no node group {}; the groups are: {} "
+          "(--node-group takes another one)",
+          tightfit::quoted(name), fmt::join(names, ", "));
+    }
+    spread_nodes(state, groups, shapes, nodes, scenario.additions);
+  }
+  return "";
 }
 
 }  // namespace tightfit

@@ -13,6 +13,10 @@ void spread_nodes(const loop::ClusterState& state, const loop::NodeGroups& group
                   const std::vector<const loop::NodeShape*>& shapes, std::int64_t nodes,
                   NodeAdditions& additions);
 
+// Adds to the scenario what "auto", "GROUP=N" or "GROUP/ZONE=N" ask for. Returns an error, or "".
+std::string find_added_nodes(const std::vector<std::string>& words, const loop::ClusterState& state,
+                             const loop::NodeGroups& groups, Scenario& scenario);
+
 // Whether additions are weighed by price. If a group has none, it is by cpu and memory.
 bool has_all_prices(const loop::NodeGroups& groups);
 

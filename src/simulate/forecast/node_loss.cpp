@@ -6,6 +6,8 @@
 #include <tuple>
 #include <utility>
 
+#include "base/names.hpp"
+#include "base/text.hpp"
 #include "simulate/loop/controllers.hpp"
 #include "simulate/loop/pod_specs.hpp"
 
@@ -153,6 +155,43 @@ Exposure exposure_of(const loop::ClusterState& state) {
   for (const std::int64_t count : hosts.nodes) exposure.node = std::max(exposure.node, count);
   for (const auto& [zone, count] : hosts.zones) exposure.zone = std::max(exposure.zone, count);
   return exposure;
+}
+
+Result<NodeLoss, std::string> find_loss(const std::vector<std::string>& words, const Scene& scene) {
+  const auto& nodes = scene.snapshot().nodes;
+  NodeLoss loss;
+  for (const std::string& word : words) {
+    loss.kind = NodeLoss::Kind::kChosen;
+    const std::string name = word.starts_with("node/") ? word.substr(word.find('/') + 1) : word;
+    if (scene.cluster().find_node(name)) {
+      loss.names.insert(name);
+      continue;
+    }
+    if (word == "worst-node" || word == "worst-zone") {
+      if (words.size() > 1) return word + " cannot be combined with other nodes";
+      loss.kind = word == "worst-node" ? NodeLoss::Kind::kWorstNode : NodeLoss::Kind::kWorstZone;
+      const auto has_zone = [](const SnapshotNode& node) { return !loop::zone_name(node).empty(); };
+      if (word == "worst-node" || std::ranges::any_of(nodes, has_zone)) continue;
+      return std::string("no node has the label topology.kubernetes.io/zone");
+    }
+    const Result<LabelQuery> query = LabelQuery::parse(word);
+    const auto matches = [&](const SnapshotNode& node) {
+      return query.value().matches(node.labels);
+    };
+    if (query.ok() && std::ranges::any_of(nodes, matches)) {
+      loss.selectors.push_back(query.value());
+    } else if (word.find_first_of("=!(<>") != word.npos) {
+      return query.ok() ? "no node matches the selector " + tightfit::quoted(word)
+                        : query.status().message;
+    } else {
+      std::vector<std::string_view> names = {"worst-node", "worst-zone"};
+      for (const SnapshotNode& node : nodes) names.emplace_back(node.name);
+      const std::string near(nearest_name(name, names));
+      return "there is no node " + tightfit::quoted(name) +
+             (near.empty() ? "" : "; did you mean " + near + "?");
+    }
+  }
+  return loss;
 }
 
 }  // namespace tightfit

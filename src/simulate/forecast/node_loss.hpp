@@ -29,6 +29,9 @@ struct LossResult {
   std::int64_t missing = 0;            // how many fewer pods run afterwards
 };
 
+// Reads names of nodes, label selectors, "worst-node" or "worst-zone". An error is one line.
+Result<NodeLoss, std::string> find_loss(const std::vector<std::string>& words, const Scene& scene);
+
 // Each try copies the cluster, so in a large one only so many nodes are tried for kWorstNode: those
 // with the most workloads that have no other node, then those with the most pods.
 std::size_t most_nodes_tried(std::size_t pods);

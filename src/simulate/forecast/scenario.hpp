@@ -56,6 +56,11 @@ struct Scenario {
   Restarts restarts;
   NodeLoss loss;
   std::optional<Period> period;
+
+  // Whether monthlyPrice counts all nodes. After restarts alone, the question is which could go.
+  bool pays_empty_nodes() const {
+    return restarts.rounds == 0 || period || loss.kind != NodeLoss::Kind::kNone;
+  }
 };
 
 }  // namespace tightfit

@@ -67,7 +67,8 @@ ScenarioKey scenario_key(const Forecaster& forecaster) {
   }
   for (const loop::LivePod& pod : state.pods()) digest.add(pod.workload, pod.node);
   if (scenario.period) add_period(digest, *scenario.period);
-  return {fmt::format(", scenario {}", digest.value()), forecaster.value_count()};
+  return {fmt::format(", scenario {}", digest.value()), forecaster.value_count(),
+          scenario.pays_empty_nodes() && !forecaster.measurer().prices().empty()};
 }
 
 }  // namespace tightfit

@@ -17,24 +17,31 @@ loop::Timing timing_of(const Scenario& scenario, std::uint64_t seed) {
   return {scenario.pod_start, seed % 3 == 0 ? stop : seed % 3 == 1 ? stop * 3 : stop / 3, seed};
 }
 
+Int128 hourly_price(const loop::ClusterState& state) {
+  Int128 price = 0;
+  for (const loop::LiveNode& node : state.nodes()) price += node.source != nullptr ? node.price : 0;
+  return price;
+}
+
 class ValueSetter {
  public:
-  ValueSetter(const Forecaster& forecaster, const loop::ClusterState& state)
+  ValueSetter(const Forecaster& forecaster, const loop::ClusterState& state, bool pays_empty_nodes)
       : forecaster_(forecaster), values_(loop::LiveMeasurer(forecaster.measurer()).measure(state)) {
     values_.resize(forecaster.measures().size());
     const Exposure exposure = exposure_of(state);
-    set("nodes", state.cluster().node_count());
-    set("downIfNodeFails", exposure.node);
-    set("downIfZoneFails", exposure.zone);
+    set(MeasureId::kNodes, state.cluster().node_count());
+    set(MeasureId::kDownIfNodeFails, exposure.node);
+    set(MeasureId::kDownIfZoneFails, exposure.zone);
+    if (pays_empty_nodes) set(MeasureId::kMonthlyPrice, hourly_price(state) * kHoursAMonth);
   }
 
   // Does nothing for a measure that the scenario has no use for.
-  void set(std::string_view name, Int128 value) {
-    if (const auto place = forecaster_.find(name)) values_[*place] = schedule::saturated(value);
+  void set(MeasureId id, Int128 value) {
+    if (const auto place = forecaster_.find(id)) values_[*place] = schedule::saturated(value);
   }
   void set_bill(const loop::Bill& bill) {
-    set("nodeHours", (bill.node_millis + loop::kHour / 2) / loop::kHour);
-    set("totalPrice", bill.price_millis / loop::kHour);
+    set(MeasureId::kNodeHours, (bill.node_millis + loop::kHour / 2) / loop::kHour);
+    set(MeasureId::kTotalPrice, bill.price_millis / loop::kHour);
   }
   std::vector<std::int64_t> take() { return std::move(values_); }
 
@@ -177,23 +184,24 @@ std::vector<std::int64_t> ScenarioRun::values() {
     counts.waited += events_.state().now() - pod.created;
     counts.longest_wait = std::max(counts.longest_wait, events_.state().now() - pod.created);
   }
-  ValueSetter setter(forecaster_, events_.state());
-  setter.set("podsPlaced", counts.placed);
-  setter.set("podsPreempted", counts.preempted);
-  setter.set("rolloutsStalled", stalled_rollouts());
-  setter.set("workloadsDown", details_.loss.down);
+  ValueSetter setter(forecaster_, events_.state(), forecaster_.scenario().pays_empty_nodes());
+  setter.set(MeasureId::kPodsPlaced, counts.placed);
+  setter.set(MeasureId::kPodsPreempted, counts.preempted);
+  setter.set(MeasureId::kRolloutsStalled, stalled_rollouts());
+  setter.set(MeasureId::kWorkloadsDown, details_.loss.down);
   Int128 nodes = 0;
   Int128 price = 0;
   for (const NodeAddition& addition : additions_) {
     nodes += addition.nodes;
     price += Int128{addition.shape->price.value_or(0)} * addition.nodes * kHoursAMonth;
   }
-  setter.set("nodesAdded", nodes);
-  setter.set("addedPrice", price);
+  setter.set(MeasureId::kNodesAdded, nodes);
+  setter.set(MeasureId::kAddedPrice, price);
   setter.set_bill(bill_);
-  setter.set("evictions", counts.evicted);
-  setter.set("waitMinutes", (counts.waited + loop::kMinute - 1) / loop::kMinute);
-  setter.set("longestWaitSeconds", (counts.longest_wait + loop::kSecond - 1) / loop::kSecond);
+  setter.set(MeasureId::kEvictions, counts.evicted);
+  setter.set(MeasureId::kWaitMinutes, (counts.waited + loop::kMinute - 1) / loop::kMinute);
+  setter.set(MeasureId::kLongestWaitSeconds,
+             (counts.longest_wait + loop::kSecond - 1) / loop::kSecond);
   std::vector<std::int64_t> all = setter.take();
   all.insert(all.end(), update_values_.begin(), update_values_.end());
   return all;
@@ -216,15 +224,12 @@ RunDetails ScenarioRun::details() {
   return details;
 }
 
-std::vector<std::int64_t> values_now(const Forecaster& forecaster, bool prices_empty_nodes) {
+std::vector<std::int64_t> values_now(const Forecaster& forecaster, bool pays_empty_nodes) {
   const loop::ClusterState& state = forecaster.cluster().state;
-  ValueSetter setter(forecaster, state);
-  Int128 price = 0;
-  for (const loop::LiveNode& node : state.nodes()) price += node.price;
-  if (prices_empty_nodes) setter.set("monthlyPrice", price * kHoursAMonth);
+  ValueSetter setter(forecaster, state, pays_empty_nodes);
   if (const std::optional<Period>& period = forecaster.scenario().period) {
-    setter.set_bill(
-        {0, 0, Int128{period->duration} * std::ssize(state.nodes()), price * period->duration});
+    setter.set_bill({0, 0, Int128{period->duration} * std::ssize(state.nodes()),
+                     hourly_price(state) * period->duration});
   }
   return setter.take();
 }

@@ -41,6 +41,6 @@ class ScenarioRun {
 };
 
 // The values of the cluster as it is, and as it would be billed if nothing changed.
-std::vector<std::int64_t> values_now(const Forecaster& forecaster, bool prices_empty_nodes);
+std::vector<std::int64_t> values_now(const Forecaster& forecaster, bool pays_empty_nodes);
 
 }  // namespace tightfit

@@ -35,10 +35,10 @@ std::vector<std::int64_t> LiveMeasurer::measure(const ClusterState& state) {
 
   std::vector<std::int64_t> values(measurer_.measures().size());
   const Counts& counts = state.counts();
-  values[measurer_.place("podsPlaced")] = counts.added;
-  values[measurer_.place("podsWaiting")] = counts.waiting;
-  values[measurer_.place("podsLost")] = counts.lost;
-  values[measurer_.place("podsMoved")] = counts.moved;
+  values[measurer_.place(MeasureId::kPodsPlaced)] = counts.added;
+  values[measurer_.place(MeasureId::kPodsWaiting)] = counts.waiting;
+  values[measurer_.place(MeasureId::kPodsLost)] = counts.lost;
+  values[measurer_.place(MeasureId::kPodsMoved)] = counts.moved;
   measurer_.set_capacity(all_, values);
   return values;
 }

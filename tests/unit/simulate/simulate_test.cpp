@@ -4,8 +4,8 @@
 #include "base/time.hpp"
 #include "config/scheduler_config.hpp"
 #include "prices/price_table.hpp"
-#include "simulate/comparison.hpp"
 #include "simulate/forecast/timeline.hpp"
+#include "simulate/gate.hpp"
 #include "simulate/loop/input_workloads.hpp"
 #include "support/snapshot_text.hpp"
 
@@ -84,7 +84,10 @@ TEST_F(Simulate, MeasuresWhatIsUsedAndWhatIsOfNoUse) {
   prices.otherwise = parse_money("1");
   const Measurer measurer(scene_, prices);
   const std::vector<std::int64_t> now = measurer.measure(nodes_now(scene_));
-  const auto value = [&](std::string_view name) { return now[measurer.place(name)]; };
+  const auto value = [&](std::string_view name) {
+    const auto& all = measurer.measures();
+    return now.at(std::ranges::find(all, name, &Measure::name) - all.begin());
+  };
   EXPECT_EQ(value("nodesUsed"), 2);
   EXPECT_EQ(value("nodesEmpty"), 1);
   EXPECT_EQ(money_text(value("monthlyPrice")), "803.00");  // 730 * 1.10
@@ -111,7 +114,7 @@ TEST_F(Simulate, ComparesAlikeOnAnyNumberOfThreads) {
     EXPECT_EQ(one.configurations[i].first.nodes, three.configurations[i].first.nodes);
   }
   EXPECT_EQ(progress.done, progress.total);
-  const std::size_t used = measurer.place("nodesUsed");
+  const std::size_t used = measurer.place(MeasureId::kNodesUsed);
   EXPECT_EQ(one.now[used], 2);
   EXPECT_EQ(one.configurations[0].median(used), 2);
   EXPECT_EQ(one.configurations[1].median(used), 1);
@@ -165,7 +168,7 @@ TEST(Timeline, DeletesWhatAReplicaSetWould) {
   configuration.profiles = {load_scheduler_config("").profiles.front()};
   const Timeline timeline =
       run_timeline(measurer, cluster, configuration, match_trace(cluster, trace).value());
-  EXPECT_EQ(timeline.steps.back().values[measurer.place("nodesUsed")], 1);
+  EXPECT_EQ(timeline.steps.back().values[measurer.place(MeasureId::kNodesUsed)], 1);
 }
 
 TEST_F(Simulate, JudgesByConditions) {
@@ -176,7 +179,12 @@ TEST_F(Simulate, JudgesByConditions) {
   const auto failed = [&](std::string_view text) {
     const auto condition = parse_condition(text, measurer.measures(), names);
     EXPECT_TRUE(condition.ok()) << condition.status().message;
-    return find_failed(condition.value(), comparison);
+    std::vector<std::size_t> places;
+    const std::vector<Condition> conditions = {condition.value()};
+    for (const Breach& breach : judge(conditions, comparison, Bounds::kMedian)) {
+      if (breach.fails) places.push_back(breach.configuration == "MostAllocated" ? 1 : 0);
+    }
+    return places;
   };
   using Places = std::vector<std::size_t>;
   EXPECT_EQ(failed("nodesUsed > today"), Places{});
@@ -195,6 +203,27 @@ TEST_F(Simulate, JudgesByConditions) {
   EXPECT_EQ(problem("nodeUsed > 1"), "there is no measure \"nodeUsed\"; did you mean nodesUsed?");
   EXPECT_EQ(problem("nodesUsed > 1.5"),
             "must be compared with one of a number, now, today.yaml, packed.yaml, got \"1.5\"");
+}
+
+TEST(Gate, JudgesMediansOrEveryRun) {
+  const Comparison study{{}, {1}, {{"a", {{2}, {0}, {2}}, {}}, {"b", {{0}, {1}, {3}}, {}}}};
+  const auto verdict = [&](std::string_view text, Bounds bounds) -> std::string {
+    const std::vector<Condition> conditions = {
+        parse_condition(text, {Measure(MeasureId::kPodsLost)}, {"a", "b"}).value()};
+    const std::vector<Breach> breaches = judge(conditions, study, bounds);
+    if (breaches.empty()) return "passes";
+    const Breach& first = breaches.front();
+    return (first.fails ? "fails at " + std::to_string(first.value) : "warns") + " for " +
+           std::to_string(first.runs);
+  };
+  EXPECT_EQ(verdict("podsLost > now", Bounds::kMedian), "warns for 1");
+  EXPECT_EQ(verdict("podsLost > now", Bounds::kEveryRun), "fails at 3 for 1");
+  EXPECT_EQ(verdict("podsLost > now in any run", Bounds::kMedian), "fails at 3 for 1");
+  EXPECT_EQ(verdict("podsLost > 3 in any run ", Bounds::kMedian), "passes");
+  EXPECT_EQ(verdict("podsLost <= 1", Bounds::kMedian), "fails at 1 for 2");
+  EXPECT_EQ(verdict("podsLost == 0", Bounds::kMedian), "warns for 1");
+  EXPECT_EQ(verdict("podsLost > a", Bounds::kEveryRun), "warns for 2");
+  EXPECT_EQ(verdict("podsLost > a in any run", Bounds::kMedian), "fails at 1 for 2");
 }
 
 TEST(Prices, AreReadExactly) {

@@ -40,7 +40,7 @@ const std::vector<std::set<std::string>> kLayers = {
     {"hpa/input", "hpa/capi", "explain"},
     {"hpa/lint", "hpa/replay", "explain/compat", "disruption/drain", "disruption/autoscaler"},
     {"simulate"},
-    {"simulate/loop"},
+    {"simulate/loop", "simulate/suggest"},
     {"simulate/forecast"},
     {"report/render"},
     {"report"},

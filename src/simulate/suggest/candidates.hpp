@@ -10,7 +10,7 @@
 #include "lint/lint.hpp"
 #include "simulate/required_nodes.hpp"
 
-namespace tightfit::cli {
+namespace tightfit {
 
 struct Candidate {
   std::string policy;    // "pack-nodes", "default"
@@ -36,4 +36,4 @@ std::vector<std::vector<Candidate>> make_candidates(const PolicySuggestion& sugg
                                                     const std::vector<RequiredNodes>& sets,
                                                     TargetKind target);
 
-}  // namespace tightfit::cli
+}  // namespace tightfit

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // These are texts and not documents, so that they read like the ready-made policies. Each of those
 // ends with the arguments of the plugin that scores resources, and more is appended there.
-#include "cli/suggest_candidates.hpp"
+#include "simulate/suggest/candidates.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -11,11 +11,9 @@
 #include <string_view>
 #include <utility>
 
-#include "cli/named_config.hpp"
-#include "report/render/amount_text.hpp"
+#include "cluster/quantity_text.hpp"
 
-namespace tightfit::cli {
-namespace candidates {
+namespace tightfit {
 namespace {
 
 constexpr std::string_view kHead =
@@ -148,9 +146,8 @@ std::string scarce_node_labels(const std::vector<RequiredNodes>& sets) {
 }
 
 }  // namespace
-}  // namespace candidates
 
-Candidate default_candidate() { return {"default", "", std::string(candidates::kHead)}; }
+Candidate default_candidate() { return {"default", "", std::string(kHead)}; }
 
 std::vector<std::vector<Candidate>> make_candidates(const PolicySuggestion& suggestion,
                                                     const std::vector<RequiredNodes>& sets,
@@ -161,19 +158,19 @@ std::vector<std::vector<Candidate>> make_candidates(const PolicySuggestion& sugg
                               : suggestion.policy == "pack-gpus" ? "pack-gpus-spread-cpu"
                                                                  : "pack-gpus";
     for (const std::string& policy : {suggestion.policy, other}) {
-      policies.push_back({policy, "", candidates::filled_in(policy, suggestion)});
+      policies.push_back({policy, "", filled_in(policy, suggestion)});
     }
   } else {
-    policies.push_back(candidates::in_tree_packing(suggestion, target));
+    policies.push_back(in_tree_packing(suggestion, target));
   }
-  const std::string terms = target == TargetKind::kEks ? "" : candidates::added_affinity(sets);
-  const std::string labels = candidates::scarce_node_labels(sets);
+  const std::string terms = target == TargetKind::kEks ? "" : added_affinity(sets);
+  const std::string labels = scarce_node_labels(sets);
   const bool is_pressed = !sets.empty() && sets.front().pressure >= kHighPressure;
   std::vector<std::vector<Candidate>> all;
   for (const Candidate& plain : policies) {
     std::vector<Candidate>& list = all.emplace_back();
     if (!terms.empty()) {
-      list.push_back({plain.policy, "addedAffinity", candidates::weighing_two(plain.text) + terms});
+      list.push_back({plain.policy, "addedAffinity", weighing_two(plain.text) + terms});
     }
     if (!labels.empty() && plain.text.find("kind: TightFitArgs") != std::string::npos) {
       list.push_back({plain.policy, "scarceNodeLabels", plain.text + labels});
@@ -181,10 +178,10 @@ std::vector<std::vector<Candidate>> make_candidates(const PolicySuggestion& sugg
     list.insert(is_pressed ? list.end() : list.begin(), plain);
   }
   if (!terms.empty()) {
-    const std::string text = fmt::format("{}{}{}", candidates::kHead, candidates::kOnlyArgs, terms);
+    const std::string text = fmt::format("{}{}{}", kHead, kOnlyArgs, terms);
     all.push_back({{"default", "addedAffinity", text}});
   }
   return all;
 }
 
-}  // namespace tightfit::cli
+}  // namespace tightfit

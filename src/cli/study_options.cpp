@@ -1,0 +1,249 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "cli/study_options.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "base/time.hpp"
+#include "cli/doubt_warning.hpp"
+#include "cli/text_file.hpp"
+#include "kube/source/byte_source.hpp"
+#include "report/forecast/forecast_report.hpp"
+
+namespace tightfit::cli {
+namespace {
+
+// One answer of simulate or compare. Refers to its arguments.
+class StudyAnswer {
+ public:
+  StudyAnswer(const StudyOptions& flags, const Measurer& measurer,
+              const std::vector<Configuration>& configurations, Invocation& invocation)
+      : flags_(flags),
+        measurer_(measurer),
+        configurations_(configurations),
+        invocation_(invocation),
+        listing_{flags.output.style(invocation),
+                 invocation.semantics,
+                 flags.compares,
+                 configurations.front().name,
+                 {}} {
+    listing_.top = flags.all_rows || listing_.style.format != OutputFormat::kTable ? 0 : 10;
+  }
+
+  Outcome place() {
+    std::vector<const SnapshotPod*> pods;
+    for (const ScenePod& pod : scene_.pods()) {
+      if (!pod.stays) pods.push_back(pod.source);
+    }
+    doubt(pods);
+    RETURN_IF_FAILED(prepare(measurer_.measures(), 1, {}));
+    Comparison comparison = with_progress(
+        "placing pods", [&] { return compare(measurer_, configurations_, options_); });
+    if (!flags_.shard.empty()) return write_shard(comparison, {});
+    if (flags_.compares) {
+      if (flags_.scene.manifests.empty()) check_drains(measurer_, configurations_[0], comparison);
+      if (format_ == "csv") log_note(kNotAForecast);
+    }
+    const auto page = flags_.compares ? comparison_page : simulation_page;
+    const auto report = flags_.compares ? comparison_report : simulation_report;
+    invocation_.out = (format_ == "html" ? page : report)(measurer_, comparison, listing_);
+    return gate(measurer_.measures(), comparison, Bounds::kMedian);
+  }
+
+  // Follows the trace, if there is one, on fixed nodes or as a part of the forecast.
+  Outcome over_time() {
+    const SceneInputs& inputs = flags_.scene;
+    const loop::LoadedCluster& cluster = keep_until_exit(
+        loop::LoadedCluster(scene_, inputs.options, measurer_.prices(), invocation_.semantics));
+    if (!inputs.trace) return forecast(cluster, std::nullopt);
+    const Result<ClusterTrace> trace = match_trace(cluster, *inputs.trace);
+    if (!trace.ok())
+      return Failure{ExitCode::kUnreadable, {inputs.trace_file + ": " + trace.status().message}};
+    return flags_.is_forecast() ? forecast(cluster, trace.value()) : follow(cluster, trace.value());
+  }
+
+ private:
+  Outcome follow(const loop::LoadedCluster& cluster, const ClusterTrace& trace) {
+    doubt(traced_pods(cluster, trace));
+    RETURN_IF_FAILED(prepare(measurer_.measures(), 1, {}));
+    const Timeline timeline = with_progress("scaling workloads", [&] {
+      return run_timeline(measurer_, cluster, configurations_.front(), trace, flags_.from_empty,
+                          options_.progress);
+    });
+    invocation_.out = format_ == "svg" ? svg_charts(timeline_charts(measurer_, timeline))
+                                       : timeline_report(measurer_, timeline, listing_);
+    // Only the first step that fails is reported.
+    for (const TimelineStep& step : timeline.steps) {
+      const Comparison then{
+          {}, timeline.steps[0].values, {{time_text(step.time), {step.values}, {}}}};
+      if (gate(measurer_.measures(), then, Bounds::kMedian) != ExitCode::kFine)
+        return ExitCode::kFindings;
+    }
+    return ExitCode::kFine;
+  }
+
+  Outcome forecast(const loop::LoadedCluster& cluster, std::optional<ClusterTrace> trace) {
+    ASSIGN_OR_RETURN(manifests, flags_.forecast.read_groups(invocation_.semantics));
+    const loop::NodeGroups groups(scene_, measurer_.prices(), manifests.nodes);
+    ASSIGN_OR_RETURN(scenario,
+                     flags_.forecast.make_scenario(scene_, cluster, groups, std::move(trace),
+                                                   invocation_.semantics));
+    const Forecaster forecaster(measurer_, cluster, groups, scenario);
+    if (const Status status = check_scenario(forecaster); !status.ok()) {
+      const bool is_input = status.code == StatusCode::kInvalidConfig;
+      return Failure{is_input ? ExitCode::kUnreadable : ExitCode::kUsage, {status.message}};
+    }
+    if (format_ == "svg" && !scenario.period && scenario.restarts.rounds == 0) {
+      return Failure{ExitCode::kUsage,
+                     {"-o svg: draws what changes over time: it needs --rollouts or --duration"}};
+    }
+    const ScenarioKey key = scenario_key(forecaster);
+    RETURN_IF_FAILED(prepare(forecaster.measures(), forecaster.default_runs(), key));
+    add_forecast_caveats(forecaster, invocation_.caveats, invocation_.unpriced);
+    doubt_other_schedulers(forecaster, configurations_, invocation_.caveats);
+    const Forecast made = with_progress(
+        "forecasting", [&] { return make_forecast(forecaster, configurations_, options_); });
+    if (!flags_.shard.empty()) return write_shard(made.comparison, key);
+
+    doubt(forecaster.pods_to_place());
+    const ForecastView view{forecaster, made, listing_};
+    if (format_ == "csv" || format_ == "name" || format_ == "svg") {  // they have no place for it
+      for (const auto& line : forecast_warnings(view)) log_note(line);
+    }
+    invocation_.out = format_ == "html" ? forecast_page(view)
+                      : format_ == "svg"
+                          ? svg_charts(forecast_charts(view), forecast_caveat(forecaster))
+                          : forecast_report(view);
+    const ExitCode code = gate(forecaster.measures(), made.comparison, Bounds::kEveryRun);
+    if (code != ExitCode::kFine) return code;
+    const auto hidden = find_hidden_failure(forecaster, configurations_, conditions_, options_);
+    if (!hidden) return code;
+    const auto& [other, then] = *hidden;
+    gate(other.measures(), then.comparison, Bounds::kEveryRun);
+    std::vector<std::string> lines = forecast_warnings({other, then, listing_});
+    lines.insert(lines.begin(), "--fail-on cannot pass if a change of env or the like rolls out " +
+                                    manifest_names(other, *other.scenario().hidden_changes));
+    return Failure{ExitCode::kUnreadable, std::move(lines)};
+  }
+
+  // Lists what some configuration does not consider for these pods.
+  void doubt(const std::vector<const SnapshotPod*>& pods) {
+    std::vector<std::string>& all = listing_.not_considered;
+    for (const Configuration& configuration : configurations_) {
+      for (std::string& reason : not_considered(scene_.snapshot_cluster(), pods, configuration)) {
+        if (std::ranges::count(all, reason) == 0) all.push_back(std::move(reason));
+      }
+    }
+    warn_of_doubts(all, format_);
+  }
+
+  // Reads the conditions, which runs to make, and the runs of other shards.
+  std::optional<Failure> prepare(const std::vector<Measure>& measures, std::size_t default_runs,
+                                 const ScenarioKey& key) {
+    std::vector<std::string> names;
+    for (const Configuration& each : configurations_) {
+      if (flags_.compares) names.push_back(each.name);
+    }
+    for (const std::string& text : flags_.fail_on) {
+      const Result<Condition> read = parse_condition(text, measures, names);
+      if (!read.ok()) return Failure{ExitCode::kUsage, {"--fail-on: " + read.status().message}};
+      conditions_.push_back(read.value());
+    }
+    options_.orders = flags_.orders > 0 ? static_cast<std::size_t>(flags_.orders) : default_runs;
+    options_.seed = static_cast<std::uint64_t>(flags_.seed);
+    if (!flags_.shard.empty()) {
+      const std::optional<Shard> shard = parse_shard(flags_.shard);
+      if (!shard) {
+        return Failure{ExitCode::kUsage,
+                       {"--shard: must be one such as 0/8 to 7/8, got \"" + flags_.shard + "\""}};
+      }
+      options_.shard = *shard;
+    }
+    for (const std::string& name : flags_.merged) {
+      const Result<std::vector<std::string>> files = input_files(name, false);
+      if (!files.ok()) {
+        return Failure{ExitCode::kUnreadable, {name + ": " + files.status().message}};
+      }
+      for (const std::string& file : files.value()) {
+        const Result<std::string> text = read_text_file(file);
+        if (!text.ok()) return Failure{ExitCode::kUnreadable, {text.status().message}};
+        const Status status = add_shard(text.value(), measurer_, configurations_, options_.orders,
+                                        options_.known, key);
+        if (status.ok()) continue;
+        return Failure{ExitCode::kUnreadable,
+                       {file_place(file, {status.line, status.column}) + status.message}};
+      }
+    }
+    return std::nullopt;
+  }
+
+  template <typename Work>
+  std::invoke_result_t<Work> with_progress(const char* what, const Work& work) {
+    ProgressLine line(what, false);
+    options_.progress = line.counter();
+    auto result = work();
+    options_.progress = nullptr;
+    return result;
+  }
+
+  ExitCode write_shard(const Comparison& comparison, const ScenarioKey& key) {
+    invocation_.out = shard_text(measurer_, configurations_, comparison, key);
+    return ExitCode::kFine;
+  }
+
+  // Logs the conditions that fail, and those that pass only on the median.
+  ExitCode gate(const std::vector<Measure>& measures, const Comparison& comparison,
+                Bounds bounds) const {
+    ExitCode code = ExitCode::kFine;
+    for (const Breach& breach : judge(conditions_, comparison, bounds)) {
+      const std::string& text = breach.condition->text;
+      const Measure& measure = measures[breach.condition->measure];
+      const std::string with = breach.configuration.empty() ? "" : " with " + breach.configuration;
+      if (breach.fails) {
+        log_error(fmt::format("{}: {} is {}{}", text, measure.name,
+                              measure_text(measure, breach.value, OutputFormat::kWide), with));
+        code = ExitCode::kFindings;
+      } else {
+        log_warning(fmt::format(
+            "{0}: passes on the median, but is true in {1} of {2} runs{3}; '{0}{4}' would fail",
+            text, breach.runs, options_.orders, with, kInAnyRun));
+      }
+    }
+    return code;
+  }
+
+  const StudyOptions& flags_;
+  const Measurer& measurer_;
+  const std::vector<Configuration>& configurations_;
+  Invocation& invocation_;
+  const Scene& scene_ = measurer_.scene();
+  const std::string& format_ = flags_.output.format;
+  StudyListing listing_;
+  ComparisonOptions options_;
+  std::vector<Condition> conditions_;
+};
+
+}  // namespace
+
+void StudyOptions::define_output(CLI::App& app, const std::vector<std::string>& formats) {
+  prices.define(app);
+  output.define(app, formats);
+  filled(app.add_option("--fail-on", fail_on,
+                        "Exit with 1 if this is true, such as \"nodesUsed > today\" or \"podsLost "
+                        "> 0 in any run\": a measure of -o "
+                        "json and a number, \"now\" or a configuration; may be repeated")
+             ->type_name("CONDITION")
+             ->allow_extra_args(false)
+             ->group("Output"));
+}
+
+Outcome StudyOptions::answer(const Measurer& measurer, std::vector<Configuration> configurations,
+                             Invocation& invocation) const {
+  for (Configuration& configuration : configurations) adopt_pods(measurer.scene(), configuration);
+  warn_of_unpriced(measurer.scene(), measurer.prices(), invocation);
+  StudyAnswer study(*this, measurer, configurations, invocation);
+  return scene.over_time ? study.over_time() : study.place();
+}
+
+}  // namespace tightfit::cli

@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "report/suggestion_report.hpp"
+
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
+#include "kube/devices/device_counts.hpp"
+#include "report/crowding_text.hpp"
+#include "report/explain_words.hpp"
+#include "report/render/table.hpp"
+
+namespace tightfit {
+namespace {
+
+// Each line of the text as a comment.
+std::string commented(std::string_view lines) {
+  std::string text;
+  while (!lines.empty()) {
+    const std::string_view line = lines.substr(0, lines.find('\n'));
+    text += fmt::format("#{}{}\n", line.empty() ? "" : " ", line);
+    lines.remove_prefix(std::min(line.size() + 1, lines.size()));
+  }
+  return text;
+}
+
+std::string comment_lines(const std::string& text) { return wrapped("", text, 78); }
+
+std::string caveats_comment(const Snapshot& snapshot, const std::string& notice,
+                            const std::vector<std::string>& doubts) {
+  std::vector<std::string> all = {notice, device_count_doubt(snapshot)};
+  if (!doubts.empty()) all.push_back("this does not consider " + listed_names(doubts));
+  std::erase(all, "");
+  return all.empty() ? "" : comment_lines(fmt::format("Not sure: {}.", fmt::join(all, "; ")));
+}
+
+std::string sets_text(const std::vector<RequiredNodes>& sets) {
+  constexpr std::size_t kShown = 3;
+  std::string text;
+  for (std::size_t i = 0; i < std::min(sets.size(), kShown); ++i) {
+    text += required_nodes_text(sets[i]) + ". ";
+  }
+  if (sets.size() > kShown) text += fmt::format("There are {} such sets of nodes.", sets.size());
+  return text.empty() ? "" : "\n" + comment_lines(text);
+}
+
+std::string candidates_table(const Measurer& measurer, const Suggestion& suggestion) {
+  Table table({{"CANDIDATE"}, {"NODES USED", true}, {"PENDING", true}, {"LOST", true}, {"RESULT"}});
+  for (const TriedCandidate& one : suggestion.tried) {
+    const auto range = [&](MeasureId id) -> Cell {
+      const std::size_t place = measurer.place(id);
+      const std::int64_t lowest = one.result.lowest(place);
+      const std::int64_t highest = one.result.highest(place);
+      if (lowest == highest) return {std::to_string(lowest)};
+      return {fmt::format("{} ({}-{})", one.result.median(place), lowest, highest)};
+    };
+    using enum TriedCandidate::Verdict;
+    table.add({{one.candidate.name()},
+               range(MeasureId::kNodesUsed),
+               range(MeasureId::kPodsWaiting),
+               range(MeasureId::kPodsLost),
+               {&one == &suggestion.tried[suggestion.best] ? "suggested"
+                : one.verdict == kLosesPods                ? "loses pods"
+                : one.verdict == kNoGain                   ? "no gain"
+                                                           : "-"}});
+  }
+  OutputStyle style;
+  style.width = 78;  // after "# "
+  return table.text(style);
+}
+
+}  // namespace
+
+std::string suggestion_report(const Measurer& measurer, const Suggestion& suggestion,
+                              const std::string& notice, const std::vector<std::string>& doubts) {
+  const Scene& scene = measurer.scene();
+  const TriedCandidate& chosen = suggestion.tried[suggestion.best];
+  const std::string caveats = caveats_comment(scene.snapshot(), notice, doubts);
+  std::string headline = chosen.candidate.name() + ": " + suggestion.by_nodes.reason;
+  if (scene.asked_count() == 0) {
+    return commented(comment_lines("Not simulated: the input has no pods to place.") + caveats +
+                     comment_lines(headline)) +
+           chosen.candidate.text;
+  }
+  if (suggestion.best == 0)
+    headline = "default: no policy does better on this cluster without losing pods";
+  const std::string method = fmt::format(
+      "Not a forecast: {} placed afresh in {} orders of arrival; medians and ranges. LOST pods are "
+      "Pending ones that run now. A candidate loses pods if in any order it has more of either "
+      "than the default.",
+      counted(static_cast<std::int64_t>(scene.asked_count()), "pod"), chosen.result.runs.size());
+  return commented(caveats + comment_lines(headline) + sets_text(suggestion.sets) + "\n" +
+                   candidates_table(measurer, suggestion) + "\n" + comment_lines(method)) +
+         chosen.candidate.text;
+}
+
+std::vector<ClusterFacts::NeededNodes> find_needed_nodes(const Snapshot& snapshot) {
+  std::vector<ClusterFacts::NeededNodes> needed;
+  if (snapshot.nodes.empty()) return needed;
+  const Scene scene(snapshot, {});
+  for (const RequiredNodes& set : find_required_nodes(scene)) {
+    if (set.pressure >= kHighPressure) needed.push_back({set.keys(), required_nodes_text(set)});
+  }
+  return needed;
+}
+
+}  // namespace tightfit
