@@ -8,6 +8,7 @@
 #include "cli/cluster_input.hpp"
 #include "cli/command.hpp"
 #include "cli/log.hpp"
+#include "cli/named_config.hpp"
 #include "cli/simulate_options.hpp"
 #include "cli/text_file.hpp"
 #include "config/embedded_config.hpp"
@@ -33,9 +34,10 @@ class ValidateCommand final : public Command {
             "NodeResourcesFitArgs alone), then what it accepts but is probably a mistake.\n"
             "One line per problem: FILE:LINE:COLUMN: LEVEL: MESSAGE [RULE].\n"
             "\n"
-            "FILE may also be a ConfigMap, Helm values, a file of AKS, kops, kubespray or Talos\n"
-            "with configurations, or a folder: its .yaml, .yml and .json files are checked\n"
-            "if they contain one (-R: also in subfolders).\n"
+            "FILE may also be a ConfigMap, Helm values, a file of EKS, AKS, kops, kubespray\n"
+            "or Talos with configurations, a built-in name such as pack-nodes, or a folder:\n"
+            "its .yaml, .yml and .json files are checked if they contain one (-R: also in\n"
+            "subfolders).\n"
             "\n"
             "Exits with 4 if a file would be refused, with 0 otherwise; with --strict, a\n"
             "warning makes it 1. Notes never count. docs/cli/validate.md has the rules and\n"
@@ -62,8 +64,10 @@ class ValidateCommand final : public Command {
                ->group("Configuration"));
     cluster_.ask_about(Scope::kObjects);
     cluster_.define_source(app, "no cluster to check against");
+    std::vector<std::string> targets = target_names();
+    targets.emplace_back("gke");
     only(app.add_option("--target", target_, "The scheduler to check for")->type_name("TARGET"),
-         target_names(), [](std::string_view name) { return parse_target(name).has_value(); });
+         targets, [](std::string_view name) { return parse_target(name).has_value(); });
     filled(app.add_option("--plugin", plugins_, "A plugin that is built into the scheduler")
                ->type_name("NAME")
                ->allow_extra_args(false));
@@ -73,6 +77,13 @@ class ValidateCommand final : public Command {
   }
 
   Outcome run(Invocation& invocation) override {
+    if (target_ == "gke") {
+      return Failure{ExitCode::kUsage,
+                     {"--target: GKE takes no scheduler configuration. To pack nodes, run \"gcloud "
+                      "container clusters update CLUSTER --autoscaling-profile "
+                      "optimize-utilization\". For another policy, leave --target out and run "
+                      "tightfit-scheduler as a second scheduler: docs/managed-clusters.md"}};
+    }
     std::vector<std::string> names = configs_;
     names.insert(names.end(), files_.begin(), files_.end());
     if (suggest_) return suggest(names, invocation);
@@ -157,7 +168,7 @@ class ValidateCommand final : public Command {
     if (!names.ok()) return Failure{ExitCode::kUnreadable, {given + ": " + names.status().message}};
     const std::size_t before = files.size();
     for (const std::string& name : names.value()) {
-      Result<std::string> text = read_text_file(name);
+      Result<std::string> text = fix_ ? read_text_file(name) : read_named_config(name);
       if (!text.ok()) return Failure{ExitCode::kUnreadable, {text.status().message}};
       if (name == given || has_configuration(text.value())) {
         files.push_back({name, std::move(text.value()), {}});

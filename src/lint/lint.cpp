@@ -89,6 +89,10 @@ void add_embedded(const EmbeddedConfig& config, LintReport found, const TextLine
   for (Finding& problem : found.problems) {
     problem.offset = config.offsets[std::min(problem.offset, config.text.size())];
     file.locate(problem);
+    constexpr std::string_view kArgs = "profiles[0].pluginConfig[0].args";
+    if (config.origin == EmbeddedConfig::Origin::kEks && problem.field.starts_with(kArgs)) {
+      problem.field.replace(0, kArgs.size(), "nodeResourcesFit");
+    }
     problem.field =
         config.field + (config.field.empty() || problem.field.empty() ? "" : ".") + problem.field;
     problem.fix.clear();  // its edits are for the text alone
@@ -105,7 +109,9 @@ LintReport lint_configuration(std::string_view text, const LintOptions& options)
   LintReport report;
   const TextLines lines(text);
   for (const EmbeddedConfig& config : embedded) {
-    add_embedded(config, lint_text(text, &config, options), lines, report);
+    LintOptions own = options;
+    if (config.origin == EmbeddedConfig::Origin::kEks) own.target.kind = TargetKind::kEks;
+    add_embedded(config, lint_text(text, &config, own), lines, report);
   }
   sort_problems(report.problems);
   return report;
@@ -129,7 +135,8 @@ const Rule* const kChangeScores[] = {&rules::kStartUp,
                                      &rules::kExtendedResourcesOnly,
                                      &rules::kNothingToBalance,
                                      &rules::kRuleWithoutEffect,
-                                     &rules::kLaterDocument};
+                                     &rules::kLaterDocument,
+                                     &rules::kTargetEks};
 
 bool changes_scores(const Finding& problem) {
   // An unknown plugin may be built into the scheduler.

@@ -104,7 +104,7 @@ void lint_eks(const RuleInput& input) {
   });
 }
 
-// What Azure AKS (Kubernetes 1.33 and later, preview) takes: profiles of these 18 in-tree plugins,
+// What Azure AKS (Kubernetes 1.33 and later) takes: profiles of these 18 in-tree plugins,
 // under any name but aks-system. Source: "Scheduler configuration concepts" and "Configure
 // scheduler profiles" of the AKS documentation, 2025-09. What else a profile may hold is not
 // documented and not checked.

@@ -77,10 +77,16 @@ std::string suggestion_report(const Measurer& measurer, const Suggestion& sugges
   const TriedCandidate& chosen = suggestion.tried[suggestion.best];
   const std::string caveats = caveats_comment(scene.snapshot(), notice, doubts);
   std::string headline = chosen.candidate.name() + ": " + suggestion.by_nodes.reason;
+  constexpr std::string_view kForEks =
+      "\nThe last line is EKS's setting. Apply it with:\n"
+      "  aws eks update-cluster-config --name CLUSTER \\\n"
+      "    --kube-scheduler-config \"$(tail -n 1 THIS_FILE)\"\n";
+  const std::string file =
+      commented(suggestion.target == TargetKind::kEks ? kForEks : "") + chosen.candidate.text;
   if (scene.asked_count() == 0) {
     return commented(comment_lines("Not simulated: the input has no pods to place.") + caveats +
                      comment_lines(headline)) +
-           chosen.candidate.text;
+           file;
   }
   if (suggestion.best == 0)
     headline = "default: no policy does better on this cluster without losing pods";
@@ -91,7 +97,7 @@ std::string suggestion_report(const Measurer& measurer, const Suggestion& sugges
       counted(static_cast<std::int64_t>(scene.asked_count()), "pod"), chosen.result.runs.size());
   return commented(caveats + comment_lines(headline) + sets_text(suggestion.sets) + "\n" +
                    candidates_table(measurer, suggestion) + "\n" + comment_lines(method)) +
-         chosen.candidate.text;
+         file;
 }
 
 std::vector<ClusterFacts::NeededNodes> find_needed_nodes(const Snapshot& snapshot) {

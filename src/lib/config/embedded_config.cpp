@@ -218,7 +218,8 @@ std::size_t next_document(std::string_view file, std::size_t begin) {
 
 std::vector<EmbeddedConfig> find_configs(std::string_view file, int depth) {
   if (file.size() > kMaxTextBytes) return {};
-  if (file.find("scheduler") == file.npos && file.find("Scheduler") == file.npos) return {};
+  const auto has = [file](std::string_view word) { return file.find(word) != file.npos; };
+  if (!has("scheduler") && !has("Scheduler") && !has("nodeResource")) return {};
   const Document first = parse_document(file);
   std::optional<EmbeddedConfig::Origin> of_documents;
   if (first.root != nullptr) {

@@ -10,12 +10,13 @@
 namespace tightfit {
 
 // A scheduler configuration within another file: in the data of a ConfigMap, the rawConfig of an
-// AKS SchedulerConfiguration, Helm values, the files of an installer.
+// AKS SchedulerConfiguration, Helm values, the files of an installer, the setting of EKS.
 struct EmbeddedConfig {
   enum class Origin : std::uint8_t {
     kNested,         // a string or a mapping in another object
     kInstaller,      // kops, kubespray or Talos completes it for the cluster's own scheduler
     kLaterDocument,  // a YAML document behind objects of other kinds
+    kEks,            // Amazon EKS's kubeSchedulerConfig: the arguments of NodeResourcesFit alone
   };
 
   std::string text;   // the configuration alone, as kube-scheduler would read it

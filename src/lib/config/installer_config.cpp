@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/names.hpp"
 #include "base/text.hpp"
 #include "config/profile_reader.hpp"
 
@@ -15,12 +16,17 @@ namespace tightfit {
 
 namespace {
 
+constexpr std::string_view kEksArgs = "nodeResourcesFit";
+
 // Writes members from anywhere in a document as one configuration in flow YAML. Line breaks and
 // comments stay where they were, so that a comment silences the same values.
 class ConfigWriter {
  public:
-  ConfigWriter(const Document& document, std::string_view text)
-      : document_(document), text_(text) {}
+  ConfigWriter(const Document& document, std::string_view text,
+               EmbeddedConfig::Origin origin = EmbeddedConfig::Origin::kInstaller)
+      : document_(document), text_(text) {
+    config_.origin = origin;
+  }
 
   EmbeddedConfig write(const std::vector<Member>& members, std::string field) {
     const std::size_t first = members.front().offset;
@@ -34,11 +40,10 @@ class ConfigWriter {
     add_default("apiVersion", kGroupVersion);
     add_default("kind", "KubeSchedulerConfiguration");
     append("\n", first);
-    write_members(members);
+    write_members(members, config_.origin == EmbeddedConfig::Origin::kEks);
     move_to(std::min(text_.find('\n', at_), text_.size()));
     config_.offsets.push_back(static_cast<std::uint32_t>(at_));
     config_.field = std::move(field);
-    config_.origin = EmbeddedConfig::Origin::kInstaller;
     return std::move(config_);
   }
 
@@ -70,14 +75,15 @@ class ConfigWriter {
     append(json, offset);
   }
 
-  void write_members(const std::vector<Member>& members) {
+  void write_members(const std::vector<Member>& members, bool is_eks_setting = false) {
     for (const Member& member : members) {
       if (member.shadowed) continue;
       move_to(member.offset);
-      write_string(member.key, member.offset);
-      append(": ", member.offset);
+      const bool is_args = is_eks_setting && member.key == kEksArgs;
+      write_string(is_args ? "profiles" : std::string_view(member.key), member.offset);
+      append(is_args ? ": [{pluginConfig: [{name: NodeResourcesFit, args: " : ": ", member.offset);
       write_value(*member.value);
-      append(",", at_);
+      append(is_args ? "}]}]," : ",", at_);
     }
     append("}", at_);
   }
@@ -145,12 +151,28 @@ std::vector<std::string_view> talos_keys(const Value& map) {
   return {"cluster", "scheduler", "config"};
 }
 
+// Whether the mapping is a KubeSchedulerConfigRequest of the EKS API. A misspelt key counts, so
+// that it is reported.
+bool is_eks_setting(const Value& map) {
+  return map.find("kind") == nullptr && std::ranges::any_of(map.members, [](const Member& member) {
+           return name_distance(member.key, kEksArgs) <= 2;
+         });
+}
+
 }  // namespace
 
 std::optional<EmbeddedConfig> installer_config(const Value& map, const FieldPath& path,
                                                const Document& document, std::string_view text) {
   if (const std::vector<Member> members = kubespray_members(map); !members.empty()) {
     return ConfigWriter(document, text).write(members, path.str());
+  }
+  constexpr std::string_view kEksKey = "kubeSchedulerConfig";
+  ConfigWriter eks(document, text, EmbeddedConfig::Origin::kEks);
+  if (&map == document.root && map.members.size() == 1 && is_eks_setting(map)) {
+    return eks.write(map.members, "");
+  }
+  if (const Value* setting = map.find(kEksKey); setting != nullptr && is_eks_setting(*setting)) {
+    return eks.write(setting->members, path.child(kEksKey).str());
   }
   const Value* config = &map;
   std::string keys;

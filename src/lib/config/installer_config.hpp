@@ -9,9 +9,9 @@
 
 namespace tightfit {
 
-// The configuration that kubespray or Talos would write from this mapping of a document, with the
-// apiVersion and kind that they add; nothing if the mapping has none of their settings. Offsets
-// refer to `text`, the document's. Thread-safe.
+// The configuration that kubespray, Talos or Amazon EKS would write from this mapping of a
+// document, with the apiVersion and kind that they add; nothing if the mapping has none of their
+// settings. Offsets refer to `text`, the document's. Thread-safe.
 std::optional<EmbeddedConfig> installer_config(const Value& map, const FieldPath& path,
                                                const Document& document, std::string_view text);
 

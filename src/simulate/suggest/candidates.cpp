@@ -11,6 +11,7 @@
 #include <string_view>
 #include <utility>
 
+#include "base/text.hpp"
 #include "cluster/quantity_text.hpp"
 
 namespace tightfit {
@@ -62,16 +63,29 @@ std::string filled_in(std::string_view policy, const PolicySuggestion& cluster) 
   return text;
 }
 
-// pack-nodes, which needs no TightFit. It lists the device if pods can request it.
-Candidate in_tree_packing(const PolicySuggestion& cluster, TargetKind target) {
-  Candidate made{"pack-nodes", "", filled_in("pack-nodes", cluster)};
-  if (!cluster.device.empty() && !cluster.only_claims) {
-    made.text += fmt::format("{0}- name: {1}\n{0}  weight: 1\n", "              ", cluster.device);
+// The value of EKS's kubeSchedulerConfig. `device`: scored besides cpu and memory, unless it is "".
+std::string eks_setting(std::string_view type, std::string_view device) {
+  std::string resources;
+  for (const std::string_view name : {kCpu, kMemory, device}) {
+    if (name.empty()) continue;
+    resources += resources.empty() ? R"({"name": )" : R"(, {"name": )";
+    append_json_string(resources, name);
+    resources += R"(, "weight": 1})";
   }
-  if (target != TargetKind::kEks) return made;
-  constexpr std::string_view kList = "pluginConfig:\n";
-  const std::string args = made.text.substr(made.text.find(kList) + kList.size());
-  return {"MostAllocated", "", fmt::format("{}{}{}", kHead, kOnlyArgs, args)};
+  return fmt::format(
+      R"({{"nodeResourcesFit": {{"scoringStrategy": {{"type": "{}", "resources": [{}]}}}}}}{})",
+      type, resources, '\n');
+}
+
+// Packing that needs no TightFit. It lists the device if pods can request it.
+Candidate in_tree_packing(const PolicySuggestion& cluster, TargetKind target) {
+  const std::string device = cluster.only_claims ? "" : cluster.device;
+  if (target == TargetKind::kEks)
+    return {"MostAllocated", "", eks_setting("MostAllocated", device)};
+  Candidate made{"pack-nodes", "", filled_in("pack-nodes", cluster)};
+  if (!device.empty())
+    made.text += fmt::format("{0}- name: {1}\n{0}  weight: 1\n", "              ", device);
+  return made;
 }
 
 std::string_view operator_name(schedule::SelectorOperator op) {
@@ -147,7 +161,10 @@ std::string scarce_node_labels(const std::vector<RequiredNodes>& sets) {
 
 }  // namespace
 
-Candidate default_candidate() { return {"default", "", std::string(kHead)}; }
+Candidate default_candidate(TargetKind target) {
+  return {"default", "",
+          target == TargetKind::kEks ? eks_setting("LeastAllocated", "") : std::string(kHead)};
+}
 
 std::vector<std::vector<Candidate>> make_candidates(const PolicySuggestion& suggestion,
                                                     const std::vector<RequiredNodes>& sets,

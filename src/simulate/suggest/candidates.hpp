@@ -15,7 +15,7 @@ namespace tightfit {
 struct Candidate {
   std::string policy;    // "pack-nodes", "default"
   std::string addition;  // the field that keeps required nodes free; "": none
-  std::string text;      // a KubeSchedulerConfiguration
+  std::string text;      // a KubeSchedulerConfiguration; for EKS its own setting, as a line of JSON
 
   std::string name() const { return addition.empty() ? policy : policy + " + " + addition; }
 };
@@ -28,7 +28,7 @@ inline constexpr std::int64_t kHighPressure = 25;
 inline constexpr std::size_t kMostSets = 20;
 
 // kube-scheduler's defaults.
-Candidate default_candidate();
+Candidate default_candidate(TargetKind target = TargetKind::kUpstream);
 
 // What the target accepts: a list for each policy, with and without additions for `sets`. Both
 // levels are in the order of preference, and no list is empty.

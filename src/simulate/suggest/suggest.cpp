@@ -5,6 +5,8 @@
 
 #include <utility>
 
+#include "config/embedded_config.hpp"
+
 namespace tightfit {
 namespace {
 
@@ -40,7 +42,7 @@ Result<Suggestion, std::string> suggest_configuration(const Measurer& measurer,
                                                       const Configuration& defaults, Target target,
                                                       Progress* progress) {
   const Scene& scene = measurer.scene();
-  Suggestion made{suggest_policy(scene.snapshot()), find_required_nodes(scene)};
+  Suggestion made{target.kind, suggest_policy(scene.snapshot()), find_required_nodes(scene)};
   const auto candidates = make_candidates(made.by_nodes, made.sets, target.kind);
   const std::size_t pods = scene.asked_count();
   if (pods == 0) {
@@ -51,10 +53,12 @@ Result<Suggestion, std::string> suggest_configuration(const Measurer& measurer,
   const auto run = [&](const Configuration& configuration) {
     return std::move(compare(measurer, {configuration}, options).configurations.front());
   };
-  made.tried.push_back({default_candidate(), run(defaults)});
+  made.tried.push_back({default_candidate(target.kind), run(defaults)});
   for (std::size_t policy = 0; policy < candidates.size() && made.best == 0; ++policy) {
     for (const Candidate& candidate : candidates[policy]) {
-      SchedulerConfig loaded = load_scheduler_config(candidate.text, target.semantics);
+      const std::vector<EmbeddedConfig> inner = find_embedded_configs(candidate.text);
+      SchedulerConfig loaded =
+          load_scheduler_config(inner.empty() ? candidate.text : inner[0].text, target.semantics);
       if (!loaded.findings.empty()) {
         return fmt::format("the input's names do not fit into {}: {}", candidate.name(),
                            field_and_message(loaded.findings.front()));

@@ -17,6 +17,7 @@ struct TriedCandidate {
 };
 
 struct Suggestion {
+  TargetKind target = TargetKind::kTightFit;
   PolicySuggestion by_nodes;
   std::vector<RequiredNodes> sets;
   // kube-scheduler's defaults first. Without pods to place, one candidate that has no runs.
