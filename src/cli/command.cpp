@@ -142,28 +142,23 @@ CLI::Option* within(CLI::Option* option, double lowest, double highest) {
       ""));
 }
 
-void OutputOptions::define(CLI::App& app, const std::vector<std::string>& more) {
-  std::vector<std::string> formats(kOutputFormatNames.begin(), kOutputFormatNames.end());
-  formats.insert(formats.end(), more.begin(), more.end());
-  only(app.add_option("-o,--output", format, "Output format")->type_name("FORMAT")->group("Output"),
-       std::move(formats));
-  app.add_flag("--no-headers", no_headers, "Print tables and CSV without headings")
-      ->group("Output");
+CLI::Option* add_formats(CLI::App& app, std::vector<std::string> formats) {
+  return only(app.add_option("-o,--output")->description("Output format")->type_name("FORMAT"),
+              std::move(formats));
 }
 
-OutputStyle OutputOptions::style(const Invocation& invocation) const {
-  return {.format = output_format(format),
-          .headers = !no_headers,
-          .color = invocation.color,
-          .unicode = invocation.unicode,
-          .width = invocation.width};
+void add_output(CLI::App& app, std::vector<std::string> more) {
+  more.insert(more.begin(), {"table", "wide", "json", "yaml", "csv", "name"});
+  add_formats(app, std::move(more))->group("Output");
+  app.add_flag("--no-headers")
+      ->description("Print tables and CSV without headings")
+      ->group("Output");
 }
 
 void LintOutput::define(CLI::App& app, std::vector<std::string> more) {
   more.insert(more.begin(), {"text", "json", "sarif", "junit", "github"});
   app.add_flag("--strict", strict_, "Exit with 1 if there are warnings");
-  only(app.add_option("-o,--output", format_, "Output format")->type_name("FORMAT"),
-       std::move(more));
+  add_formats(app, std::move(more));
 }
 
 namespace {
@@ -188,13 +183,19 @@ std::string verdict(const std::vector<LintedFile>& files) {
 
 }  // namespace
 
-std::string LintOutput::text(const std::vector<LintedFile>& files, const Invocation& invocation,
-                             const Linter& linter) const {
-  if (format_ == "json") return lint_as_json(files);
-  if (format_ == "sarif") return lint_as_sarif(files, tightfit_version(), linter);
-  if (format_ == "junit") return lint_as_junit(files, strict_, linter);
-  if (format_ == "github") return lint_as_github(files);
-  return lint_as_text(files, invocation.color) + (invocation.width > 0 ? verdict(files) : "");
+Answer LintOutput::answer(const std::vector<LintedFile>& files, const OutputStyle& style,
+                          const Linter& linter) const {
+  Answer out;
+  out.status = exit_code(files);
+  if (style.is_document()) out.document = lint_document(files);
+  if (style.format == OutputFormat::kSarif) {
+    out.file = lint_as_sarif(files, tightfit_version(), linter);
+  }
+  if (style.format == OutputFormat::kJunit) out.file = lint_as_junit(files, strict_, linter);
+  if (style.format == OutputFormat::kGithub) out.file = lint_as_github(files);
+  if (style.is_text())
+    out.put(lint_as_text(files, style.color) + (style.width > 0 ? verdict(files) : ""));
+  return out;
 }
 
 ExitCode LintOutput::exit_code(const std::vector<LintedFile>& files) const {

@@ -12,7 +12,7 @@
 #include "base/status.hpp"
 #include "core/semantics.hpp"
 #include "kube/objects/input_record.hpp"
-#include "report/render/table.hpp"
+#include "report/render/answer.hpp"
 
 namespace tightfit {
 
@@ -27,23 +27,14 @@ struct Devices;
 
 namespace tightfit::cli {
 
-// Exit statuses, documented in the help text and in docs/cli.md.
-enum class ExitCode : std::uint8_t {
-  kFine = 0,
-  kFindings = 1,  // there are findings, or a difference
-  kUsage = 2,
-  kUnreadable = 3,  // an input cannot be read, or the output cannot be written
-  kInvalidConfig = 4,
-};
-
 // The command failed: the messages go to stderr, one line each, and stdout stays empty.
 struct Failure {
   ExitCode code = ExitCode::kUsage;
   std::vector<std::string> messages;
 };
 
-// The exit status of a command that has an answer, or why it failed.
-using Outcome = Result<ExitCode, Failure>;
+// The answer of a command, or why it failed. Other messages go through cli/log.hpp.
+using Outcome = Result<Answer, Failure>;
 
 // The way out of a command: these pass a failure to the caller, and program.cpp prints it.
 
@@ -74,11 +65,7 @@ struct Invocation {
   std::vector<std::string> caveats;
   std::string unpriced;  // the caveat about nodes without a price, if there is one
   int verbosity = 0;
-  bool color = false;   // whether stdout (not stderr) may have colors
-  bool unicode = true;  // whether the locale supports Unicode
-  int width = 80;       // columns of the terminal; 0 if stdout is not a terminal: no limit
-  // The answer, written to stdout when the command is done. Warnings go through cli/log.hpp.
-  std::string out;
+  OutputStyle style;  // by -o, --no-headers, --color, the locale and the terminal
 };
 
 // A subcommand is one file src/cli/NAME_command.cpp: a class derived from Command and, at its end,
@@ -150,29 +137,23 @@ CLI::Option* between(CLI::Option* option, std::int64_t lowest, std::int64_t high
 // Lets the option accept only a number within these bounds, and not NaN.
 CLI::Option* within(CLI::Option* option, double lowest, double highest);
 
-struct OutputOptions {
-  std::string format = "table";
-  bool no_headers = false;
-
-  // `more`: formats that only this command has.
-  void define(CLI::App& app, const std::vector<std::string>& more = {});
-  OutputStyle style(const Invocation& invocation) const;
-};
+// Adds -o with these formats. The program reads it into Invocation::style.
+CLI::Option* add_formats(CLI::App& app, std::vector<std::string> formats);
+// Adds -o with the formats of tables and `more`, and --no-headers.
+void add_output(CLI::App& app, std::vector<std::string> more = {});
 
 // Shared by commands that find problems in files: formats and exit status.
 class LintOutput {
  public:
-  // `more`: formats that only this command has. text() takes them for "text".
+  // `more`: formats that only this command has. answer() takes them for "text".
   void define(CLI::App& app, std::vector<std::string> more = {});
-  const std::string& format() const { return format_; }
 
-  std::string text(const std::vector<LintedFile>& files, const Invocation& invocation,
-                   const Linter& linter) const;
+  Answer answer(const std::vector<LintedFile>& files, const OutputStyle& style,
+                const Linter& linter) const;
   ExitCode exit_code(const std::vector<LintedFile>& files) const;
 
  private:
   bool strict_ = false;
-  std::string format_ = "text";
 };
 
 }  // namespace tightfit::cli

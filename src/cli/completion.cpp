@@ -257,10 +257,7 @@ class CompletionCommand final : public Command {
          {"bash", "zsh", "fish", "kubectl"});
   }
 
-  Outcome run(Invocation& invocation) override {
-    invocation.out = completion_script(shell_);
-    return ExitCode::kFine;
-  }
+  Outcome run(Invocation&) override { return Answer::of_file(completion_script(shell_)); }
 
  private:
   std::string shell_;

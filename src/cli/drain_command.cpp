@@ -14,9 +14,8 @@ namespace tightfit::cli {
 namespace {
 
 // Tables begin with the warnings, which need not be on one screen twice.
-bool shows_warnings_on_screen(OutputFormat format) {
-  return (format == OutputFormat::kTable || format == OutputFormat::kWide) &&
-         isatty(STDOUT_FILENO) != 0 && isatty(STDERR_FILENO) != 0;
+bool shows_warnings_on_screen(const OutputStyle& style) {
+  return style.is_text() && isatty(STDOUT_FILENO) != 0 && isatty(STDERR_FILENO) != 0;
 }
 
 class DrainCommand final : public Command {
@@ -64,7 +63,7 @@ class DrainCommand final : public Command {
     config_.define(app);
     autoscaler_.define(app);
     prices_.define(app);
-    output_.define(app);
+    add_output(app);
   }
 
   Outcome run(Invocation& invocation) override {
@@ -87,12 +86,12 @@ class DrainCommand final : public Command {
     adopt_pods(scene, configuration);
 
     DrainListing listing;
-    listing.style = output_.style(invocation);
+    listing.style = invocation.style;
     listing.semantics = invocation.semantics;
     listing.prices = prices;
     listing.rules = rules_;
     ASSIGN_OR_RETURN(autoscaling, autoscaler_.find(scene.snapshot(), invocation.semantics));
-    if (nodes.empty() && output_.format != "name" && output_.format != "csv") {
+    if (nodes.empty() && (listing.style.is_text() || listing.style.is_document())) {
       listing.scale_down =
           explain_scale_down(scene.snapshot_cluster(), configuration.profiles.front(), autoscaling);
     }
@@ -110,14 +109,15 @@ class DrainCommand final : public Command {
     if (!scene.snapshot().present.disruption_budgets && !rules_.disable_eviction) {
       listing.not_considered.emplace_back("PodDisruptionBudgets, which are not in the input");
     }
-    if (!shows_warnings_on_screen(listing.style.format)) {
+    if (!shows_warnings_on_screen(listing.style)) {
       for (const std::string& warning : drain_warnings(scene, plan, listing)) log_warning(warning);
     }
-    invocation.out = drain_report(scene, plan, listing);
+    Answer answer = drain_report(scene, plan, listing);
     const bool all = std::all_of(plan.nodes.begin(), plan.nodes.end(),
                                  [](const DrainedNode& node) { return node.holds.empty(); });
-    const bool incomplete = withhold_if_incomplete(listing.style.format, invocation);
-    return (all && !incomplete) || nodes_.empty() ? ExitCode::kFine : ExitCode::kFindings;
+    const bool incomplete = withhold_if_incomplete(invocation, answer);
+    if ((!all || incomplete) && !nodes_.empty()) answer.status = ExitCode::kFindings;
+    return answer;
   }
 
  private:
@@ -127,7 +127,6 @@ class DrainCommand final : public Command {
   ConfigOptions config_;
   NodeAutoscalerOptions autoscaler_;
   PriceOptions prices_;
-  OutputOptions output_;
 };
 
 const Registered<DrainCommand> kDrainCommand;

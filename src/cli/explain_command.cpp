@@ -64,7 +64,7 @@ class ExplainCommand final : public Command {
     filled(app.add_option("--node", node_, "A node to compare with: why not that one?")
                ->type_name("NAME")
                ->group("Output"));
-    output_.define(app);
+    add_output(app);
     between(
         app.add_option("--top", top_,
                        "Show NodeResourcesFit's arithmetic for the N best groups of equal nodes")
@@ -112,19 +112,15 @@ class ExplainCommand final : public Command {
       if (!rival) return Failure{ExitCode::kUsage, {"--node: there is no node " + name}};
     }
     const PodAnswer answer = explain_pod(cluster, chosen, *profile, rival);
-    const OutputStyle style = output_.style(invocation);
-    warn_of_doubts(doubt_texts(answer.doubts), output_.format);
+    const OutputStyle& style = invocation.style;
+    warn_of_doubts(doubt_texts(answer.doubts), style);
     const bool is_bare = style.format == OutputFormat::kCsv || style.format == OutputFormat::kName;
     if (is_bare && (answer.creation || !answer.rejection.empty())) {
       log_warning(headline(cluster, answer));
     }
     FitRanking by_fit;
-    if (style.format == OutputFormat::kJson || style.format == OutputFormat::kYaml) {
-      by_fit = rank_by_fit(cluster, chosen, *profile);
-    }
-    invocation.out =
-        explain_report(cluster, answer, style, {all_ ? answer.fit.size() : top_, &by_fit});
-    return ExitCode::kFine;
+    if (style.is_document()) by_fit = rank_by_fit(cluster, chosen, *profile);
+    return explain_report(cluster, answer, style, {all_ ? answer.fit.size() : top_, &by_fit});
   }
 
  private:
@@ -144,11 +140,10 @@ class ExplainCommand final : public Command {
           {"there is no node " + name + (meant.empty() ? "" : "; did you mean " + meant + "?")}};
     }
     const NodeAnswer answer = explain_node_removal(cluster, *profile, autoscaling, *node);
-    if (output_.format == "csv" || output_.format == "name") {
+    if (!invocation.style.is_text() && !invocation.style.is_document()) {
       for (const std::string& doubt : answer.doubts) log_warning("not sure: " + doubt);
     }
-    invocation.out = node_answer_report(answer, autoscaling, output_.style(invocation));
-    return ExitCode::kFine;
+    return node_answer_report(answer, autoscaling, invocation.style);
   }
 
   // What somebody can be told who may read their namespace, but no node.
@@ -158,24 +153,24 @@ class ExplainCommand final : public Command {
     if (const std::string_view message = schedule_message(pod); !message.empty()) {
       state.append(" Its status says: ").append(message);
     }
-    const OutputStyle style = output_.style(invocation);
-    if (style.format != OutputFormat::kTable && style.format != OutputFormat::kWide) {
-      return Failure{ExitCode::kUnreadable,
-                     {"-o " + output_.format + " needs the nodes. " + state}};
+    const OutputStyle& style = invocation.style;
+    if (!style.is_text()) {
+      return Failure{
+          ExitCode::kUnreadable,
+          {"-o " + std::string(format_name(style.format)) + " needs the nodes. " + state}};
     }
     note_state(pod);
     warn_of_requests({&pod}, invocation.semantics);
-    invocation.out =
-        wrapped("", state, style.width) + "\n" +
+    Answer answer =
         requests_detail(explain_requests(pod, invocation.semantics), invocation.semantics, style);
-    return ExitCode::kFine;
+    answer.blocks.insert(answer.blocks.begin(), {Paragraph{state}, Lines{"\n"}});
+    return answer;
   }
 
   std::vector<std::string> pods_;
   InputOptions input_;
   ConfigOptions config_;
   NodeAutoscalerOptions autoscaler_;
-  OutputOptions output_;
   std::string node_;
   std::size_t top_ = 0;
   bool all_ = false;

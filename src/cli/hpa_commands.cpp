@@ -63,14 +63,11 @@ class HpaExplainCommand final : public Command {
         ->type_name("TIME")
         ->check(CLI::Validator(check_time, ""))
         ->group("What if");
-    only(app.add_option("-o,--output", output_, "Output format")
-             ->type_name("FORMAT")
-             ->group("Output"),
-         {"text", "json", "yaml"});
+    add_formats(app, {"text", "json", "yaml"})->group("Output");
   }
 
   Outcome run(Invocation& invocation) override {
-    if (record_.given()) return record_.explain(invocation, inputs_, now_, output_);
+    if (record_.given()) return record_.explain(invocation, inputs_, now_);
     ASSIGN_OR_RETURN(cluster, inputs_.read(invocation));
     for (const std::string& target : targets_) {
       const std::string problem = set_target(cluster, target, invocation.semantics);
@@ -103,13 +100,7 @@ class HpaExplainCommand final : public Command {
     for (const hpa::Explanation& each : explanations) {
       for (const std::string& note : each.notes) log_warning(each.autoscaler + ": " + note);
     }
-    if (output_ == "text") {
-      invocation.out = hpa_explanation_text(explanations, *now, invocation.width);
-    } else {
-      invocation.out = hpa_explanation_document(
-          explanations, output_ == "json" ? OutputFormat::kJson : OutputFormat::kYaml);
-    }
-    return ExitCode::kFine;
+    return hpa_explanation_report(explanations, *now, invocation.style);
   }
 
  private:
@@ -139,7 +130,6 @@ class HpaExplainCommand final : public Command {
   std::string now_;
   std::int64_t replicas_ = -1;
   bool just_started_ = false;
-  std::string output_ = "text";
 };
 
 const Registered<HpaExplainCommand> kHpaExplain;
@@ -165,27 +155,26 @@ class HpaLintCommand final : public Command {
   void define(CLI::App& app) override {
     inputs_.define(app);
     output_.define(app, {"name", "csv", "yaml", "table", "wide"});
-    app.add_flag("--no-headers", no_headers_, "With -o csv, print no header");
+    app.add_flag("--no-headers")->description("With -o csv, print no header");
   }
 
   Outcome run(Invocation& invocation) override {
     ASSIGN_OR_RETURN(cluster, inputs_.read(invocation));
     const auto findings = hpa::lint(cluster, inputs_.config(invocation.semantics), inputs_.basis());
     const auto files = linted_autoscalers(cluster, findings);
-    const std::string& format = output_.format();
-    if (format == "name" || format == "csv" || format == "json" || format == "yaml") {
-      invocation.out = autoscaler_findings(files, findings,
-                                           OutputOptions{format, no_headers_}.style(invocation));
-    } else {
-      invocation.out = output_.text(files, invocation, autoscaler_linter());
+    const OutputStyle& style = invocation.style;
+    if (!style.is_document() && style.format != OutputFormat::kName &&
+        style.format != OutputFormat::kCsv) {
+      return output_.answer(files, style, autoscaler_linter());
     }
-    return output_.exit_code(files);
+    Answer answer = autoscaler_findings(files, findings, style);
+    answer.status = output_.exit_code(files);
+    return answer;
   }
 
  private:
   HpaInputs inputs_;
   LintOutput output_;
-  bool no_headers_ = false;
 };
 
 const Registered<HpaLintCommand> kHpaLint;

@@ -121,10 +121,9 @@ class HpaRecord {
   bool given() const { return !path_.empty(); }
 
   // All scalings, or with the format json the decisions as in the record.
-  Outcome replay(Invocation& invocation, const HpaInputs& inputs, const OutputStyle& style) const;
+  Outcome replay(Invocation& invocation, const HpaInputs& inputs) const;
   // The last decision on each autoscaler, at that time (empty: at the end).
-  Outcome explain(Invocation& invocation, const HpaInputs& inputs, const std::string& at,
-                  const std::string& format) const;
+  Outcome explain(Invocation& invocation, const HpaInputs& inputs, const std::string& at) const;
 
  private:
   std::string path_;

@@ -43,8 +43,8 @@ void HpaRecord::define(CLI::App& app) {
              ->group("Input"));
 }
 
-Outcome HpaRecord::replay(Invocation& invocation, const HpaInputs& inputs,
-                          const OutputStyle& style) const {
+Outcome HpaRecord::replay(Invocation& invocation, const HpaInputs& inputs) const {
+  const OutputStyle& style = invocation.style;
   const FileText file = read_file(path_, kMaxRecordBytes);
   if (!file.problem.empty()) return Failure{ExitCode::kUnreadable, {file.problem}};
   Table table({{.heading = "TIME", .whole = true},
@@ -75,12 +75,12 @@ Outcome HpaRecord::replay(Invocation& invocation, const HpaInputs& inputs,
       report(path_, hpa::replay_record(file.text, inputs.config(invocation.semantics),
                                        invocation.semantics, visit));
   if (!problem.empty()) return Failure{ExitCode::kUnreadable, {problem}};
-  invocation.out = style.format == OutputFormat::kJson ? lines : table.text(style);
-  return ExitCode::kFine;
+  return style.format == OutputFormat::kJson ? Answer::of_file(std::move(lines))
+                                             : Answer::of(std::move(table));
 }
 
-Outcome HpaRecord::explain(Invocation& invocation, const HpaInputs& inputs, const std::string& at,
-                           const std::string& format) const {
+Outcome HpaRecord::explain(Invocation& invocation, const HpaInputs& inputs,
+                           const std::string& at) const {
   const FileText file = read_file(path_, kMaxRecordBytes);
   if (!file.problem.empty()) return Failure{ExitCode::kUnreadable, {file.problem}};
   const auto until = at.empty() ? std::optional<hpa::Millis>() : parse_time(at);
@@ -106,13 +106,7 @@ Outcome HpaRecord::explain(Invocation& invocation, const HpaInputs& inputs, cons
   }
   std::vector<hpa::Explanation> explanations;
   for (auto& [name, explanation] : last) explanations.push_back(std::move(explanation));
-  if (format == "text") {
-    invocation.out = hpa_explanation_text(explanations, now, invocation.width);
-  } else {
-    invocation.out = hpa_explanation_document(
-        explanations, format == "json" ? OutputFormat::kJson : OutputFormat::kYaml);
-  }
-  return ExitCode::kFine;
+  return hpa_explanation_report(explanations, now, invocation.style);
 }
 
 }  // namespace tightfit::cli

@@ -22,10 +22,7 @@ class HpaPlotCommand final : public Command {
 
   void define(CLI::App& app) override {
     options_.define(app);
-    only(app.add_option("-o,--output", output_, "Output format")
-             ->type_name("FORMAT")
-             ->group("Flags"),
-         {"terminal", "svg", "csv"});
+    add_formats(app, {"terminal", "svg", "csv"})->group("Flags");
   }
 
   Outcome run(Invocation& invocation) override {
@@ -45,21 +42,14 @@ class HpaPlotCommand final : public Command {
     }
     warn_of_failures(input, result.value().totals);
     const auto& steps = result.value().steps;
-    const auto charts = replay_charts(input.name, *input.spec,
-                                      hpa::tolerances_of(*input.spec, scene.config), steps);
-    if (output_ == "csv") {
-      invocation.out = replay_steps_csv(steps);
-    } else if (output_ == "svg") {
-      invocation.out = svg_charts(charts);
-    } else {
-      invocation.out = terminal_charts(charts, OutputOptions().style(invocation));
-    }
-    return ExitCode::kFine;
+    if (invocation.style.format == OutputFormat::kCsv)
+      return Answer::of_file(replay_steps_csv(steps));
+    return Answer::of(Figure{replay_charts(input.name, *input.spec,
+                                           hpa::tolerances_of(*input.spec, scene.config), steps)});
   }
 
  private:
   HpaReplayOptions options_;
-  std::string output_ = "terminal";
 };
 
 const Registered<HpaPlotCommand> kHpaPlot;
@@ -87,13 +77,11 @@ class HpaReplayCommand final : public Command {
     options_.define(app);
     record_.define(app);
     app.get_option("--series")->required(false);
-    output_.define(app);
+    add_output(app);
   }
 
   Outcome run(Invocation& invocation) override {
-    if (record_.given()) {
-      return record_.replay(invocation, options_.inputs(), output_.style(invocation));
-    }
+    if (record_.given()) return record_.replay(invocation, options_.inputs());
     if (!options_.has_series()) {
       return Failure{ExitCode::kUsage, {"--series is required, or --record"}};
     }
@@ -117,14 +105,12 @@ class HpaReplayCommand final : public Command {
       }
     }
     if (!failure.messages.empty()) return failure;
-    invocation.out = replay_report(replays, output_.style(invocation));
-    return ExitCode::kFine;
+    return replay_report(replays, invocation.style);
   }
 
  private:
   HpaReplayOptions options_;
   HpaRecord record_;
-  OutputOptions output_;
 };
 
 const Registered<HpaReplayCommand> kHpaReplay;
@@ -147,7 +133,7 @@ class HpaSweepCommand final : public Command {
 
   void define(CLI::App& app) override {
     options_.define(app);
-    output_.define(app);
+    add_output(app);
     app.add_flag("--all")
         ->description("Print every combination, which is the default")
         ->group("Output");
@@ -198,10 +184,9 @@ class HpaSweepCommand final : public Command {
     if (!result.ok()) return fail(result.status());
     // The demand is the same for all settings, and so are the problems with it.
     warn_of_failures(input, result.value().front().totals);
-    OutputStyle style = output_.style(invocation);
+    OutputStyle& style = invocation.style;
     if (style.format == OutputFormat::kTable && style.width == 0) style.width = kPlainWidth;
-    invocation.out = sweep_report(input.name, metrics[axes.metric], result.value(), style);
-    return ExitCode::kFine;
+    return sweep_report(input.name, metrics[axes.metric], result.value(), style);
   }
 
  private:
@@ -239,7 +224,6 @@ class HpaSweepCommand final : public Command {
   HpaReplayOptions options_;
   std::vector<std::string> targets_;
   hpa::SweepAxes axes_;  // without the targets, whose unit depends on the metric
-  OutputOptions output_;
 };
 
 const Registered<HpaSweepCommand> kHpaSweep;

@@ -17,16 +17,6 @@
 namespace tightfit::cli {
 namespace {
 
-// The value of -o, with one name for all texts for people. "" if the answer is for programs,
-// whatever -o says.
-std::string answer_format(const CLI::App& app) {
-  const CLI::Option* const option = app.get_option_no_throw("--output");
-  if (option == nullptr || has_flag(app, "--shard") || has_flag(app, "--suggest")) return "";
-  std::string format = option->count() > 0 ? option->results().back() : "table";
-  if (format == "wide" || format == "text" || format == "terminal") format = "table";
-  return format == "table" && has_flag(app, "--no-headers") ? "" : format;
-}
-
 std::string way_out(const InputRecord& record) {
   return has_gap(record, GapLevel::kDropped) ? ""
                                              : "; if nothing is missing, use --assume-complete";
@@ -73,18 +63,20 @@ Outcome qualify_outcome(Outcome outcome, const CLI::App& app, Invocation& invoca
     if (!record.gaps.empty()) log_warning(gaps_text(record));
     return outcome;
   }
-  if (!record.gaps.empty() && invocation.gated && outcome.value() == ExitCode::kFine) {
+  if (!record.gaps.empty() && invocation.gated && outcome.value().status == ExitCode::kFine) {
     return Failure{ExitCode::kUnreadable,
                    {"--fail-on cannot pass: " + gaps_text(record) + way_out(record)}};
   }
-  if (!invocation.unpriced.empty() && invocation.gated && outcome.value() == ExitCode::kFine) {
+  if (!invocation.unpriced.empty() && invocation.gated &&
+      outcome.value().status == ExitCode::kFine) {
     for (const std::string& condition : app.get_option("--fail-on")->results()) {
       if (condition.find("Price") == condition.npos) continue;
       return Failure{ExitCode::kUnreadable, {"--fail-on cannot pass: " + invocation.unpriced}};
     }
   }
   std::string notice = input_notice(record, invocation.semantics);
-  if (!record.gaps.empty() && app.get_name() == "drain" && outcome.value() != ExitCode::kFine) {
+  if (!record.gaps.empty() && app.get_name() == "drain" &&
+      outcome.value().status != ExitCode::kFine) {
     notice += way_out(record);
   }
   // This shows only while pods are placed, when an answer may have listed its doubts already.
@@ -96,18 +88,14 @@ Outcome qualify_outcome(Outcome outcome, const CLI::App& app, Invocation& invoca
   for (const std::string& caveat : invocation.caveats) {
     notice.append(notice.empty() ? "" : "; ").append(caveat);
   }
-  if (notice.empty()) return outcome;
-  const std::string format = answer_format(app);
-  add_input_notice(record, notice, format, invocation.width, invocation.out);
-  // Other formats go to a file or a program, where nobody may see it.
-  if (format != "table") log_warning(notice);
+  add_input_notice(record, notice, outcome.value());
   return outcome;
 }
 
-bool withhold_if_incomplete(OutputFormat format, Invocation& invocation) {
+bool withhold_if_incomplete(const Invocation& invocation, Answer& answer) {
   if (invocation.input.gaps.empty()) return false;
-  if (format == OutputFormat::kName) {
-    invocation.out.clear();
+  if (invocation.style.format == OutputFormat::kName) {
+    answer.blocks.clear();
     log_warning("-o name lists nothing for an incomplete input" + way_out(invocation.input));
   }
   return true;

@@ -29,6 +29,6 @@ Outcome qualify_outcome(Outcome outcome, const CLI::App& app, Invocation& invoca
 
 // For an answer that scripts act on. Returns whether the input is incomplete; if so, a list of
 // names is withheld.
-bool withhold_if_incomplete(OutputFormat format, Invocation& invocation);
+bool withhold_if_incomplete(const Invocation& invocation, Answer& answer);
 
 }  // namespace tightfit::cli

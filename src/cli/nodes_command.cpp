@@ -47,7 +47,7 @@ class NodesCommand final : public Command {
     app.add_option("-l,--selector", selector_, "Nodes with these labels, as in kubectl")
         ->type_name("QUERY")
         ->group("Input");
-    output_.define(app);
+    add_output(app);
     filled(app.add_option("--by", label_, "A row for each value of this label")
                ->type_name("LABEL")
                ->group("Output"));
@@ -77,18 +77,15 @@ class NodesCommand final : public Command {
           ExitCode::kUsage,
           {"--sort-by: must be name, pods or a resource of the nodes, got \"" + sort_by_ + "\""}};
     }
-    const OutputFormat format = output_.style(invocation).format;
+    const OutputFormat format = invocation.style.format;
     const std::string left_out = resources.left_out_text(format);
     if (format == OutputFormat::kCsv && !left_out.empty()) log_note(left_out);
-    invocation.out =
-        node_report(snapshot, std::move(uses),
-                    {output_.style(invocation), invocation.semantics, label_, sort_by_});
-    return ExitCode::kFine;
+    return node_report(snapshot, std::move(uses),
+                       {invocation.style, invocation.semantics, label_, sort_by_});
   }
 
  private:
   InputOptions input_;
-  OutputOptions output_;
   std::string selector_;
   std::string label_;
   std::string sort_by_ = "name";
@@ -123,7 +120,7 @@ class CapacityCommand final : public Command {
     }
     input_.define(app);
     config_.define(app);
-    output_.define(app);
+    add_output(app);
     filled(app.add_option("--by", label_, "A row for each value of this label of the nodes")
                ->type_name("LABEL")
                ->group("Output"));
@@ -156,16 +153,13 @@ class CapacityCommand final : public Command {
       listing.shapes.push_back(pod == &asked ? asked.name : pod_title(*pod));
     }
     SnapshotCluster& cluster = keep_cluster(*input.snapshot, pods);
-    listing.style = output_.style(invocation);
+    listing.style = invocation.style;
     listing.semantics = invocation.semantics;
     listing.pool_label = label_;
-    const bool table =
-        listing.style.format == OutputFormat::kTable || listing.style.format == OutputFormat::kWide;
-    listing.top = table && !all_ ? 10 : 0;
+    listing.top = listing.style.is_text() && !all_ ? 10 : 0;
     for (const SnapshotPod* pod : pods) add_doubts(cluster, *pod, *profile, listing.doubts);
-    warn_of_doubts(doubt_texts(listing.doubts), output_.format);
-    invocation.out = capacity_report(cluster, find_capacity(cluster, *profile, pods), listing);
-    return ExitCode::kFine;
+    warn_of_doubts(doubt_texts(listing.doubts), listing.style);
+    return capacity_report(cluster, find_capacity(cluster, *profile, pods), listing);
   }
 
  private:
@@ -207,7 +201,6 @@ class CapacityCommand final : public Command {
   std::vector<std::pair<std::string, std::string>> requests_ = {{"cpu", ""}, {"memory", ""}};
   InputOptions input_;
   ConfigOptions config_;
-  OutputOptions output_;
   std::string label_;
   bool all_ = false;
 };

@@ -29,10 +29,7 @@ class PlotCommand final : public Command {
     add_pods(app, pods_, "Name of a pod, or KIND/NAME of a workload");
     input_.define(app);
     config_.define(app);
-    only(app.add_option("-o,--output", format_, "Output format")
-             ->type_name("FORMAT")
-             ->group("Output"),
-         {"terminal", "svg", "json", "yaml"});
+    add_formats(app, {"terminal", "svg", "json", "yaml"})->group("Output");
   }
 
   Outcome run(Invocation& invocation) override {
@@ -62,8 +59,11 @@ class PlotCommand final : public Command {
 
     SnapshotCluster cluster(snapshot, {});
     warn_of_lost_pods(cluster.lost_pods());
-    invocation.out = drawn(curves_of(profile, cluster, pod), profile, invocation);
-    return ExitCode::kFine;
+    if (!score_weight(profile, schedule::Plugin::kNodeResourcesFit) &&
+        !invocation.style.is_text()) {
+      log_note(kCurvesUnused);
+    }
+    return curves_report(curves_of(profile, cluster, pod), profile, invocation.style);
   }
 
  private:
@@ -74,28 +74,9 @@ class PlotCommand final : public Command {
     return resource_curves(cluster, place(cluster, *pod, waiting_pod(*pod), profile));
   }
 
-  std::string drawn(const std::vector<Curve>& curves, const schedule::Profile& profile,
-                    const Invocation& invocation) const {
-    const bool scored = score_weight(profile, schedule::Plugin::kNodeResourcesFit).has_value();
-    const std::string unused =
-        "NodeResourcesFit does not score in this profile: the curves have no effect";
-    if (!scored && format_ != "terminal") log_note(unused);
-    if (format_ == "json") return curves_document(curves, scored, OutputFormat::kJson);
-    if (format_ == "yaml") return curves_document(curves, scored, OutputFormat::kYaml);
-    const std::vector<Chart> charts = curve_charts(curves);
-    if (format_ == "svg") {
-      const std::string& name = profile.scheduler_name;
-      return svg_charts(charts,
-                        scored ? "NodeResourcesFit" + (name.empty() ? "" : " of " + name) : unused);
-    }
-    return (scored ? "" : unused + ".\n\n") +
-           terminal_charts(charts, OutputOptions().style(invocation));
-  }
-
   std::vector<std::string> pods_;
   InputOptions input_;
   ConfigOptions config_;
-  std::string format_ = "terminal";
 };
 
 const Registered<PlotCommand> kPlotCommand;

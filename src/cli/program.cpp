@@ -128,13 +128,17 @@ void Program::parse(int argc, const char* const* argv) {
   std::reverse(words.begin(), words.end());  // as CLI11 takes them
   app_.parse(std::move(words));
   open_log(invocation_.verbosity, wants_color(color_, 2));
-  invocation_.color = wants_color(color_, 1);
-  invocation_.width = stdout_width();
-  invocation_.unicode = is_unicode_locale();
+  const CLI::App& app = chosen_app();
+  invocation_.style = {
+      .format = output_format(has_flag(app, "--output") ? app["--output"]->as<std::string>() : ""),
+      .headers = !has_flag(app, "--no-headers") || !app["--no-headers"]->as<bool>(),
+      .color = wants_color(color_, 1),
+      .unicode = is_unicode_locale(),
+      .width = stdout_width()};
   invocation_.semantics = *parse_release(semantics_);
   invocation_.semantics_chosen = app_.count("--semantics") > 0;
-  invocation_.assume_complete = has_flag(chosen_app(), "--assume-complete");
-  invocation_.gated = has_flag(chosen_app(), "--fail-on");
+  invocation_.assume_complete = has_flag(app, "--assume-complete");
+  invocation_.gated = has_flag(app, "--fail-on");
 }
 
 Command* Program::chosen() const {
@@ -209,10 +213,7 @@ class VersionCommand final : public Command {
 
   void define(CLI::App&) override {}
 
-  Outcome run(Invocation& invocation) override {
-    invocation.out = version_text();
-    return ExitCode::kFine;
-  }
+  Outcome run(Invocation&) override { return Answer::of_file(version_text()); }
 };
 
 const Registered<VersionCommand> kVersionCommand;
@@ -337,7 +338,10 @@ int run_program(Program& program, int argc, const char* const* argv) {
   Outcome outcome = qualify_outcome(program.chosen()->run(program.invocation()),
                                     program.chosen_app(), program.invocation());
   if (!outcome.ok()) return fail(outcome.status());
-  return finish(program.invocation().out, outcome.value());
+  const ExitCode status = outcome.value().status;
+  const Rendered rendered = render(std::move(outcome.value()), program.invocation().style);
+  for (const std::string& warning : rendered.warnings) log_warning(warning);
+  return finish(rendered.out, status);
 }
 
 }  // namespace

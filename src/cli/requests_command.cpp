@@ -31,7 +31,7 @@ class RequestsCommand final : public Command {
   void define(CLI::App& app) override {
     add_pods(app, pods_, "Name of a pod, or KIND/NAME of a workload");
     input_.define(app);
-    output_.define(app);
+    add_output(app);
     filled(app.add_option("--sort-by", sort_by_, "name, or a resource: the largest request first")
                ->type_name("COLUMN")
                ->group("Output"));
@@ -46,14 +46,13 @@ class RequestsCommand final : public Command {
     input_.ask_about(Scope::kObjects, pods_);
     ASSIGN_OR_RETURN(query, input_.query());
     ASSIGN_OR_RETURN(snapshot, keep_until_exit(input_.read(invocation)));
-    const OutputStyle style = output_.style(invocation);
+    const OutputStyle& style = invocation.style;
     if (!names.empty()) {
       ASSIGN_OR_RETURN(pod, choose_pod(snapshot, query, names.front()));
       note_state(*pod);
       warn_of_requests({pod}, invocation.semantics);
-      invocation.out = requests_detail(explain_requests(*pod, invocation.semantics),
-                                       invocation.semantics, style);
-      return ExitCode::kFine;
+      return requests_detail(explain_requests(*pod, invocation.semantics), invocation.semantics,
+                             style);
     }
     warn_of_requests(find_pods(snapshot, query), invocation.semantics);
     std::vector<PodRequests> pods;
@@ -76,14 +75,12 @@ class RequestsCommand final : public Command {
     }
     const std::string left_out = resources.left_out_text(style.format);
     if (style.format == OutputFormat::kCsv && !left_out.empty()) log_note(left_out);
-    invocation.out = requests_list(std::move(pods), invocation.semantics, sort_by, style);
-    return ExitCode::kFine;
+    return requests_list(std::move(pods), invocation.semantics, sort_by, style);
   }
 
  private:
   std::vector<std::string> pods_;
   InputOptions input_;
-  OutputOptions output_;
   std::string sort_by_;
 };
 

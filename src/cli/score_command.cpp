@@ -40,7 +40,7 @@ class ScoreCommand final : public Command {
     add_pods(app, pods_, "Name of a pod, or KIND/NAME of a workload; may be repeated");
     input_.define(app);
     config_.define(app);
-    output_.define(app);
+    add_output(app);
     between(
         app.add_option("--top", top_,
                        "Rows of nodes for each pod. Default in tables: 10, or 3 for several pods")
@@ -60,8 +60,8 @@ class ScoreCommand final : public Command {
     ASSIGN_OR_RETURN(input, read_cluster(input_, config_, invocation));
     ASSIGN_OR_RETURN(pods, chosen_pods(input));
     ASSIGN_OR_RETURN(scored, profiles_of(*input.config, pods));
-    const OutputStyle style = output_.style(invocation);
-    const bool table = style.format == OutputFormat::kTable || style.format == OutputFormat::kWide;
+    const OutputStyle& style = invocation.style;
+    const bool table = style.is_text();
     if (table && !all_ && pods_.empty()) scored = without_replicas(scored);
 
     std::vector<schedule::Plugin> plugins;
@@ -86,8 +86,7 @@ class ScoreCommand final : public Command {
     listing.several_pods = scored.size() > 1;
     listing.top = top_ > 0 ? top_ : table && !all_ ? (listing.several_pods ? 3 : 10) : 0;
     listing.sort_by = sort_by_;
-    invocation.out = report(keep_cluster(*input.snapshot, asked), scored, plugins, listing);
-    return ExitCode::kFine;
+    return report(keep_cluster(*input.snapshot, asked), scored, plugins, listing);
   }
 
  private:
@@ -167,9 +166,8 @@ class ScoreCommand final : public Command {
            sort_by_ + "\"";
   }
 
-  std::string report(SnapshotCluster& cluster, const std::vector<Scored>& scored,
-                     const std::vector<schedule::Plugin>& plugins,
-                     const ScoreListing& listing) const {
+  Answer report(SnapshotCluster& cluster, const std::vector<Scored>& scored,
+                const std::vector<schedule::Plugin>& plugins, const ScoreListing& listing) const {
     const OutputFormat format = listing.style.format;
     ScoreReport report(listing, plugins);
     std::set<std::string> not_considered;
@@ -207,13 +205,12 @@ class ScoreCommand final : public Command {
     if (!not_considered.empty()) {
       log_note("not considered: " + listed_names({not_considered.begin(), not_considered.end()}));
     }
-    return report.text();
+    return report.answer();
   }
 
   std::vector<std::string> pods_;
   InputOptions input_;
   ConfigOptions config_;
-  OutputOptions output_;
   std::size_t top_ = 0;
   bool all_ = false;
   std::string sort_by_ = "score";

@@ -76,21 +76,21 @@ class SimulateCommand final : public Command {
     ASSIGN_OR_RETURN(scene, study_.scene.read(invocation, config_.file == "-", study_.from_empty));
     ASSIGN_OR_RETURN(configuration,
                      load_configuration(config_.file, config_.profile, invocation.semantics));
-    if (!study_.is_forecast()) RETURN_IF_FAILED(check_placement(*scene));
+    if (!study_.is_forecast()) RETURN_IF_FAILED(check_placement(*scene, invocation.style.format));
     return study_.answer(Measurer(*scene, prices), {configuration}, invocation);
   }
 
  private:
   // Refuses flags that have no use without a forecast, and a scene that leaves nothing to do.
-  std::optional<Failure> check_placement(const Scene& scene) const {
+  std::optional<Failure> check_placement(const Scene& scene, OutputFormat format) const {
     RETURN_IF_FAILED(study_.forecast.check_unused());
     if (study_.orders > 0) {
       return Failure{ExitCode::kUsage, {"--orders: needs a forecast; --seed tries another order"}};
     }
-    if (study_.output.format == "svg" && !study_.scene.trace) {
+    if (format == OutputFormat::kSvg && !study_.scene.trace) {
       return Failure{ExitCode::kUsage, {"-o svg draws what changes over time: it needs --trace"}};
     }
-    if (study_.output.format == "html" && study_.scene.trace) {
+    if (format == OutputFormat::kHtml && study_.scene.trace) {
       return Failure{ExitCode::kUsage, {"-o html shows one moment: with --trace take -o svg"}};
     }
     if (study_.seed > 0 && study_.scene.trace) {

@@ -23,7 +23,7 @@ class StudyAnswer {
         measurer_(measurer),
         configurations_(configurations),
         invocation_(invocation),
-        listing_{flags.output.style(invocation),
+        listing_{invocation.style,
                  invocation.semantics,
                  flags.compares,
                  configurations.front().name,
@@ -43,12 +43,13 @@ class StudyAnswer {
     if (!flags_.shard.empty()) return write_shard(comparison, {});
     if (flags_.compares) {
       if (flags_.scene.manifests.empty()) check_drains(measurer_, configurations_[0], comparison);
-      if (format_ == "csv") log_note(kNotAForecast);
+      if (style_.format == OutputFormat::kCsv) log_note(kNotAForecast);
     }
-    const auto page = flags_.compares ? comparison_page : simulation_page;
+
     const auto report = flags_.compares ? comparison_report : simulation_report;
-    invocation_.out = (format_ == "html" ? page : report)(measurer_, comparison, listing_);
-    return gate(measurer_.measures(), comparison, Bounds::kMedian);
+    Answer answer = report(measurer_, comparison, listing_);
+    answer.status = gate(measurer_.measures(), comparison, Bounds::kMedian);
+    return answer;
   }
 
   // Follows the trace, if there is one, on fixed nodes or as a part of the forecast.
@@ -71,16 +72,15 @@ class StudyAnswer {
       return run_timeline(measurer_, cluster, configurations_.front(), trace, flags_.from_empty,
                           options_.progress);
     });
-    invocation_.out = format_ == "svg" ? svg_charts(timeline_charts(measurer_, timeline))
-                                       : timeline_report(measurer_, timeline, listing_);
+    Answer answer = timeline_report(measurer_, timeline, listing_);
     // Only the first step that fails is reported.
     for (const TimelineStep& step : timeline.steps) {
       const Comparison then{
           {}, timeline.steps[0].values, {{time_text(step.time), {step.values}, {}}}};
-      if (gate(measurer_.measures(), then, Bounds::kMedian) != ExitCode::kFine)
-        return ExitCode::kFindings;
+      answer.status = gate(measurer_.measures(), then, Bounds::kMedian);
+      if (answer.status != ExitCode::kFine) break;
     }
-    return ExitCode::kFine;
+    return answer;
   }
 
   Outcome forecast(const loop::LoadedCluster& cluster, std::optional<ClusterTrace> trace) {
@@ -94,7 +94,7 @@ class StudyAnswer {
       const bool is_input = status.code == StatusCode::kInvalidConfig;
       return Failure{is_input ? ExitCode::kUnreadable : ExitCode::kUsage, {status.message}};
     }
-    if (format_ == "svg" && !scenario.period && scenario.restarts.rounds == 0) {
+    if (style_.format == OutputFormat::kSvg && !scenario.period && scenario.restarts.rounds == 0) {
       return Failure{ExitCode::kUsage,
                      {"-o svg: draws what changes over time: it needs --rollouts or --duration"}};
     }
@@ -108,17 +108,15 @@ class StudyAnswer {
 
     doubt(forecaster.pods_to_place());
     const ForecastView view{forecaster, made, listing_};
-    if (format_ == "csv" || format_ == "name" || format_ == "svg") {  // they have no place for it
+    if (!style_.is_text() && !style_.is_document() && style_.format != OutputFormat::kHtml) {
+      // These have no place for it.
       for (const auto& line : forecast_warnings(view)) log_note(line);
     }
-    invocation_.out = format_ == "html" ? forecast_page(view)
-                      : format_ == "svg"
-                          ? svg_charts(forecast_charts(view), forecast_caveat(forecaster))
-                          : forecast_report(view);
-    const ExitCode code = gate(forecaster.measures(), made.comparison, Bounds::kEveryRun);
-    if (code != ExitCode::kFine) return code;
+    Answer answer = forecast_report(view);
+    answer.status = gate(forecaster.measures(), made.comparison, Bounds::kEveryRun);
+    if (answer.status != ExitCode::kFine) return answer;
     const auto hidden = find_hidden_failure(forecaster, configurations_, conditions_, options_);
-    if (!hidden) return code;
+    if (!hidden) return answer;
     const auto& [other, then] = *hidden;
     gate(other.measures(), then.comparison, Bounds::kEveryRun);
     std::vector<std::string> lines = forecast_warnings({other, then, listing_});
@@ -135,7 +133,7 @@ class StudyAnswer {
         if (std::ranges::count(all, reason) == 0) all.push_back(std::move(reason));
       }
     }
-    warn_of_doubts(all, format_);
+    warn_of_doubts(all, style_);
   }
 
   // Reads the conditions, which runs to make, and the runs of other shards.
@@ -187,9 +185,8 @@ class StudyAnswer {
     return result;
   }
 
-  ExitCode write_shard(const Comparison& comparison, const ScenarioKey& key) {
-    invocation_.out = shard_text(measurer_, configurations_, comparison, key);
-    return ExitCode::kFine;
+  Answer write_shard(const Comparison& comparison, const ScenarioKey& key) const {
+    return Answer::of_file(shard_text(measurer_, configurations_, comparison, key));
   }
 
   // Logs the conditions that fail, and those that pass only on the median.
@@ -218,7 +215,7 @@ class StudyAnswer {
   const std::vector<Configuration>& configurations_;
   Invocation& invocation_;
   const Scene& scene_ = measurer_.scene();
-  const std::string& format_ = flags_.output.format;
+  const OutputStyle& style_ = invocation_.style;
   StudyListing listing_;
   ComparisonOptions options_;
   std::vector<Condition> conditions_;
@@ -228,7 +225,7 @@ class StudyAnswer {
 
 void StudyOptions::define_output(CLI::App& app, const std::vector<std::string>& formats) {
   prices.define(app);
-  output.define(app, formats);
+  add_output(app, formats);
   filled(app.add_option("--fail-on", fail_on,
                         "Exit with 1 if this is true, such as \"nodesUsed > today\" or \"podsLost "
                         "> 0 in any run\": a measure of -o "

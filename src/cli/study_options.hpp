@@ -14,7 +14,7 @@ struct StudyOptions {
   SceneInputs scene;
   ForecastOptions forecast;
   PriceOptions prices;
-  OutputOptions output;
+
   std::vector<std::string> fail_on;
   std::int64_t orders = 0;  // 0: not given
   std::int64_t seed = 0;

@@ -118,8 +118,7 @@ class ValidateCommand final : public Command {
     for (LintedFile& file : files) {
       if (const auto problem = check(options, file)) return *problem;
     }
-    invocation.out = output_.text(files, invocation, configuration_linter());
-    return output_.exit_code(files);
+    return output_.answer(files, invocation.style, configuration_linter());
   }
 
  private:
@@ -157,9 +156,8 @@ class ValidateCommand final : public Command {
     if (scene.asked_count() > 0 && made.value().best == 0) {
       log_note("no policy does better, so this is kube-scheduler's default");
     }
-    invocation.out = suggestion_report(measurer, made.value(),
-                                       input_notice(invocation.input, target.semantics), doubts);
-    return ExitCode::kFine;
+    return Answer::of_file(suggestion_report(
+        measurer, made.value(), input_notice(invocation.input, target.semantics), doubts));
   }
 
   // Reads the file, or the files of a folder that have a configuration.
@@ -256,16 +254,14 @@ class MigrateCommand final : public Command {
     }
     for (const auto& [name, migration] : migrations) tell(name, migration);
     if (const auto refusal = refused(migrations)) return *refusal;
+    std::string out;
     for (const auto& [name, migration] : migrations) {
-      if (is_open_file(name)) {
-        invocation.out = migration.text;
-        continue;
-      }
+      if (is_open_file(name)) return Answer::of_file(migration.text);
       const std::string problem = migration.changed ? replace_file(name, migration.text) : "";
       if (!problem.empty()) return Failure{ExitCode::kUnreadable, {problem}};
-      invocation.out += lint_as_text({{name, migration.text, migration.report}}, invocation.color);
+      out += lint_as_text({{name, migration.text, migration.report}}, invocation.style.color);
     }
-    return ExitCode::kFine;
+    return Answer::of(Lines{std::move(out)});
   }
 
  private:

@@ -10,9 +10,7 @@
 #include "explain/capacity.hpp"
 #include "explain/pod_answer.hpp"
 #include "report/render/amount_text.hpp"
-#include "report/render/chart.hpp"
-#include "report/render/document_text.hpp"
-#include "report/render/table.hpp"
+#include "report/render/answer.hpp"
 #include "simulate/comparison.hpp"
 #include "simulate/forecast/timeline.hpp"
 #include "simulate/measures.hpp"
@@ -28,8 +26,7 @@ struct NodeListing {
 };
 
 // One row for each node or pool of the snapshot, and their sum.
-std::string node_report(const Snapshot& snapshot, std::vector<NodeUse> uses,
-                        const NodeListing& listing);
+Answer node_report(const Snapshot& snapshot, std::vector<NodeUse> uses, const NodeListing& listing);
 
 // All resources that are allocatable or requested somewhere.
 ResourceColumnChoice resources_of(const std::vector<NodeUse>& uses);
@@ -46,8 +43,8 @@ struct CapacityListing {
 };
 
 // How many pods fit, in one line, then where, and what runs out first there.
-std::string capacity_report(const SnapshotCluster& cluster, const Capacity& capacity,
-                            const CapacityListing& listing);
+Answer capacity_report(const SnapshotCluster& cluster, const Capacity& capacity,
+                       const CapacityListing& listing);
 
 // How simulate and compare answer.
 struct StudyListing {
@@ -61,8 +58,8 @@ struct StudyListing {
 
 // Where the pods of the scene would go, in one line and then by group; which ones would wait and
 // why; the measures; and how full the nodes would be. The comparison has one configuration.
-std::string simulation_report(const Measurer& measurer, const Comparison& comparison,
-                              const StudyListing& listing);
+Answer simulation_report(const Measurer& measurer, const Comparison& comparison,
+                         const StudyListing& listing);
 
 // Its first sentences: "7 of 9 pods would find a node, and 2 pods would be preempted. 8 of 12 nodes
 // would be used, 7 are now."
@@ -72,9 +69,8 @@ std::string simulation_headline(const Measurer& measurer, const Comparison& comp
 // " Not considered: the volumes of 3 pods, Coscheduling."; "" if everything was considered.
 std::string not_considered_text(const std::vector<std::string>& reasons);
 
-// Which pods would wait, and why; "" if none would.
-std::string refused_table(const Scene& scene, const std::vector<Refused>& refused,
-                          const OutputStyle& style);
+// Which pods would wait, and why.
+Table refused_table(const Scene& scene, const std::vector<Refused>& refused);
 
 // Parts of documents about where pods go.
 
@@ -95,12 +91,10 @@ struct Standing {
 std::vector<Standing> standings(const Placement& placement);
 
 // What a cluster would look like over time: in one or two lines, as curves, which pods would wait
-// and why, and each measure's mean with its range. CSV and documents have every step.
-std::string timeline_report(const Measurer& measurer, const Timeline& timeline,
-                            const StudyListing& listing);
-
-// Only the curves.
-std::vector<Chart> timeline_charts(const Measurer& measurer, const Timeline& timeline);
+// and why, and each measure's mean with its range. CSV and documents have every step, and SVG
+// has only the curves.
+Answer timeline_report(const Measurer& measurer, const Timeline& timeline,
+                       const StudyListing& listing);
 
 // Measures of placements, for people and for programs.
 
@@ -114,8 +108,7 @@ Json measures_json(const std::vector<Measure>& measures, const std::vector<std::
 std::string band_name(std::size_t band);
 
 // How many nodes are how full, now and then.
-std::string fill_table(const std::vector<NodeFill>& now, const std::vector<NodeFill>& then,
-                       const OutputStyle& style);
+Table fill_table(const std::vector<NodeFill>& now, const std::vector<NodeFill>& then);
 
 // "14 pods had a tie between up to 9 nodes."; "" if there were none.
 std::string ties_text(const TieWidth& width);
@@ -133,9 +126,8 @@ struct MeasureColumn {
 };
 
 // A row for each measure, in kTable without those that tell little; then the note, unless it is "".
-std::string measure_table(const std::vector<Measure>& measures,
-                          const std::vector<MeasureColumn>& columns, const OutputStyle& style,
-                          const std::string& note);
+void add_measures(const std::vector<Measure>& measures, const std::vector<MeasureColumn>& columns,
+                  OutputFormat format, const std::string& note, Answer& out);
 
 inline constexpr char kNotAForecast[] = "Not a forecast: all pods are placed afresh at one moment.";
 
@@ -153,21 +145,20 @@ std::vector<std::string> comparison_verdicts(const Measurer& measurer,
 
 // What each configuration would change compared with the first one, in a sentence. Then all numbers
 // side by side, and the pods that would wait.
-std::string comparison_report(const Measurer& measurer, const Comparison& comparison,
-                              const StudyListing& listing);
+Answer comparison_report(const Measurer& measurer, const Comparison& comparison,
+                         const StudyListing& listing);
 
 // A row for the cluster as it is, and one for each run.
-std::string comparison_csv(const std::vector<Measure>& measures, const Comparison& comparison,
-                           const OutputStyle& style);
+Table comparison_csv(const std::vector<Measure>& measures, const Comparison& comparison);
 
 // The beginning of an HTML page, up to its <main>. `style`: CSS besides that of all pages.
 std::string page_head(const std::string& title, std::string_view style = {});
 
 // The same answers as an HTML page to share. It needs no network, and is readable without scripts.
 // Equal comparisons give equal pages.
-std::string comparison_page(const Measurer& measurer, const Comparison& comparison,
-                            const StudyListing& listing);
-std::string simulation_page(const Measurer& measurer, const Comparison& comparison,
-                            const StudyListing& listing);
+Answer comparison_page(const Measurer& measurer, const Comparison& comparison,
+                       const StudyListing& listing);
+Answer simulation_page(const Measurer& measurer, const Comparison& comparison,
+                       const StudyListing& listing);
 
 }  // namespace tightfit

@@ -162,8 +162,8 @@ class Page {
     }
   }
 
-  std::string text(const PageText& words) {
-    out_ = page_head(words.title);
+  Answer text(const PageText& words) {
+    Answer page = Answer::of(Lines{page_head(words.title)});
     for (std::size_t i = 0; i < words.verdicts.size(); ++i) {
       out_ += element(i == 0 ? "h1" : "p", words.verdicts[i]) + "\n";
     }
@@ -173,7 +173,9 @@ class Page {
     add_refused();
     add_preempted();
     add_nodes();
-    return out_ + "</main>\n<script>" + std::string(kPageScript) + "</script>\n</body>\n</html>\n";
+    page.put(out_ + "</main>\n<script>" + std::string(kPageScript) +
+             "</script>\n</body>\n</html>\n");
+    return page;
   }
 
  private:
@@ -402,8 +404,8 @@ std::string page_head(const std::string& title, std::string_view style) {
          "</style>\n<body>\n<main>\n";
 }
 
-std::string comparison_page(const Measurer& measurer, const Comparison& comparison,
-                            const StudyListing& listing) {
+Answer comparison_page(const Measurer& measurer, const Comparison& comparison,
+                       const StudyListing& listing) {
   std::string names;
   for (const ComparedConfiguration& compared : comparison.configurations) {
     names += (names.empty() ? "" : ", ") + compared.name;
@@ -423,8 +425,8 @@ std::string comparison_page(const Measurer& measurer, const Comparison& comparis
   return Page(measurer, comparison).text(words);
 }
 
-std::string simulation_page(const Measurer& measurer, const Comparison& comparison,
-                            const StudyListing& listing) {
+Answer simulation_page(const Measurer& measurer, const Comparison& comparison,
+                       const StudyListing& listing) {
   return Page(measurer, comparison)
       .text({"tightfit simulate",
              {simulation_headline(measurer, comparison, listing.not_considered)},

@@ -84,15 +84,14 @@ std::string band_name(std::size_t band) {
   return std::to_string((band - 1) * kWidth) + "-" + std::to_string(band * kWidth) + "%";
 }
 
-std::string fill_table(const std::vector<NodeFill>& now, const std::vector<NodeFill>& then,
-                       const OutputStyle& style) {
+Table fill_table(const std::vector<NodeFill>& now, const std::vector<NodeFill>& then) {
   Table table({{"REQUESTED"}, {"NODES NOW", true}, {"THEN", true}});
   const auto before = histogram(now);
   const auto after = histogram(then);
   for (std::size_t band = 0; band < before.size(); ++band) {
     table.add({{band_name(band)}, {std::to_string(before[band])}, {std::to_string(after[band])}});
   }
-  return table.text(style);
+  return table;
 }
 
 std::string ties_text(const TieWidth& width) {
@@ -114,19 +113,16 @@ void add_spread(Json& json, const Measurer& measurer, const SimulationRun& run) 
   json["ties"] = {{"pods", width.pods}, {"median", width.median}, {"most", width.most}};
 }
 
-std::string measure_table(const std::vector<Measure>& measures,
-                          const std::vector<MeasureColumn>& columns, const OutputStyle& style,
-                          const std::string& note) {
+void add_measures(const std::vector<Measure>& measures, const std::vector<MeasureColumn>& columns,
+                  OutputFormat format, const std::string& note, Answer& out) {
   std::vector<TableColumn> headings = {{""}};
   for (const MeasureColumn& column : columns) headings.push_back({column.heading, true});
   Table table(std::move(headings));
   for (std::size_t i = 0; i < measures.size(); ++i) {
     const Measure& measure = measures[i];
-    if (style.format == OutputFormat::kTable && !is_shown(measure, columns, i)) continue;
+    if (format == OutputFormat::kTable && !is_shown(measure, columns, i)) continue;
     std::vector<Cell> cells = {{measure.title}};
-    const auto text = [&](std::int64_t value) {
-      return measure_text(measure, value, style.format);
-    };
+    const auto text = [&](std::int64_t value) { return measure_text(measure, value, format); };
     for (const MeasureColumn& column : columns) {
       std::string& cell = cells.emplace_back().text;
       cell = text(column.values[i]);
@@ -135,13 +131,15 @@ std::string measure_table(const std::vector<Measure>& measures,
     }
     table.add(std::move(cells));
   }
-  return table.text(style) + (note.empty() ? "" : "\n" + wrapped("", note, style.width));
+  out.add(std::move(table));
+  if (!note.empty()) out.put("\n");
+  out.say(note);
 }
 
 namespace {
 
-std::string comparison_document(const Measurer& measurer, const Comparison& comparison,
-                                const StudyListing& listing) {
+Answer comparison_document(const Measurer& measurer, const Comparison& comparison,
+                           const StudyListing& listing) {
   const std::vector<Measure>& measures = measurer.measures();
   Json document = make_document("Comparison");
   document["caveat"] = kNotAForecast;
@@ -161,7 +159,7 @@ std::string comparison_document(const Measurer& measurer, const Comparison& comp
     add_spread(item, measurer, compared.first);
     document["configurations"].push_back(std::move(item));
   }
-  return document_text(document, listing.style.format);
+  return Answer::of_document(std::move(document));
 }
 
 MeasureColumn column_of(const ComparedConfiguration& compared, std::size_t measures) {
@@ -176,8 +174,7 @@ MeasureColumn column_of(const ComparedConfiguration& compared, std::size_t measu
 
 }  // namespace
 
-std::string comparison_csv(const std::vector<Measure>& measures, const Comparison& comparison,
-                           const OutputStyle& style) {
+Table comparison_csv(const std::vector<Measure>& measures, const Comparison& comparison) {
   std::vector<TableColumn> columns = {{"configuration"}, {"run"}};
   for (const Measure& measure : measures) columns.push_back({measure.name});
   Table table(std::move(columns));
@@ -185,7 +182,7 @@ std::string comparison_csv(const std::vector<Measure>& measures, const Compariso
                        const std::vector<std::int64_t>& values) {
     std::vector<Cell> cells = {{name}, {run}};
     for (std::size_t i = 0; i < measures.size(); ++i) {
-      cells.push_back({measure_text(measures[i], values[i], style.format)});
+      cells.push_back({measure_text(measures[i], values[i], OutputFormat::kCsv)});
     }
     table.add(std::move(cells));
   };
@@ -195,38 +192,39 @@ std::string comparison_csv(const std::vector<Measure>& measures, const Compariso
       add(compared.name, std::to_string(run), compared.runs[run]);
     }
   }
-  return table.text(style);
+  return table;
 }
 
-std::string comparison_report(const Measurer& measurer, const Comparison& comparison,
-                              const StudyListing& listing) {
+Answer comparison_report(const Measurer& measurer, const Comparison& comparison,
+                         const StudyListing& listing) {
   const OutputStyle& style = listing.style;
-  if (style.format == OutputFormat::kJson || style.format == OutputFormat::kYaml) {
-    return comparison_document(measurer, comparison, listing);
+  if (style.is_document()) return comparison_document(measurer, comparison, listing);
+  if (style.format == OutputFormat::kHtml) return comparison_page(measurer, comparison, listing);
+  if (style.format == OutputFormat::kCsv) {
+    return Answer::of(comparison_csv(measurer.measures(), comparison));
   }
-  if (style.format == OutputFormat::kCsv)
-    return comparison_csv(measurer.measures(), comparison, style);
 
   const std::vector<ComparedConfiguration>& all = comparison.configurations;
-  std::string text;
+  Answer out;
   for (std::string& sentence : comparison_verdicts(measurer, comparison)) {
-    if (text.empty()) {
+    if (out.blocks.empty()) {
       sentence = group_caveat(listing.not_considered) + sentence +
                  not_considered_text(listing.not_considered);
     }
-    text += wrapped("", sentence, style.width);
+    out.say(sentence);
   }
   std::vector<MeasureColumn> columns = {{"NOW", comparison.baseline, {}, {}}};
   for (const ComparedConfiguration& compared : all) {
     columns.push_back(column_of(compared, measurer.measures().size()));
   }
-  text += (text.empty() ? "" : "\n") +
-          measure_table(measurer.measures(), columns, style, price_note(measurer, comparison));
+  out.put("\n");
+  add_measures(measurer.measures(), columns, style.format, price_note(measurer, comparison), out);
   for (const ComparedConfiguration& compared : all) {
-    const std::string waiting = refused_table(measurer.scene(), compared.first.refused, style);
-    if (!waiting.empty()) text += "\n" + visible_text(compared.name) + ":\n" + waiting;
+    if (compared.first.refused.empty()) continue;
+    out.put("\n" + visible_text(compared.name) + ":\n");
+    out.add(refused_table(measurer.scene(), compared.first.refused));
   }
-  return text;
+  return out;
 }
 
 }  // namespace tightfit

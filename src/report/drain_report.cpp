@@ -195,7 +195,7 @@ double remaining_percent(const DrainPlan& plan, std::size_t resource) {
   return static_cast<double>(plan.remaining.tenths(resource)) / 10;
 }
 
-std::string drain_document(const Scene& scene, const DrainPlan& plan, const DrainListing& listing) {
+Answer drain_document(const Scene& scene, const DrainPlan& plan, const DrainListing& listing) {
   Json document = make_document("Drain");
   document["warnings"] = drain_warnings(scene, plan, listing);
   document["semantics"] = semantics_name(listing.semantics);
@@ -226,10 +226,10 @@ std::string drain_document(const Scene& scene, const DrainPlan& plan, const Drai
   if (listing.scale_down) {
     document["nodeAutoscaling"] = scale_down_json(*listing.scale_down, listing.prices);
   }
-  return document_text(document, listing.style.format);
+  return Answer::of_document(std::move(document));
 }
 
-std::string drain_csv(const Scene& scene, const DrainPlan& plan, const OutputStyle& style) {
+Table drain_csv(const Scene& scene, const DrainPlan& plan) {
   Table table({{"NODE"}, {"POD"}, {"TO"}, {"HELD-BY"}, {"DETAIL"}});
   for (const DrainedNode& one : plan.nodes) {
     const std::string& node = scene.node(one.node).name;
@@ -246,17 +246,17 @@ std::string drain_csv(const Scene& scene, const DrainPlan& plan, const OutputSty
       table.add({{node}, {""}, {""}, {""}, {"empty"}});
     }
   }
-  return table.text(style);
+  return table;
 }
 
 // These become arguments of kubectl, where a space or a quote would start another one.
-std::string drain_names(const Scene& scene, const DrainPlan& plan) {
-  std::string text;
+Answer drain_names(const Scene& scene, const DrainPlan& plan) {
+  Answer out;
   for (const DrainedNode& one : plan.nodes) {
     const std::string& name = scene.node(one.node).name;
-    if (one.holds.empty() && is_dns_subdomain(name)) text += "node/" + name + "\n";
+    if (one.holds.empty() && is_dns_subdomain(name)) out.name("node/" + name);
   }
-  return text;
+  return out;
 }
 
 std::string drain_headline(const Scene& scene, const DrainPlan& plan, const Prices& prices) {
@@ -277,13 +277,12 @@ std::string drain_headline(const Scene& scene, const DrainPlan& plan, const Pric
                             remaining_percent(plan, 0), remaining_percent(plan, 1));
 }
 
-std::string drain_tables(const Scene& scene, const DrainPlan& plan, const DrainListing& listing) {
+Answer drain_tables(const Scene& scene, const DrainPlan& plan, const DrainListing& listing) {
   const OutputStyle& style = listing.style;
-  std::string text;
-  for (const std::string& warning : drain_warnings(scene, plan, listing)) {
-    text += wrapped("Warning: ", warning, style.width);
-  }
-  text += wrapped("", drain_headline(scene, plan, listing.prices), style.width);
+  Answer out;
+  for (const std::string& warning : drain_warnings(scene, plan, listing))
+    out.say(warning, "Warning: ");
+  out.say(drain_headline(scene, plan, listing.prices));
 
   const NodeNames names(scene.snapshot(), style);
   Table gone({{"DRAINED"}, {"PODS", true}, {"WHICH GO TO"}});
@@ -298,9 +297,11 @@ std::string drain_tables(const Scene& scene, const DrainPlan& plan, const DrainL
       held.add({{name}, {holds_text(one.holds)}});
     }
   }
-  if (!gone.empty()) text += "\n" + gone.text(style);
-  if (!held.empty()) text += "\n" + held.text(style);
-  return text + names.legend();
+  out.add_section(std::move(gone));
+  out.add_section(std::move(held));
+  out.put(names.legend());
+  if (listing.scale_down) add_scale_down(*listing.scale_down, listing.prices, style, out);
+  return out;
 }
 
 }  // namespace
@@ -357,22 +358,11 @@ std::vector<std::string> drain_warnings(const Scene& scene, const DrainPlan& pla
   return warnings;
 }
 
-std::string drain_report(const Scene& scene, const DrainPlan& plan, const DrainListing& listing) {
-  switch (listing.style.format) {
-    case OutputFormat::kJson:
-    case OutputFormat::kYaml:
-      return drain_document(scene, plan, listing);
-    case OutputFormat::kCsv:
-      return drain_csv(scene, plan, listing.style);
-    case OutputFormat::kName:
-      return drain_names(scene, plan);
-    case OutputFormat::kTable:
-    case OutputFormat::kWide:
-      break;
-  }
-  return drain_tables(scene, plan, listing) +
-         (listing.scale_down ? scale_down_text(*listing.scale_down, listing.prices, listing.style)
-                             : "");
+Answer drain_report(const Scene& scene, const DrainPlan& plan, const DrainListing& listing) {
+  if (listing.style.is_text()) return drain_tables(scene, plan, listing);
+  if (listing.style.is_document()) return drain_document(scene, plan, listing);
+  return listing.style.format == OutputFormat::kCsv ? Answer::of(drain_csv(scene, plan))
+                                                    : drain_names(scene, plan);
 }
 
 }  // namespace tightfit

@@ -8,7 +8,7 @@
 #include "core/semantics.hpp"
 #include "disruption/autoscaler/scale_down.hpp"
 #include "disruption/drain/drain.hpp"
-#include "report/render/table.hpp"
+#include "report/render/answer.hpp"
 
 namespace tightfit {
 
@@ -27,6 +27,6 @@ std::vector<std::string> drain_warnings(const Scene& scene, const DrainPlan& pla
 
 // The warnings; which nodes can be drained, and where their pods would go; and what holds the rest.
 // CSV and names have no warnings, and names that no node can have are left out.
-std::string drain_report(const Scene& scene, const DrainPlan& plan, const DrainListing& listing);
+Answer drain_report(const Scene& scene, const DrainPlan& plan, const DrainListing& listing);
 
 }  // namespace tightfit

@@ -39,13 +39,11 @@ class TextAnswer {
         groups_(groups),
         names_(cluster.snapshot()) {}
 
-  std::string text() {
+  Answer text() {
     say(headline(cluster_, answer_));
     if (answer_.creation) say(answer_.creation->change);
     compare_message();
-    if (const std::string claim = claim_text(cluster_, answer_.placement); !claim.empty()) {
-      say(claim);
-    }
+    say(claim_text(cluster_, answer_.placement));
     if (answer_.oversize) say(oversize_text(*answer_.oversize));
     if (answer_.remedy) say_remedy(remedy_text(cluster_, *answer_.remedy));
     for (const std::string& note : missing_key_texts(answer_)) say(note);
@@ -62,7 +60,7 @@ class TextAnswer {
     }
     name_missing();
     name_missing_devices();
-    if (shortened_ && !names_.legend().empty()) out_ += "\n" + names_.legend();
+    if (shortened_ && !names_.legend().empty()) out_.put("\n" + names_.legend());
     return std::move(out_);
   }
 
@@ -76,8 +74,8 @@ class TextAnswer {
   }
   std::string ranked(std::size_t rank) const { return name(answer_.placement.node(rank)); }
 
-  void say(const std::string& sentence) { out_ += wrapped("", sentence, style_.width); }
-  void begin() { out_ += '\n'; }
+  void say(const std::string& sentence) { out_.say(sentence); }
+  void begin() { out_.put("\n"); }
 
   void say_remedy(std::string text) {
     if (answer_.victims) text = "Without that, " + lower_case(text.substr(0, 1)) + text.substr(1);
@@ -147,7 +145,7 @@ class TextAnswer {
     if (table.empty()) return;
     shortened_ = true;
     begin();
-    out_ += table.text(style_);
+    out_.add(std::move(table));
     if (alike > 0) {
       say((alike == 1 ? "One more plugin scores" : std::to_string(alike) + " more plugins score") +
           std::string(" both the same."));
@@ -161,8 +159,8 @@ class TextAnswer {
   void add_fit_arithmetic(std::size_t rank, const std::string& nodes) {
     const FitArithmetic& fit = answer_.fit[answer_.placement.ranking[rank]];
     begin();
-    out_ += heading_text("NodeResourcesFit on " + nodes, style_.color) + "\n";
-    out_ += fit_table(fit, scored_by().rounding, style_);
+    out_.add(Heading{"NodeResourcesFit on " + nodes});
+    add_fit_table(fit, scored_by().rounding, style_.format, out_);
     name_defaulted(answer_.placement.node(rank), fit);
   }
 
@@ -199,15 +197,16 @@ class TextAnswer {
     if (!answer_.rival) return;  // the other plugins did not run
     if (!answer_.balance.empty()) {
       begin();
-      out_ += heading_text("NodeResourcesBalancedAllocation", style_.color) + "\n";
+      out_.add(Heading{"NodeResourcesBalancedAllocation"});
     }
     for (std::size_t i = 0; i < answer_.balance.size(); ++i) {
       say(names[i] + ": " + balance_text(answer_.balance[i]));
     }
-    const std::string counts = count_table(answer_.placement, ranks, names, style_);
+    Table counts = count_table(answer_.placement, ranks, names);
     if (counts.empty()) return;
     begin();
-    out_ += heading_text("Plugins that count", style_.color) + "\n" + counts;
+    out_.add(Heading{"Plugins that count"});
+    out_.add(std::move(counts));
   }
 
   // Says which rule of TightFitArgs chose the strategy.
@@ -289,7 +288,7 @@ class TextAnswer {
                  {short_reasons_text(group.refusal)},
                  {shortened(name(group.nodes.front())) + (detail.empty() ? "" : ": " + detail)}});
     }
-    out_ += table.text(style_);
+    out_.add(std::move(table));
     if (answer_.refused.size() > shown) {
       say(std::to_string(answer_.refused.size() - shown) + " more reasons with -o " +
           (wide() ? "json." : "wide."));
@@ -303,10 +302,9 @@ class TextAnswer {
     say("Not on " + name(*answer_.refused_rival) + (was_there ? " now:" : ":"));
     for (const Obstacle& obstacle : answer_.obstacles) {
       const std::string detail = obstacle_text(obstacle, style_.format);
-      out_ += wrapped("- ",
-                      std::string(schedule::plugin_name(obstacle.refusal.plugin)) + ": " +
-                          (detail.empty() ? reasons_text(obstacle.refusal) : detail),
-                      style_.width);
+      out_.say(std::string(schedule::plugin_name(obstacle.refusal.plugin)) + ": " +
+                   (detail.empty() ? reasons_text(obstacle.refusal) : detail),
+               "- ");
     }
   }
 
@@ -327,8 +325,8 @@ class TextAnswer {
       for (std::size_t i = 0; i < shown; ++i) add(answer_.refused[i].example.change);
     }
     if (changes.empty()) return;
-    out_ += "\nWhat to change:\n";
-    for (const std::string& change : changes) out_ += wrapped("- ", change, style_.width);
+    out_.put("\nWhat to change:\n");
+    for (const std::string& change : changes) out_.say(change, "- ");
   }
 
   void list_holders() {
@@ -386,7 +384,7 @@ class TextAnswer {
     }
     begin();
     say("To make a complete file:");
-    out_ += std::string(kDumpCommand) + "\n";
+    out_.put(std::string(kDumpCommand) + "\n");
   }
 
   void name_missing_devices() {
@@ -399,7 +397,7 @@ class TextAnswer {
     }
     begin();
     say("To add the devices with another -f:");
-    out_ += std::string(kDeviceDumpCommand) + "\n";
+    out_.put(std::string(kDeviceDumpCommand) + "\n");
   }
 
   const SnapshotCluster& cluster_;
@@ -408,32 +406,11 @@ class TextAnswer {
   std::size_t groups_;
   NodeNames names_;
   bool shortened_ = false;
-  std::string out_;
+  Answer out_;
 };
 
-}  // namespace
-
-std::string explain_report(const SnapshotCluster& cluster, const PodAnswer& answer,
-                           const OutputStyle& style, const ExplainDetail& detail) {
-  switch (style.format) {
-    case OutputFormat::kJson:
-    case OutputFormat::kYaml:
-      return explain_document(cluster, answer, style.format, detail.fit_ranking);
-    case OutputFormat::kCsv:
-      return explain_csv(cluster, answer, style);
-    case OutputFormat::kName:
-      return answer.placement.placed() && !answer.creation
-                 ? "node/" + visible_text(cluster.node(answer.placement.decision.node).name) + "\n"
-                 : "";
-    case OutputFormat::kTable:
-    case OutputFormat::kWide:
-      break;
-  }
-  return TextAnswer(cluster, answer, style, detail.groups).text();
-}
-
-std::string explain_csv(const SnapshotCluster& cluster, const PodAnswer& answer,
-                        const OutputStyle& style) {
+// NodeResourcesFit's arithmetic: a row per node and resource, amounts as plain integers.
+Table explain_csv(const SnapshotCluster& cluster, const PodAnswer& answer) {
   Table table({{"NODE"},
                {"RANK"},
                {"SCORE"},
@@ -473,10 +450,8 @@ std::string explain_csv(const SnapshotCluster& cluster, const PodAnswer& answer,
                  {std::string(left_out_text(resource.result.left_out))}});
     }
   }
-  return table.text(style);
+  return table;
 }
-
-namespace {
 
 Json outvoted_json(const SnapshotCluster& cluster, const PodAnswer& answer) {
   if (!answer.influence || !answer.influence->outvoted) return {};
@@ -526,10 +501,8 @@ Json holders_json(const SnapshotCluster& cluster, const Holders& holders) {
   return json;
 }
 
-}  // namespace
-
-std::string explain_document(const SnapshotCluster& cluster, const PodAnswer& answer,
-                             OutputFormat format, const FitRanking* fit_ranking) {
+Json explain_document(const SnapshotCluster& cluster, const PodAnswer& answer,
+                      const FitRanking* fit_ranking) {
   const Placement& placement = answer.placement;
   Json document = make_document("Explanation");
   document["semantics"] = semantics_name(placement.profile->semantics);
@@ -573,7 +546,22 @@ std::string explain_document(const SnapshotCluster& cluster, const PodAnswer& an
   document["change"] = answer.remedy ? Json(remedy_text(cluster, *answer.remedy)) : Json();
   add_causes(cluster, answer, document);
   if (fit_ranking != nullptr) add_deprecated_members(cluster, placement, *fit_ranking, document);
-  return document_text(document, format);
+  return document;
+}
+
+}  // namespace
+
+Answer explain_report(const SnapshotCluster& cluster, const PodAnswer& answer,
+                      const OutputStyle& style, const ExplainDetail& detail) {
+  if (style.is_text()) return TextAnswer(cluster, answer, style, detail.groups).text();
+  if (style.format == OutputFormat::kCsv) return Answer::of(explain_csv(cluster, answer));
+  Answer out;
+  if (style.is_document()) {
+    out.document = explain_document(cluster, answer, detail.fit_ranking);
+  } else if (answer.placement.placed() && !answer.creation) {
+    out.name("node/" + cluster.node(answer.placement.decision.node).name);
+  }
+  return out;
 }
 
 }  // namespace tightfit

@@ -12,9 +12,7 @@
 #include "explain/pod_answer.hpp"
 #include "explain/request_explanation.hpp"
 #include "report/render/amount_text.hpp"
-#include "report/render/chart.hpp"
-#include "report/render/document_text.hpp"
-#include "report/render/table.hpp"
+#include "report/render/answer.hpp"
 
 namespace tightfit {
 
@@ -27,37 +25,28 @@ struct ExplainDetail {
   const FitRanking* fit_ranking = nullptr;  // for the deprecated members of JSON and YAML
 };
 
-// The answer, which ends with a newline. A table fits on one screen; kWide adds the arithmetic of
+// A table fits on one screen; kWide adds the arithmetic of
 // all plugins. JSON, YAML and CSV have all nodes; kName prints the node, or nothing.
-std::string explain_report(const SnapshotCluster& cluster, const PodAnswer& answer,
-                           const OutputStyle& style, const ExplainDetail& detail = {});
-
-// The answer for programs, in kJson or kYaml: all nodes, and why some refuse the pod.
-std::string explain_document(const SnapshotCluster& cluster, const PodAnswer& answer,
-                             OutputFormat format, const FitRanking* fit_ranking);
-
-// NodeResourcesFit's arithmetic: a row per node and resource, amounts as plain integers.
-std::string explain_csv(const SnapshotCluster& cluster, const PodAnswer& answer,
-                        const OutputStyle& style);
+Answer explain_report(const SnapshotCluster& cluster, const PodAnswer& answer,
+                      const OutputStyle& style, const ExplainDetail& detail = {});
 
 // What one pod requests: in one line, and then by container, with the sums that are compared and
 // the one that counts.
-std::string requests_detail(const PodRequests& requests, Semantics semantics,
-                            const OutputStyle& style);
+Answer requests_detail(const PodRequests& requests, Semantics semantics, const OutputStyle& style);
 
 // One row for each pod with the requests that count now. `sort_by`: "name", or a resource, the
 // largest request first.
-std::string requests_list(std::vector<PodRequests> pods, Semantics semantics,
-                          const std::string& sort_by, const OutputStyle& style);
+Answer requests_list(std::vector<PodRequests> pods, Semantics semantics, const std::string& sort_by,
+                     const OutputStyle& style);
 
 // All resources that any of the pods requests.
 ResourceColumnChoice resources_of(const std::vector<PodRequests>& pods);
 
-// A chart for each curve, with the nodes on it.
-std::vector<Chart> curve_charts(const std::vector<Curve>& curves);
-
-// The curves as kJson or kYaml. `scored`: the profile scores by them.
-std::string curves_document(const std::vector<Curve>& curves, bool scored, OutputFormat format);
+// A chart for each of the profile's curves, with the nodes on it.
+Answer curves_report(const std::vector<Curve>& curves, const schedule::Profile& profile,
+                     const OutputStyle& style);
+inline constexpr char kCurvesUnused[] =
+    "NodeResourcesFit does not score in this profile: the curves have no effect";
 
 struct ScoreListing {
   OutputStyle style;
@@ -80,8 +69,8 @@ class ScoreReport {
 
   // `replicas`: how many equal pods this is the answer for.
   void add(SnapshotCluster& cluster, const Placement& placement, std::size_t replicas = 1);
-  // Below the table it says what was left out.
-  std::string text() const;
+  // Below the table it says what was left out. Call it once.
+  Answer answer();
 
  private:
   // Ranks of nodes with the same scores.
@@ -90,7 +79,7 @@ class ScoreReport {
   void add_to_table(const SnapshotCluster& cluster, const Placement& placement,
                     const std::vector<Row>& listed, std::size_t replicas);
   void add_unplaced(const std::string& pod, const std::string& message);
-  std::string unplaced_text() const;
+
   void add_document(const SnapshotCluster& cluster, const Placement& placement,
                     const std::vector<Row>& listed);
 
@@ -99,7 +88,7 @@ class ScoreReport {
   Table table_;
   std::optional<NodeNames> node_names_;  // for the cluster
   std::vector<FitArithmetic> fit_;       // of the pod being added, if needed; as in PodAnswer
-  std::string names_;
+  Answer out_;
   Json items_ = Json::array();
   std::size_t left_out_ = 0;  // nodes that `top` has no rows for
   // Pods that fit nowhere, by kube-scheduler's message.
@@ -108,14 +97,15 @@ class ScoreReport {
 
 // How NodeResourcesFit scores a node: a row for each resource, the division, and remarks on what is
 // unusual.
-std::string fit_table(const FitArithmetic& arithmetic, Rounding rounding, const OutputStyle& style);
+void add_fit_table(const FitArithmetic& arithmetic, Rounding rounding, OutputFormat format,
+                   Answer& out);
 
 // How NodeResourcesBalancedAllocation scores a node, in one sentence.
 std::string balance_text(const BalanceArithmetic& arithmetic);
 
 // For plugins that count something and compare the counts of all nodes: one row each, with the
-// counts for the nodes of two ranks, whose names are `names`. "" if there are no such plugins.
-std::string count_table(const Placement& placement, const std::vector<std::size_t>& ranks,
-                        const std::vector<std::string>& names, const OutputStyle& style);
+// counts for the nodes of two ranks, whose names are `names`. It may be empty.
+Table count_table(const Placement& placement, const std::vector<std::size_t>& ranks,
+                  const std::vector<std::string>& names);
 
 }  // namespace tightfit

@@ -83,10 +83,10 @@ std::string remark(const ResourceExplanation& resource, std::int64_t requested) 
 
 }  // namespace
 
-std::string fit_table(const FitArithmetic& arithmetic, Rounding rounding,
-                      const OutputStyle& style) {
-  const auto amount = [&style](const std::string& name, std::int64_t value) {
-    return amount_text(name, value, style.format);
+void add_fit_table(const FitArithmetic& arithmetic, Rounding rounding, OutputFormat format,
+                   Answer& out) {
+  const auto amount = [format](const std::string& name, std::int64_t value) {
+    return amount_text(name, value, format);
   };
   Table table({{"RESOURCE"},
                {"USED", true},
@@ -99,7 +99,7 @@ std::string fit_table(const FitArithmetic& arithmetic, Rounding rounding,
                {"SCORE", true},
                {"xWEIGHT", true},
                {"=TERM", true}});
-  std::string remarks;
+
   for (std::size_t i = 0; i < arithmetic.node.resources.size(); ++i) {
     const ResourceExplanation& resource = arithmetic.node.resources[i];
     const std::string& name = resource.spec->name;
@@ -118,18 +118,18 @@ std::string fit_table(const FitArithmetic& arithmetic, Rounding rounding,
                {scored ? std::to_string(resource.result.score) : "-", faint},
                {std::to_string(resource.spec->weight), faint},
                {resource.counted() ? std::to_string(resource.term) : "-", faint}});
-    const std::string unusual = remark(resource, requested);
-    if (!unusual.empty()) remarks += wrapped("", unusual, style.width);
   }
+  out.add(std::move(table));
+  out.say(division_text(arithmetic.node, rounding));
   if (arithmetic.pressure > 0) {
-    const std::string lowered = fmt::format(
+    out.say(fmt::format(
         "Pods that require a scarce node label put a pressure of {0} on this node: "
         "{1} x (200 - {0}) / 200 = {2}",
-        arithmetic.pressure, arithmetic.node.mean.value(rounding), arithmetic.node.score);
-    remarks.insert(0, wrapped("", lowered, style.width));
+        arithmetic.pressure, arithmetic.node.mean.value(rounding), arithmetic.node.score));
   }
-  return table.text(style) + wrapped("", division_text(arithmetic.node, rounding), style.width) +
-         remarks;
+  for (std::size_t i = 0; i < arithmetic.node.resources.size(); ++i) {
+    out.say(remark(arithmetic.node.resources[i], arithmetic.requested[i]));
+  }
 }
 
 std::string balance_text(const BalanceArithmetic& arithmetic) {
@@ -166,8 +166,8 @@ constexpr Count kCounts[] = {
 
 }  // namespace
 
-std::string count_table(const Placement& placement, const std::vector<std::size_t>& ranks,
-                        const std::vector<std::string>& names, const OutputStyle& style) {
+Table count_table(const Placement& placement, const std::vector<std::size_t>& ranks,
+                  const std::vector<std::string>& names) {
   std::vector<TableColumn> columns = {{"PLUGIN"}, {"COUNTS"}};
   for (const std::string& name : names) columns.push_back({name, true});
   columns.insert(columns.end(), {{"LEAST", true}, {"MOST", true}, {"SCORE"}});
@@ -187,7 +187,7 @@ std::string count_table(const Placement& placement, const std::vector<std::size_
                {{std::to_string(*least)}, {std::to_string(*most)}, {std::string(count->score)}});
     table.add(std::move(row));
   }
-  return table.empty() ? "" : table.text(style);
+  return table;
 }
 
 namespace {
@@ -239,17 +239,7 @@ Chart curve_chart(const Curve& curve, bool ruled) {
   return chart;
 }
 
-}  // namespace
-
-std::vector<Chart> curve_charts(const std::vector<Curve>& curves) {
-  const bool ruled = std::any_of(curves.begin(), curves.end(),
-                                 [](const Curve& curve) { return curve.rule != nullptr; });
-  std::vector<Chart> charts;
-  for (const Curve& curve : curves) charts.push_back(curve_chart(curve, ruled));
-  return charts;
-}
-
-std::string curves_document(const std::vector<Curve>& curves, bool scored, OutputFormat format) {
+Json curves_document(const std::vector<Curve>& curves, bool scored) {
   Json document = make_document("CurveList");
   document["scored"] = scored;
   document["items"] = Json::array();
@@ -272,7 +262,26 @@ std::string curves_document(const std::vector<Curve>& curves, bool scored, Outpu
     item["nodesWithout"] = curve.absent;
     document["items"].push_back(std::move(item));
   }
-  return document_text(document, format);
+  return document;
+}
+
+}  // namespace
+
+Answer curves_report(const std::vector<Curve>& curves, const schedule::Profile& profile,
+                     const OutputStyle& style) {
+  const bool scored = score_weight(profile, schedule::Plugin::kNodeResourcesFit).has_value();
+  if (style.is_document()) return Answer::of_document(curves_document(curves, scored));
+  const bool ruled = std::any_of(curves.begin(), curves.end(),
+                                 [](const Curve& curve) { return curve.rule != nullptr; });
+  Figure figure;
+  for (const Curve& curve : curves) figure.charts.push_back(curve_chart(curve, ruled));
+  const std::string& name = profile.scheduler_name;
+  figure.heading =
+      scored ? "NodeResourcesFit" + (name.empty() ? "" : " of " + name) : kCurvesUnused;
+  Answer out;
+  if (!scored && style.is_text()) out.put(figure.heading + ".\n\n");
+  out.add(std::move(figure));
+  return out;
 }
 
 }  // namespace tightfit

@@ -22,8 +22,9 @@ inline std::string autoscaler_line(const std::string& autoscaler) {
          "\n";
 }
 
-std::string hpa_explanation_text(const std::vector<hpa::Explanation>& explanations, hpa::Millis now,
-                                 int width) {
+namespace {
+
+Answer explanation_text(const std::vector<hpa::Explanation>& explanations, hpa::Millis now) {
   std::string text = "At " + time_text(now) + ":\n";
   for (const hpa::Explanation& each : explanations) {
     const hpa::KedaExplanation keda = each.keda.value_or(hpa::KedaExplanation());
@@ -40,20 +41,22 @@ std::string hpa_explanation_text(const std::vector<hpa::Explanation>& explanatio
     }
     for (const std::string& line : each.equivalents) text += "  " + line + "\n";
   }
-  // Lines that are too long continue with more indentation.
-  std::string out;
+  // The library writes its explanation as indented lines, for the C ABI too.
+  Answer out;
   for (std::size_t at = 0; at < text.size();) {
     const std::size_t end = text.find('\n', at);
     const std::size_t first = text.find_first_not_of(' ', at);
-    const std::string indent(first - at + 2, ' ');
-    out += wrapped(indent, text.substr(first, end - first), width).substr(2);
+    out.add(Paragraph{text.substr(first, end - first), text.substr(at, first - at), true});
     at = end + 1;
   }
   return out;
 }
 
-std::string hpa_explanation_document(const std::vector<hpa::Explanation>& explanations,
-                                     OutputFormat format) {
+}  // namespace
+
+Answer hpa_explanation_report(const std::vector<hpa::Explanation>& explanations, hpa::Millis now,
+                              const OutputStyle& style) {
+  if (!style.is_document()) return explanation_text(explanations, now);
   Json document = make_document("HPAExplanation");
   document["autoscalers"] = Json::array();
   for (const hpa::Explanation& each : explanations) {
@@ -76,7 +79,7 @@ std::string hpa_explanation_document(const std::vector<hpa::Explanation>& explan
                      {"decides", each.keda->decides}};
     if (!each.keda->message.empty()) entry["keda"]["message"] = each.keda->message;
   }
-  return document_text(document, format);
+  return Answer::of_document(std::move(document));
 }
 
 namespace {
@@ -158,7 +161,7 @@ std::string share_text(std::optional<double> share, int decimals, bool csv) {
   return csv ? plain_number(*share) : decimal_text(100 * *share, decimals) + " %";
 }
 
-std::string totals_csv(const std::vector<NamedReplay>& replays, const OutputStyle& style) {
+Table totals_csv(const std::vector<NamedReplay>& replays) {
   Table table({{"AUTOSCALER"},
                {"LEAST"},
                {"MOST"},
@@ -184,10 +187,10 @@ std::string totals_csv(const std::vector<NamedReplay>& replays, const OutputStyl
                {std::to_string(totals.failed_syncs)},
                {std::to_string(totals.syncs)}});
   }
-  return table.text(style);
+  return table;
 }
 
-std::string totals_table(const std::vector<NamedReplay>& replays, const OutputStyle& style) {
+Table totals_table(const std::vector<NamedReplay>& replays) {
   Table table({{"AUTOSCALER"},
                {"REPLICAS", true},
                {"REPLICA-HOURS", true},
@@ -209,44 +212,44 @@ std::string totals_table(const std::vector<NamedReplay>& replays, const OutputSt
                {share_text(share_of_time(totals.limited, totals), 1, false)},
                {std::to_string(totals.failed_syncs)}});
   }
-  return table.text(style);
+  return table;
 }
 
-std::string scalings_table(const std::vector<hpa::Scaling>& scalings, const OutputStyle& style) {
+Table scalings_table(const std::vector<hpa::Scaling>& scalings, bool wide) {
   Table table({{"TIME"}, {"FROM", true}, {"TO", true}, {"CAUSE"}, {"METRIC"}});
   for (const hpa::Scaling& each : scalings) {
     table.add({{time_text(each.at)},
                {std::to_string(each.from)},
                {std::to_string(each.to)},
                {std::string(hpa::cause_name(each.cause))},
-               {style.format == OutputFormat::kTable ? each.label : each.metric}});
+               {wide ? each.metric : each.label}});
   }
-  return table.text(style);
+  return table;
 }
 
 }  // namespace
 
-std::string replay_report(const std::vector<NamedReplay>& replays, const OutputStyle& style) {
-  if (style.format == OutputFormat::kJson || style.format == OutputFormat::kYaml) {
+Answer replay_report(const std::vector<NamedReplay>& replays, const OutputStyle& style) {
+  if (style.is_document()) {
     Json document = make_document("HPAReplay");
     document["autoscalers"] = Json::array();
     for (const NamedReplay& replay : replays)
       document["autoscalers"].push_back(replay_json(replay));
-    return document_text(document, style.format);
+    return Answer::of_document(std::move(document));
   }
-  std::string out;
+  Answer out;
   if (style.format == OutputFormat::kName) {
-    for (const NamedReplay& replay : replays) out += autoscaler_line(replay.autoscaler);
+    for (const NamedReplay& replay : replays) out.put(autoscaler_line(replay.autoscaler));
     return out;
   }
-  if (style.format == OutputFormat::kCsv) return totals_csv(replays, style);
-  out = totals_table(replays, style);
+  if (style.format == OutputFormat::kCsv) return Answer::of(totals_csv(replays));
+  out.add(totals_table(replays));
   const bool all = style.format == OutputFormat::kWide;
   for (const NamedReplay& replay : replays) {
     const auto& scalings = replay.result.scalings;
     if (scalings.empty() || (replays.size() > 1 && !all)) continue;
-    out += '\n' + (replays.size() > 1 ? replay.autoscaler + '\n' : std::string()) +
-           scalings_table(scalings, style);
+    out.put('\n' + (replays.size() > 1 ? replay.autoscaler + '\n' : std::string()));
+    out.add(scalings_table(scalings, all));
   }
   return out;
 }
@@ -309,8 +312,8 @@ std::vector<std::size_t> by_cost(const std::vector<SweepRow>& rows) {
   return order;
 }
 
-std::string document(const std::string& autoscaler, const hpa::MetricSpec& metric,
-                     const std::vector<SweepRow>& rows, OutputFormat format) {
+Answer document(const std::string& autoscaler, const hpa::MetricSpec& metric,
+                const std::vector<SweepRow>& rows) {
   Json json = make_document("HPASweep");
   json["autoscaler"] = autoscaler;
   json["settings"] = Json::array();
@@ -329,7 +332,7 @@ std::string document(const std::string& autoscaler, const hpa::MetricSpec& metri
     row["current"] = rows[i].current;
     json["settings"].push_back(std::move(row));
   }
-  return document_text(json, format);
+  return Answer::of_document(std::move(json));
 }
 
 // In tables as in the spec; in CSV a number.
@@ -344,12 +347,10 @@ std::string setting_text(const Axis& axis, const SweepSetting& setting,
 
 }  // namespace
 
-std::string sweep_report(const std::string& autoscaler, const hpa::MetricSpec& metric,
-                         const std::vector<SweepRow>& rows, const OutputStyle& style) {
-  if (style.format == OutputFormat::kJson || style.format == OutputFormat::kYaml) {
-    return document(autoscaler, metric, rows, style.format);
-  }
-  if (style.format == OutputFormat::kName) return autoscaler_line(autoscaler);
+Answer sweep_report(const std::string& autoscaler, const hpa::MetricSpec& metric,
+                    const std::vector<SweepRow>& rows, const OutputStyle& style) {
+  if (style.is_document()) return document(autoscaler, metric, rows);
+  if (style.format == OutputFormat::kName) return Answer::of(Lines{autoscaler_line(autoscaler)});
   const auto axes = swept_axes(rows, metric);
   std::vector<TableColumn> columns{{"CURRENT"}};
   for (const Axis* axis : axes)
@@ -377,7 +378,7 @@ std::string sweep_report(const std::string& autoscaler, const hpa::MetricSpec& m
     cells.push_back({row.pareto ? "yes" : "no", row.pareto ? CellStyle::kGood : CellStyle::kPlain});
     table.add(std::move(cells));
   }
-  return table.text(style);
+  return Answer::of(std::move(table));
 }
 
 namespace {
@@ -397,10 +398,10 @@ const Linter& autoscaler_linter() {
   return kLinter;
 }
 
-std::string autoscaler_findings(const std::vector<LintedFile>& files,
-                                const std::vector<Finding>& findings, const OutputStyle& style) {
-  if (style.format == OutputFormat::kJson || style.format == OutputFormat::kYaml) {
-    Json report = Json::parse(lint_as_json(files));
+Answer autoscaler_findings(const std::vector<LintedFile>& files,
+                           const std::vector<Finding>& findings, const OutputStyle& style) {
+  if (style.is_document()) {
+    Json report = lint_document(files);
     report["findings"] = Json::array();  // deprecated: programs for the first release read it
     for (const Finding& each : findings) {
       report["findings"].push_back({{"autoscaler", each.object},
@@ -411,7 +412,7 @@ std::string autoscaler_findings(const std::vector<LintedFile>& files,
                                     {"field", each.field},
                                     {"message", each.message}});
     }
-    return document_text(report, style.format);
+    return Answer::of_document(std::move(report));
   }
   std::set<std::string> names;
   Table table({{"PLACE"}, {"AUTOSCALER"}, {"RULE"}, {"FIELD"}, {"MESSAGE"}});
@@ -423,9 +424,9 @@ std::string autoscaler_findings(const std::vector<LintedFile>& files,
                {each.field},
                {each.message}});
   }
-  if (style.format == OutputFormat::kCsv) return table.text(style);
-  std::string out;
-  for (const std::string& line : names) out += line;
+  if (style.format == OutputFormat::kCsv) return Answer::of(std::move(table));
+  Answer out;
+  for (const std::string& line : names) out.put(line);
   return out;
 }
 

@@ -11,17 +11,13 @@
 #include "hpa/replay/replay.hpp"
 #include "hpa/replay/sweep.hpp"
 #include "report/lint_report.hpp"
-#include "report/render/chart.hpp"
-#include "report/render/table.hpp"
+#include "report/render/answer.hpp"
 
 namespace tightfit {
 
-// What each autoscaler would do, as text with at most `width` columns (0: no limit) or as a
-// document of kind HPAExplanation.
-std::string hpa_explanation_text(const std::vector<hpa::Explanation>& explanations, hpa::Millis now,
-                                 int width);
-std::string hpa_explanation_document(const std::vector<hpa::Explanation>& explanations,
-                                     OutputFormat format);
+// What each autoscaler would do at `now`.
+Answer hpa_explanation_report(const std::vector<hpa::Explanation>& explanations, hpa::Millis now,
+                              const OutputStyle& style);
 
 struct NamedReplay {
   std::string autoscaler;  // namespace/name
@@ -31,12 +27,12 @@ struct NamedReplay {
 
 // The totals of each replay, and the scalings if there is only one. The format wide has the
 // scalings of all. JSON and YAML have the scalings and replica events of all.
-std::string replay_report(const std::vector<NamedReplay>& replays, const OutputStyle& style);
+Answer replay_report(const std::vector<NamedReplay>& replays, const OutputStyle& style);
 
 // The settings by replica hours; targets are for `metric`. Settings that no other one beats are
 // marked as best, and the current one is marked, too.
-std::string sweep_report(const std::string& autoscaler, const hpa::MetricSpec& metric,
-                         const std::vector<hpa::SweepRow>& rows, const OutputStyle& style);
+Answer sweep_report(const std::string& autoscaler, const hpa::MetricSpec& metric,
+                    const std::vector<hpa::SweepRow>& rows, const OutputStyle& style);
 
 // `tightfit hpa lint`.
 const Linter& autoscaler_linter();
@@ -47,8 +43,8 @@ std::vector<LintedFile> linted_autoscalers(const hpa::Cluster& cluster,
 
 // The findings of `tightfit hpa lint` as JSON, YAML or CSV, or the names of the autoscalers that
 // have any.
-std::string autoscaler_findings(const std::vector<LintedFile>& files,
-                                const std::vector<Finding>& findings, const OutputStyle& style);
+Answer autoscaler_findings(const std::vector<LintedFile>& files,
+                           const std::vector<Finding>& findings, const OutputStyle& style);
 
 // Two charts of a replay whose steps were kept. One has the replicas, what the metrics recommend,
 // and the limits; the other has the metric as a percentage of its target, and the tolerances.

@@ -2,7 +2,6 @@
 #include "report/lint_report.hpp"
 
 #include <algorithm>
-#include <nlohmann/json.hpp>
 
 #include "base/text.hpp"
 #include "report/render/document_text.hpp"
@@ -61,8 +60,6 @@ std::string lint_as_github(const std::vector<LintedFile>& files) {
 
 namespace {
 
-using Json = nlohmann::ordered_json;
-
 Json problem_json(const Finding& problem) {
   Json json = {{"line", problem.place.line},
                {"column", problem.place.column},
@@ -81,8 +78,8 @@ Json counts(std::size_t errors, std::size_t warnings, std::size_t notes, std::si
 
 }  // namespace
 
-std::string lint_as_json(const std::vector<LintedFile>& files) {
-  Json document = {{"apiVersion", "tightfit.dev/v1alpha1"}, {"kind", "ValidationReport"}};
+Json lint_document(const std::vector<LintedFile>& files) {
+  Json document = make_document("ValidationReport");
   Json list = Json::array();
   std::size_t errors = 0;
   std::size_t warnings = 0;
@@ -102,7 +99,7 @@ std::string lint_as_json(const std::vector<LintedFile>& files) {
   }
   document["files"] = std::move(list);
   document["summary"] = counts(errors, warnings, notes, silenced);
-  return document_text(document, OutputFormat::kJson);
+  return document;
 }
 
 namespace {
@@ -158,8 +155,6 @@ std::string lint_as_junit(const std::vector<LintedFile>& files, bool strict, con
 }
 
 namespace {
-
-using Json = nlohmann::ordered_json;
 
 // Characters in text[begin, end).
 std::size_t characters(std::string_view text, std::size_t begin, std::size_t end) {

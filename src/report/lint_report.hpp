@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "lint/lint.hpp"
+#include "report/render/document_text.hpp"
 
 // The output of `tightfit validate` and `tightfit hpa lint`. All texts end with a line break or are
 // empty.
@@ -32,7 +33,7 @@ const Linter& configuration_linter();
 std::string lint_as_text(const std::vector<LintedFile>& files, bool color);
 
 // kind ValidationReport, see configs/schema/validationreport.schema.json.
-std::string lint_as_json(const std::vector<LintedFile>& files);
+Json lint_document(const std::vector<LintedFile>& files);
 
 // SARIF 2.1.0; its columns count characters.
 std::string lint_as_sarif(const std::vector<LintedFile>& files, std::string_view version,

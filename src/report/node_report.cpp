@@ -93,7 +93,7 @@ class NodeTable {
     table_.add(std::move(cells));
   }
 
-  std::string text() const { return table_.text(listing_.style); }
+  Table take() { return std::move(table_); }
 
  private:
   bool has_pools() const { return !listing_.pool_label.empty(); }
@@ -158,8 +158,8 @@ ResourceColumnChoice resources_of(const std::vector<NodeUse>& uses) {
   return resources;
 }
 
-std::string node_report(const Snapshot& snapshot, std::vector<NodeUse> uses,
-                        const NodeListing& listing) {
+Answer node_report(const Snapshot& snapshot, std::vector<NodeUse> uses,
+                   const NodeListing& listing) {
   NodeUse total;
   for (const NodeUse& use : uses) total.add(use);
   if (listing.sort_by == "name") {
@@ -175,35 +175,34 @@ std::string node_report(const Snapshot& snapshot, std::vector<NodeUse> uses,
   }
 
   const OutputFormat format = listing.style.format;
-  if (format == OutputFormat::kJson || format == OutputFormat::kYaml) {
+  if (listing.style.is_document()) {
     Json document = make_document("NodeUseList");
     document["semantics"] = semantics_name(listing.semantics);
     document["label"] = listing.pool_label.empty() ? Json() : Json(listing.pool_label);
     document["items"] = Json::array();
     for (const NodeUse& use : uses) document["items"].push_back(node_json(use));
     document["total"] = node_json(total);
-    return document_text(document, format);
+    return Answer::of_document(std::move(document));
   }
+  Answer out;
+  const bool pools = !listing.pool_label.empty();
   if (format == OutputFormat::kName) {
-    std::string names;
-    for (const NodeUse& use : uses) {
-      names += (listing.pool_label.empty() ? "node/" : "") + visible_text(use.name) + "\n";
-    }
-    return names;
+    for (const NodeUse& use : uses) out.name((pools ? "" : "node/") + use.name);
+    return out;
   }
   const ResourceColumnChoice resources = resources_of(uses);
   std::vector<std::string> shown = resources.names(format);
   if (format == OutputFormat::kTable) std::erase(shown, kEphemeralStorage);
   NodeTable table(listing, std::move(shown));
-  const bool pools = !listing.pool_label.empty();
   const NodeNames names(snapshot, listing.style);
   for (const NodeUse& use : uses) {
     table.add(use, use.name.empty() ? "<none>" : pools ? use.name : names.shown(use.name));
   }
-  if (format == OutputFormat::kCsv) return table.text();
-  if (uses.size() > 1) table.add(total, "TOTAL");
+  if (uses.size() > 1 && format != OutputFormat::kCsv) table.add(total, "TOTAL");
+  out.add(table.take());
   const std::string left_out = resources.left_out_text(format);
-  return table.text() + (pools ? "" : names.legend()) + left_out + (left_out.empty() ? "" : "\n");
+  out.put((pools ? "" : names.legend()) + left_out + (left_out.empty() ? "" : "\n"));
+  return out;
 }
 
 namespace {
@@ -287,8 +286,8 @@ std::string stop_sentence(const Capacity& capacity, const std::vector<std::strin
          without_long_end(capacity.message);
 }
 
-std::string capacity_document(const Capacity& capacity, const CapacityListing& listing,
-                              const std::vector<Row>& rows) {
+Answer capacity_document(const Capacity& capacity, const CapacityListing& listing,
+                         const std::vector<Row>& rows) {
   Json document = make_document("Capacity");
   document["semantics"] = semantics_name(listing.semantics);
   document["shapes"] = listing.shapes;
@@ -313,25 +312,25 @@ std::string capacity_document(const Capacity& capacity, const CapacityListing& l
     }
     document["items"].push_back(std::move(item));
   }
-  return document_text(document, listing.style.format);
+  return Answer::of_document(std::move(document));
 }
 
 }  // namespace
 
-std::string capacity_report(const SnapshotCluster& cluster, const Capacity& capacity,
-                            const CapacityListing& listing) {
+Answer capacity_report(const SnapshotCluster& cluster, const Capacity& capacity,
+                       const CapacityListing& listing) {
   const OutputFormat format = listing.style.format;
   const bool pools = !listing.pool_label.empty();
   std::vector<Row> rows = rows_of(cluster, capacity, listing.pool_label);
-  if (format == OutputFormat::kJson || format == OutputFormat::kYaml) {
+  if (listing.style.is_document()) {
     return capacity_document(capacity, listing, rows);
   }
+  Answer out;
   if (format == OutputFormat::kName) {
-    std::string names;
     for (const Row& row : rows) {
-      if (row.pods > 0) names += (pools ? "" : "node/") + visible_text(row.name) + "\n";
+      if (row.pods > 0) out.name((pools ? "" : "node/") + row.name);
     }
-    return names;
+    return out;
   }
 
   std::vector<TableColumn> columns = {{pools ? "POOL" : "NODE"}};
@@ -347,22 +346,22 @@ std::string capacity_report(const SnapshotCluster& cluster, const Capacity& capa
     cells.insert(cells.end(), {{std::to_string(rows[i].pods)}, {rows[i].first_to_end(capacity)}});
     table.add(std::move(cells));
   }
-  if (format == OutputFormat::kCsv) return table.text(listing.style);
-  const int width = listing.style.width;
+
   std::string first = group_caveat(doubt_texts(listing.doubts)) +
                       count_sentence(capacity, listing.shapes, listing.doubts);
   const std::string doubts = doubts_text(listing.doubts);
   if (!doubts.empty()) first += " Not considered: " + doubts + ".";
-  std::string text = wrapped("", first, width) +
-                     wrapped("", stop_sentence(capacity, listing.shapes), width) + "\n" +
-                     table.text(listing.style) + (pools ? "" : names.legend());
+  out.say(first);
+  out.say(stop_sentence(capacity, listing.shapes));
+  out.add_section(std::move(table));
+  if (!pools) out.put(names.legend());
   if (shown < rows.size()) {
     std::int64_t pods = 0;
     for (std::size_t i = shown; i < rows.size(); ++i) pods += rows[i].pods;
-    text += std::to_string(rows.size() - shown) + " more rows, for " + std::to_string(pods) +
-            " pods, with --all.\n";
+    out.put(std::to_string(rows.size() - shown) + " more rows, for " + std::to_string(pods) +
+            " pods, with --all.\n");
   }
-  return text;
+  return out;
 }
 
 }  // namespace tightfit

@@ -117,8 +117,8 @@ ResourceColumnChoice resources_of(const std::vector<PodRequests>& pods) {
   return resources;
 }
 
-std::string requests_list(std::vector<PodRequests> pods, Semantics semantics,
-                          const std::string& sort_by, const OutputStyle& style) {
+Answer requests_list(std::vector<PodRequests> pods, Semantics semantics, const std::string& sort_by,
+                     const OutputStyle& style) {
   const auto size = [&](const PodRequests& pod) {
     return sort_by == "name" ? 0 : amount(current_requests(pod).total, sort_by);
   };
@@ -126,20 +126,20 @@ std::string requests_list(std::vector<PodRequests> pods, Semantics semantics,
     if (size(a) != size(b)) return size(a) > size(b);
     return pod_title(*a.pod) < pod_title(*b.pod);
   });
-  if (style.format == OutputFormat::kJson || style.format == OutputFormat::kYaml) {
+  if (style.is_document()) {
     Json document = make_document("PodRequestsList");
     document["semantics"] = semantics_name(semantics);
     document["items"] = Json::array();
     for (const PodRequests& pod : pods) document["items"].push_back(requests_json(pod));
-    return document_text(document, style.format);
+    return Answer::of_document(std::move(document));
   }
+  Answer out;
   if (style.format == OutputFormat::kName) {
-    std::string names;
-    for (const PodRequests& pod : pods) names += "pod/" + visible_text(pod.pod->name) + "\n";
-    return names;
+    for (const PodRequests& pod : pods) out.name("pod/" + pod.pod->name);
+    return out;
   }
   // As in kubectl, a table without rows prints nothing.
-  if (pods.empty() && style.format != OutputFormat::kCsv) return "";
+  if (pods.empty() && style.format != OutputFormat::kCsv) return out;
   const ResourceColumnChoice resources = resources_of(pods);
   const std::vector<std::string> names = resources.names(style.format);
   std::vector<TableColumn> columns = {{"POD"}, {"NODE", false, false, true}};
@@ -159,8 +159,9 @@ std::string requests_list(std::vector<PodRequests> pods, Semantics semantics,
     }
     table.add(std::move(row));
   }
-  if (style.format == OutputFormat::kCsv) return table.text(style);
-  return table.text(style) + line_of(resources.left_out_text(style.format));
+  out.add(std::move(table));
+  out.put(line_of(resources.left_out_text(style.format)));
+  return out;
 }
 
 namespace {
@@ -202,6 +203,13 @@ class Rows {
     const Quantity* quantity = list.find(name);
     return quantity == nullptr ? "-" : amount_text(name, counted_amount(name, *quantity), format_);
   }
+  // Marks the amount that counts.
+  std::string marked(const std::string& amount, bool counts) {
+    has_marks_ = has_marks_ || counts;
+    return counts ? amount + " <" : amount;
+  }
+  bool has_marks() const { return has_marks_; }
+
   // The resources that have a column.
   ResourceList shown(const ResourceList& list) const {
     ResourceList part;
@@ -225,6 +233,7 @@ class Rows {
   Table& table_;
   const Names& names_;
   OutputFormat format_;
+  bool has_marks_ = false;
 };
 
 std::string part_text(const Rows& rows, const ContainerPart& part, const std::string& name) {
@@ -259,7 +268,7 @@ void add_candidate(const RequestBreakdown& breakdown, const RequestCandidate& ca
       return [&rows, &candidate, &list, start](const std::string& name) {
         const bool decides = start_decides(candidate.sum, name) == start;
         const std::string amount = rows.amount(list, name);
-        return amount + (decides && amount != "-" ? " <" : "");
+        return rows.marked(amount, decides && amount != "-");
       };
     };
     rows.add("while it runs", "containers and sidecars", mark(candidate.sum.running, false));
@@ -268,13 +277,14 @@ void add_candidate(const RequestBreakdown& breakdown, const RequestCandidate& ca
   if (breakdown.candidates.size() > 1) {
     rows.add("sum", std::string(source_text(candidate.source)), [&](const std::string& name) {
       const std::string amount = rows.amount(candidate.sum.total, name);
-      return amount + (winner(breakdown, name) == &candidate ? " <" : "");
+      return rows.marked(amount, winner(breakdown, name) == &candidate);
     });
   }
 }
 
-std::string breakdown_text(const std::string& title, const RequestBreakdown& breakdown,
-                           const Names& names, const OutputStyle& style) {
+// Returns whether an amount is marked.
+bool add_breakdown(const std::string& title, const RequestBreakdown& breakdown, const Names& names,
+                   const OutputStyle& style, Answer& out) {
   std::vector<TableColumn> columns = {{"WHAT"}, {"KIND"}};
   for (const std::string& heading : resource_headings(names, style.format)) {
     columns.push_back({heading});
@@ -289,7 +299,10 @@ std::string breakdown_text(const std::string& title, const RequestBreakdown& bre
   }
   if (!breakdown.overhead.empty()) rows.add("overhead", "added", breakdown.overhead);
   rows.add("total", "", breakdown.total);
-  return "\n" + heading_text(title, style.color) + "\n" + table.text(style);
+  out.put("\n");
+  out.add(Heading{title});
+  out.add(std::move(table));
+  return rows.has_marks();
 }
 
 bool same_amounts(const ResourceList& a, const ResourceList& b) {
@@ -326,43 +339,37 @@ std::string headline(const PodRequests& requests, const Names& names, OutputForm
   return text + (scored == now ? "." : "; NodeResourcesFit scores it as " + scored + ".");
 }
 
-std::string on_node_text(const PodRequests& requests, const Names& names,
-                         const OutputStyle& style) {
-  const std::string& node = requests.pod->node_name;
-  const NodeShare& share = *requests.on_node;
-  if (same_amounts(share.requested.total, requests.filtered.total) &&
-      same_amounts(share.scored.total, requests.scored.total)) {
-    return "\nIt uses the same on " + node + ", where its status counts too.\n";
-  }
-  return breakdown_text("What it uses on " + node, share.requested, names, style) +
-         breakdown_text("What NodeResourcesFit counts there", share.scored, names, style);
-}
-
 }  // namespace
 
-std::string requests_detail(const PodRequests& requests, Semantics semantics,
-                            const OutputStyle& style) {
-  if (style.format == OutputFormat::kJson || style.format == OutputFormat::kYaml ||
-      style.format == OutputFormat::kCsv || style.format == OutputFormat::kName) {
-    return requests_list({requests}, semantics, "name", style);
-  }
+Answer requests_detail(const PodRequests& requests, Semantics semantics, const OutputStyle& style) {
+  if (!style.is_text()) return requests_list({requests}, semantics, "name", style);
   const ResourceColumnChoice resources = resources_of({requests});
   const Names names = resources.names(style.format);
-  std::string text = wrapped("", headline(requests, names, style.format), style.width);
-  text += breakdown_text("What must be free on a node", requests.filtered, names, style);
-  text += breakdown_text("What NodeResourcesFit scores", requests.scored, names, style);
-  if (requests.on_node) text += on_node_text(requests, names, style);
-  const bool marked = text.find(" <") != std::string::npos;
-  const std::string left_out = resources.left_out_text(style.format);
-  if (marked || !left_out.empty()) text += '\n';
-  if (marked) text += "\"<\" marks the amount that counts.\n";
-  text += line_of(left_out);
-  if (current_requests(requests).resize_infeasible) {
-    text +=
-        "The node has refused a resize for good: the requests in the spec do not count\n"
-        "there.\n";
+  Answer out;
+  out.say(headline(requests, names, style.format));
+  bool marked = false;
+  const auto add = [&](const std::string& title, const RequestBreakdown& breakdown) {
+    marked = add_breakdown(title, breakdown, names, style, out) || marked;
+  };
+  add("What must be free on a node", requests.filtered);
+  add("What NodeResourcesFit scores", requests.scored);
+  const std::string& node = requests.pod->node_name;
+  const std::optional<NodeShare>& share = requests.on_node;
+  if (share && same_amounts(share->requested.total, requests.filtered.total) &&
+      same_amounts(share->scored.total, requests.scored.total)) {
+    out.put("\nIt uses the same on " + node + ", where its status counts too.\n");
+  } else if (share) {
+    add("What it uses on " + node, share->requested);
+    add("What NodeResourcesFit counts there", share->scored);
   }
-  return text;
+  const std::string left_out = resources.left_out_text(style.format);
+  if (marked || !left_out.empty()) out.put("\n");
+  if (marked) out.put("\"<\" marks the amount that counts.\n");
+  out.put(line_of(left_out));
+  if (current_requests(requests).resize_infeasible) {
+    out.say("The node has refused a resize for good: the requests in the spec do not count there.");
+  }
+  return out;
 }
 
 }  // namespace tightfit

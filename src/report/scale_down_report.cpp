@@ -26,10 +26,8 @@ std::string more_with_wide(std::size_t more) {
   return more == 0 ? "" : fmt::format("{} more with -o wide.\n", more);
 }
 
-std::string doubt_lines(const std::vector<std::string>& doubts, const OutputStyle& style) {
-  return doubts.empty()
-             ? ""
-             : wrapped("", fmt::format("Not sure: {}.", fmt::join(doubts, "; ")), style.width);
+std::string doubt_lines(const std::vector<std::string>& doubts) {
+  return doubts.empty() ? "" : fmt::format("Not sure: {}.", fmt::join(doubts, "; "));
 }
 
 std::string blocker_text(const Blocker& blocker) {
@@ -59,40 +57,40 @@ std::string node_headline(const NodeAnswer& answer) {
   return fmt::format("{} can remove {}: nothing blocks it, and {}.", who, node, pods);
 }
 
-std::string node_answer_text(const NodeAnswer& answer, const NodeAutoscaling& autoscaling,
-                             const OutputStyle& style) {
+Answer node_answer_text(const NodeAnswer& answer, const NodeAutoscaling& autoscaling,
+                        const OutputStyle& style) {
   const std::vector<Blocker>& blockers = answer.blockers;
-  std::string text = doubt_lines(answer.doubts, style);
-  const auto say = [&](const std::string& sentence) { text += wrapped("", sentence, style.width); };
-  say(node_headline(answer));
-  if (!blockers.empty() && !blockers.front().remedy.empty()) say(blockers.front().remedy);
+  Answer out;
+  out.say(doubt_lines(answer.doubts));
+  out.say(node_headline(answer));
+  if (!blockers.empty()) out.say(blockers.front().remedy);
   if (blockers.empty() && !answer.being_deleted) {
-    say(answer.utilization ? "By default it waits until a node has been unneeded for 10 minutes "
-                             "(20 if it is not ready), and for 10 minutes after a scale-up."
-                           : "It waits while it expects a pending pod to go there.");
+    out.say(answer.utilization
+                ? "By default it waits until a node has been unneeded for 10 minutes "
+                  "(20 if it is not ready), and for 10 minutes after a scale-up."
+                : "It waits while it expects a pending pod to go there.");
   }
-  if (blockers.size() > 1) text += "\nAlso:\n";
+  if (blockers.size() > 1) out.put("\nAlso:\n");
   const std::size_t shown = blockers_shown(blockers.size(), style);
   for (std::size_t i = 1; i < shown; ++i) {
-    text += wrapped(
-        "- ",
+    out.say(
         fmt::format("{} ({}). {}", blocker_text(blockers[i]), blockers[i].rule, blockers[i].remedy),
-        style.width);
+        "- ");
   }
-  text += more_with_wide(blockers.size() - shown);
+  out.put(more_with_wide(blockers.size() - shown));
   if (style.format == OutputFormat::kWide && !answer.moves.empty()) {
     Table table({{"POD"}, {"FITS ON"}});
     for (const auto& [pod, node] : answer.moves) table.add({{pod_title(*pod)}, {node->name}});
-    text += "\n" + table.text(style);
+    out.add_section(std::move(table));
   }
-  if (!answer.utilization) return text;
-  text += '\n';
-  say(fmt::format(
+  if (!answer.utilization) return out;
+  out.put("\n");
+  out.say(fmt::format(
       "Utilization: {:.4g}% of {}, threshold {:.4g}%. Rules: cluster-autoscaler 1.{}{}.",
       answer.utilization->share * 100, answer.utilization->resource, answer.threshold * 100,
       autoscaling.minor_version,
       autoscaling.pod == nullptr ? "" : ", with the flags of " + pod_title(*autoscaling.pod)));
-  return text;
+  return out;
 }
 
 Json node_answer_json(const NodeAnswer& answer, const NodeAutoscaling& autoscaling) {
@@ -150,8 +148,8 @@ Json node_list_json(const SnapshotNodes& nodes, const Prices& prices) {
   return json;
 }
 
-std::string workload_table(std::vector<BlockingWorkload> workloads, const Prices& prices,
-                           const OutputStyle& style) {
+void add_workloads(std::vector<BlockingWorkload> workloads, const Prices& prices,
+                   const OutputStyle& style, Answer& out) {
   std::stable_sort(workloads.begin(), workloads.end(),
                    [&](const BlockingWorkload& a, const BlockingWorkload& b) {
                      return monthly_price_of(a.nodes, prices).value_or(0) >
@@ -178,22 +176,19 @@ std::string workload_table(std::vector<BlockingWorkload> workloads, const Prices
                {blocker_text(workload.example)}});
   }
   const BlockingWorkload& first = workloads.front();
-  return table.text(style) + more_with_wide(workloads.size() - shown) +
-         (overlap ? "A node counts for each workload that blocks it. ALONE: no other one does.\n"
-                  : "") +
-         wrapped("",
-                 fmt::format("For example, {}. For what to change, run: tightfit explain node/{}",
-                             blocker_text(first.example), first.nodes.front()->name),
-                 style.width);
+  out.add_section(std::move(table));
+  out.put(more_with_wide(workloads.size() - shown));
+  if (overlap) out.say("A node counts for each workload that blocks it. ALONE: no other one does.");
+  out.say(fmt::format("For example, {}. For what to change, run: tightfit explain node/{}",
+                      blocker_text(first.example), first.nodes.front()->name));
 }
 
 }  // namespace
 
-std::string node_answer_report(const NodeAnswer& answer, const NodeAutoscaling& autoscaling,
-                               const OutputStyle& style) {
-  if (style.format == OutputFormat::kJson || style.format == OutputFormat::kYaml) {
-    return document_text(node_answer_json(answer, autoscaling), style.format);
-  }
+Answer node_answer_report(const NodeAnswer& answer, const NodeAutoscaling& autoscaling,
+                          const OutputStyle& style) {
+  if (style.is_text()) return node_answer_text(answer, autoscaling, style);
+  if (style.is_document()) return Answer::of_document(node_answer_json(answer, autoscaling));
   if (style.format == OutputFormat::kCsv) {
     Table table({{"NODE"}, {"RULE"}, {"POD"}, {"MESSAGE"}, {"CHANGE"}});
     for (const Blocker& blocker : answer.blockers) {
@@ -203,22 +198,21 @@ std::string node_answer_report(const NodeAnswer& answer, const NodeAutoscaling& 
                  {blocker.message},
                  {blocker.remedy}});
     }
-    return table.text(style);
+    return Answer::of(std::move(table));
   }
-  if (style.format != OutputFormat::kName) return node_answer_text(answer, autoscaling, style);
-  std::string names;
+  Answer out;
   std::set<const SnapshotPod*> named;
   for (const Blocker& blocker : answer.blockers) {
-    if (blocker.pod == nullptr || !named.insert(blocker.pod).second) continue;
-    names += fmt::format("pod/{}\n", visible_text(blocker.pod->name));
+    if (blocker.pod != nullptr && named.insert(blocker.pod).second)
+      out.name("pod/" + blocker.pod->name);
   }
-  return names;
+  return out;
 }
 
-std::string scale_down_text(const ScaleDownAnswer& answer, const Prices& prices,
-                            const OutputStyle& style) {
+void add_scale_down(const ScaleDownAnswer& answer, const Prices& prices, const OutputStyle& style,
+                    Answer& out) {
   const SnapshotNodes freed = answer.at_higher_threshold.value_or(SnapshotNodes());
-  if (answer.is_assumed && answer.blocked.empty() && freed.empty()) return "";
+  if (answer.is_assumed && answer.blocked.empty() && freed.empty()) return;
   std::vector<std::string_view> who;
   std::transform(answer.autoscalers.begin(), answer.autoscalers.end(), std::back_inserter(who),
                  autoscaler_name);
@@ -238,18 +232,16 @@ std::string scale_down_text(const ScaleDownAnswer& answer, const Prices& prices,
   if (!others.empty()) {
     summary += fmt::format(" After that, the rest stay: {}.", fmt::join(others, ", "));
   }
-  std::string text = "\n" + heading_text("Node autoscaling", style.color) + "\n" +
-                     doubt_lines(answer.doubts, style) + wrapped("", summary, style.width);
+  out.put("\n");
+  out.add(Heading{"Node autoscaling"});
+  out.say(doubt_lines(answer.doubts));
+  out.say(summary);
   if (answer.at_higher_threshold) {
-    text +=
-        wrapped("",
-                fmt::format("--scale-down-utilization-threshold={} instead of {} would free {}{}.",
-                            kHigherThreshold, answer.threshold,
-                            counted(std::ssize(freed), "more node"), price_remark(freed, prices)),
-                style.width);
+    out.say(fmt::format("--scale-down-utilization-threshold={} instead of {} would free {}{}.",
+                        kHigherThreshold, answer.threshold, counted(std::ssize(freed), "more node"),
+                        price_remark(freed, prices)));
   }
-  return answer.workloads.empty() ? text
-                                  : text + "\n" + workload_table(answer.workloads, prices, style);
+  if (!answer.workloads.empty()) add_workloads(answer.workloads, prices, style, out);
 }
 
 Json scale_down_json(const ScaleDownAnswer& answer, const Prices& prices) {

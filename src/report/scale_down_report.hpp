@@ -6,20 +6,19 @@
 
 #include "disruption/autoscaler/scale_down.hpp"
 #include "prices/prices.hpp"
-#include "report/render/document_text.hpp"
-#include "report/render/table.hpp"
+#include "report/render/answer.hpp"
 
 namespace tightfit {
 
 // The answer of `explain node/NAME` in any format. kCsv has a row for each blocker, and kName the
 // blocking pods; the caller has to report the doubts for these two.
-std::string node_answer_report(const NodeAnswer& answer, const NodeAutoscaling& autoscaling,
-                               const OutputStyle& style);
+Answer node_answer_report(const NodeAnswer& answer, const NodeAutoscaling& autoscaling,
+                          const OutputStyle& style);
 
-// The section of `drain` for kTable and kWide, after an empty line. It is "" if the autoscaler is
-// only assumed, no workload blocks, and a higher threshold frees nothing.
-std::string scale_down_text(const ScaleDownAnswer& answer, const Prices& prices,
-                            const OutputStyle& style);
+// The section of `drain` for kTable and kWide, after an empty line. It is left out if the
+// autoscaler is only assumed, no workload blocks, and a higher threshold frees nothing.
+void add_scale_down(const ScaleDownAnswer& answer, const Prices& prices, const OutputStyle& style,
+                    Answer& out);
 Json scale_down_json(const ScaleDownAnswer& answer, const Prices& prices);
 
 }  // namespace tightfit

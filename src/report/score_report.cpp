@@ -3,7 +3,6 @@
 #include <map>
 #include <utility>
 
-#include "base/text.hpp"
 #include "report/cluster_report.hpp"
 #include "report/deprecated_members.hpp"
 #include "report/explain_report.hpp"
@@ -191,9 +190,7 @@ ScoreReport::ScoreReport(ScoreListing listing, std::vector<Plugin> plugins)
 
 std::vector<ScoreReport::Row> ScoreReport::rows(const SnapshotCluster& cluster,
                                                 const Placement& placement) {
-  const OutputFormat format = listing_.style.format;
-  const bool grouped =
-      !listing_.all && (format == OutputFormat::kTable || format == OutputFormat::kWide);
+  const bool grouped = !listing_.all && listing_.style.is_text();
   std::vector<std::size_t> ranks(placement.ranking.size());
   for (std::size_t rank = 0; rank < ranks.size(); ++rank) ranks[rank] = rank;
   const bool by_resource = sorts_by_resource(listing_);
@@ -305,16 +302,6 @@ void ScoreReport::add_unplaced(const std::string& pod, const std::string& messag
   unplaced_.push_back({message, {pod}});
 }
 
-std::string ScoreReport::unplaced_text() const {
-  std::string text;
-  for (const auto& [message, pods] : unplaced_) {
-    text += wrapped(
-        "", listed_names(pods) + (pods.size() == 1 ? " fits" : " fit") + " nowhere: " + message,
-        listing_.style.width);
-  }
-  return text;
-}
-
 void ScoreReport::add_document(const SnapshotCluster& cluster, const Placement& placement,
                                const std::vector<Row>& listed) {
   Json item;
@@ -341,58 +328,44 @@ void ScoreReport::add_document(const SnapshotCluster& cluster, const Placement& 
 }
 
 void ScoreReport::add(SnapshotCluster& cluster, const Placement& placement, std::size_t replicas) {
-  const OutputFormat format = listing_.style.format;
-  if (format == OutputFormat::kJson || format == OutputFormat::kYaml ||
-      sorts_by_resource(listing_)) {
+  const OutputStyle& style = listing_.style;
+  if (style.is_document() || sorts_by_resource(listing_)) {
     const PodAside aside(cluster, *placement.pod);
     fit_ = fit_arithmetic(cluster.scheduled(), *placement.profile, placement.asked,
                           placement.account.feasible);
   }
   const std::vector<Row> listed = rows(cluster, placement);
-  switch (listing_.style.format) {
-    case OutputFormat::kJson:
-    case OutputFormat::kYaml:
-      return add_document(cluster, placement, listed);
-    case OutputFormat::kName:
-      for (const Row& row : listed) {
-        names_ += "node/" + visible_text(cluster.node(placement.node(row.front())).name) + "\n";
-      }
-      return;
-    case OutputFormat::kTable:
-    case OutputFormat::kWide:
-    case OutputFormat::kCsv:
-      return add_to_table(cluster, placement, listed, replicas);
-  }
+  if (style.is_document()) return add_document(cluster, placement, listed);
+  if (style.format != OutputFormat::kName)
+    return add_to_table(cluster, placement, listed, replicas);
+  for (const Row& row : listed) out_.name("node/" + cluster.node(placement.node(row.front())).name);
 }
 
-std::string ScoreReport::text() const {
-  switch (listing_.style.format) {
-    case OutputFormat::kJson:
-    case OutputFormat::kYaml: {
-      Json document = make_document("ScoreList");
-      document["semantics"] = semantics_name(listing_.semantics);
-      document["items"] = items_;
-      return document_text(document, listing_.style.format);
-    }
-    case OutputFormat::kName:
-      return names_;
-    case OutputFormat::kTable:
-    case OutputFormat::kWide:
-    case OutputFormat::kCsv:
-      break;
+Answer ScoreReport::answer() {
+  if (listing_.style.is_document()) {
+    Json document = make_document("ScoreList");
+    document["semantics"] = semantics_name(listing_.semantics);
+    document["items"] = std::move(items_);
+    return Answer::of_document(std::move(document));
   }
-  if (listing_.style.format == OutputFormat::kCsv) return table_.text(listing_.style);
-  std::string text = table_.empty() ? "" : table_.text(listing_.style) + node_names_->legend();
+  if (listing_.style.format == OutputFormat::kName) return std::move(out_);
+  if (!table_.empty() || listing_.style.format == OutputFormat::kCsv) {
+    out_.add(std::move(table_));
+    out_.put(node_names_->legend());
+  }
   if (!listing_.style.headers) {
     // Programs get only rows.
   } else if (left_out_ > 0 && listing_.several_pods) {
-    text += "More nodes with --top N or --all: these are the best for each pod.\n";
+    out_.put("More nodes with --top N or --all: these are the best for each pod.\n");
   } else if (left_out_ > 0) {
-    text += std::to_string(left_out_) + (left_out_ == 1 ? " more node" : " more nodes") +
-            " with --top N or --all.\n";
+    out_.put(counted(static_cast<std::int64_t>(left_out_), "more node") +
+             " with --top N or --all.\n");
   }
-  if (!text.empty() && !unplaced_.empty()) text += '\n';
-  return text + unplaced_text();
+  if (!out_.blocks.empty() && !unplaced_.empty()) out_.put("\n");
+  for (const auto& [message, pods] : unplaced_) {
+    out_.say(listed_names(pods) + (pods.size() == 1 ? " fits" : " fit") + " nowhere: " + message);
+  }
+  return std::move(out_);
 }
 
 }  // namespace tightfit

@@ -95,8 +95,8 @@ std::vector<std::string> reasons_by_pod(const SimulationRun& run) {
   return reasons;
 }
 
-std::string simulation_document(const Measurer& measurer, const Comparison& comparison,
-                                const StudyListing& listing) {
+Answer simulation_document(const Measurer& measurer, const Comparison& comparison,
+                           const StudyListing& listing) {
   const ComparedConfiguration& compared = comparison.configurations.front();
   const SimulationRun& run = compared.first;
   const Scene& scene = measurer.scene();
@@ -131,10 +131,10 @@ std::string simulation_document(const Measurer& measurer, const Comparison& comp
                                      {"node", node_name(scene, preempted.node)},
                                      {"by", title_of(scene, preempted.by)}});
   }
-  return document_text(document, listing.style.format);
+  return Answer::of_document(std::move(document));
 }
 
-std::string pods_csv(const Scene& scene, const SimulationRun& run, const OutputStyle& style) {
+Table pods_csv(const Scene& scene, const SimulationRun& run) {
   Table table({{"POD"}, {"NODE-NOW"}, {"NODE"}, {"REASON"}});
   const std::vector<std::string> reasons = reasons_by_pod(run);
   for (std::size_t i = 0; i < run.nodes.size(); ++i) {
@@ -144,7 +144,7 @@ std::string pods_csv(const Scene& scene, const SimulationRun& run, const OutputS
                {node_name(scene, run.nodes[i])},
                {reasons[i]}});
   }
-  return table.text(style);
+  return table;
 }
 
 // The number of rows that a table shows, of `all`.
@@ -158,10 +158,10 @@ struct FirstRows {
   std::size_t shown;
 };
 
-// Which pods would be preempted, and for which pods; "" if none would.
-std::string preempted_table(const Scene& scene, const SimulationRun& run, const NodeNames& names,
-                            std::size_t top, const OutputStyle& style) {
-  if (run.preempted.empty()) return "";
+// Which pods would be preempted, and for which pods.
+void add_preempted(const Scene& scene, const SimulationRun& run, const NodeNames& names,
+                   std::size_t top, Answer& out) {
+  if (run.preempted.empty()) return;
   Table table({{"PREEMPTED"}, {"FROM"}, {"FOR"}});
   const FirstRows rows(top, run.preempted.size());
   for (std::size_t i = 0; i < rows.shown; ++i) {
@@ -170,7 +170,8 @@ std::string preempted_table(const Scene& scene, const SimulationRun& run, const 
                {names.shown(node_name(scene, preempted.node))},
                {title_of(scene, preempted.by)}});
   }
-  return "\n" + table.text(style) + rows.rest();
+  out.add_section(std::move(table));
+  out.put(rows.rest());
 }
 
 }  // namespace
@@ -183,16 +184,14 @@ std::string not_considered_text(const std::vector<std::string>& reasons) {
   return text.empty() ? "" : text + ".";
 }
 
-std::string refused_table(const Scene& scene, const std::vector<Refused>& refused,
-                          const OutputStyle& style) {
-  if (refused.empty()) return "";
+Table refused_table(const Scene& scene, const std::vector<Refused>& refused) {
   Table table({{"WAITING", true}, {"FOR EXAMPLE"}, {"REASON"}});
   for (const Refused& group : refused) {
     table.add({{std::to_string(group.pods.size()), CellStyle::kBad},
                {title_of(scene, group.pods.front())},
                {without_long_end(group.message)}});
   }
-  return table.text(style);
+  return table;
 }
 
 std::string simulation_headline(const Measurer& measurer, const Comparison& comparison,
@@ -217,27 +216,24 @@ std::string simulation_headline(const Measurer& measurer, const Comparison& comp
          (now[used] == 1 ? " is now." : " are now.");
 }
 
-std::string simulation_report(const Measurer& measurer, const Comparison& comparison,
-                              const StudyListing& listing) {
+Answer simulation_report(const Measurer& measurer, const Comparison& comparison,
+                         const StudyListing& listing) {
   const Scene& scene = measurer.scene();
   const ComparedConfiguration& compared = comparison.configurations.front();
   const SimulationRun& run = compared.first;
   const OutputStyle& style = listing.style;
-  if (style.format == OutputFormat::kJson || style.format == OutputFormat::kYaml) {
-    return simulation_document(measurer, comparison, listing);
-  }
-  if (style.format == OutputFormat::kCsv) return pods_csv(scene, run, style);
+  if (style.is_document()) return simulation_document(measurer, comparison, listing);
+  if (style.format == OutputFormat::kHtml) return simulation_page(measurer, comparison, listing);
+  if (style.format == OutputFormat::kCsv) return Answer::of(pods_csv(scene, run));
+  Answer out;
   if (style.format == OutputFormat::kName) {
-    std::string names;
     for (std::size_t i = 0; i < run.nodes.size(); ++i) {
       if (run.nodes[i] == schedule::kNoNode || !is_asked(scene, run, i)) continue;
-      names += "pod/" + visible_text(scene.pods()[i].source->name) + "\n";
+      out.name("pod/" + scene.pods()[i].source->name);
     }
-    return names;
+    return out;
   }
-
-  std::string text =
-      wrapped("", simulation_headline(measurer, comparison, listing.not_considered), style.width);
+  out.say(simulation_headline(measurer, comparison, listing.not_considered));
   const NodeNames names(scene.snapshot(), style);
   const std::vector<Group> groups = placed_groups(scene, run);
   if (!groups.empty()) {
@@ -249,18 +245,20 @@ std::string simulation_report(const Measurer& measurer, const Comparison& compar
                  {pod_title(*group.first)},
                  {nodes_text(scene, group, names, style.format == OutputFormat::kWide)}});
     }
-    text += "\n" + table.text(style) + names.legend() + rows.rest();
+    out.add_section(std::move(table));
+    out.put(names.legend() + rows.rest());
   }
-  text += preempted_table(scene, run, names, listing.top, style);
-  const std::string waiting = refused_table(scene, run.refused, style);
-  text +=
-      (waiting.empty() ? "" : "\n" + waiting) + "\n" +
-      measure_table(measurer.measures(),
-                    {{"NOW", comparison.baseline, {}, {}}, {"THEN", compared.runs.front(), {}, {}}},
-                    style, price_note(measurer, comparison));
-  text += "\n" + fill_table(measurer.fill(nodes_now(scene)), measurer.fill(run.nodes), style);
+  add_preempted(scene, run, names, listing.top, out);
+  out.add_section(refused_table(scene, run.refused));
+  out.put("\n");
+  add_measures(measurer.measures(),
+               {{"NOW", comparison.baseline, {}, {}}, {"THEN", compared.runs.front(), {}, {}}},
+               style.format, price_note(measurer, comparison), out);
+  out.add_section(fill_table(measurer.fill(nodes_now(scene)), measurer.fill(run.nodes)));
   const std::string ties = ties_text(tie_width(run));
-  return text + (ties.empty() ? "" : "\n" + wrapped("", ties, style.width));
+  if (!ties.empty()) out.put("\n");
+  out.say(ties);
+  return out;
 }
 
 namespace {
@@ -342,8 +340,7 @@ std::string headline(const Measurer& measurer, const Timeline& timeline,
   return text;
 }
 
-std::string waits_table(const Timeline& timeline, const OutputStyle& style) {
-  if (timeline.waits.empty()) return "";
+Table waits_table(const Timeline& timeline) {
   Table table({{"WAITS", true}, {"LONGEST", true}, {"FOR EXAMPLE"}, {"REASON"}});
   for (const WaitGroup& group : wait_groups(timeline)) {
     const Wait& longest = *group.longest;
@@ -352,11 +349,10 @@ std::string waits_table(const Timeline& timeline, const OutputStyle& style) {
                {pod_title(*longest.pod)},
                {longest.message}});
   }
-  return table.text(style);
+  return table;
 }
 
-std::string steps_csv(const Measurer& measurer, const Timeline& timeline,
-                      const OutputStyle& style) {
+Table steps_csv(const Measurer& measurer, const Timeline& timeline) {
   std::vector<TableColumn> columns = {{"TIME"}};
   for (const Measure& measure : measurer.measures()) columns.push_back({measure.name});
   Table table(std::move(columns));
@@ -367,11 +363,11 @@ std::string steps_csv(const Measurer& measurer, const Timeline& timeline,
     }
     table.add(std::move(cells));
   }
-  return table.text(style);
+  return table;
 }
 
-std::string timeline_document(const Measurer& measurer, const Timeline& timeline,
-                              const StudyListing& listing) {
+Answer timeline_document(const Measurer& measurer, const Timeline& timeline,
+                         const StudyListing& listing) {
   Json document = make_document("Timeline");
   document["semantics"] = semantics_name(listing.semantics);
   document["configuration"] = listing.configuration.empty() ? Json() : Json(listing.configuration);
@@ -400,12 +396,10 @@ std::string timeline_document(const Measurer& measurer, const Timeline& timeline
       document["waits"].push_back(item);
     }
   }
-  return document_text(document, listing.style.format);
+  return Answer::of_document(std::move(document));
 }
 
-}  // namespace
-
-std::vector<Chart> timeline_charts(const Measurer& measurer, const Timeline& timeline) {
+Figure timeline_figure(const Measurer& measurer, const Timeline& timeline) {
   std::vector<std::int64_t> times;
   for (const TimelineStep& step : timeline.steps) times.push_back(step.time);
   const auto chart = [&](const char* title, MeasureId measure, ChartColor color) {
@@ -422,23 +416,26 @@ std::vector<Chart> timeline_charts(const Measurer& measurer, const Timeline& tim
   if (!timeline.waits.empty()) {
     charts.push_back(chart("pods without a node", MeasureId::kPodsWaiting, ChartColor::kRed));
   }
-  return charts;
+  return {std::move(charts), kChartRows};
 }
 
-std::string timeline_report(const Measurer& measurer, const Timeline& timeline,
-                            const StudyListing& listing) {
+}  // namespace
+
+Answer timeline_report(const Measurer& measurer, const Timeline& timeline,
+                       const StudyListing& listing) {
   const OutputStyle& style = listing.style;
-  if (style.format == OutputFormat::kJson || style.format == OutputFormat::kYaml) {
-    return timeline_document(measurer, timeline, listing);
-  }
-  if (style.format == OutputFormat::kCsv) return steps_csv(measurer, timeline, style);
+  if (style.is_document()) return timeline_document(measurer, timeline, listing);
+  if (style.format == OutputFormat::kCsv) return Answer::of(steps_csv(measurer, timeline));
+  if (style.format == OutputFormat::kSvg) return Answer::of(timeline_figure(measurer, timeline));
   const MeasureColumn column = summary(measurer, timeline.steps);
-  std::string text =
-      wrapped("", headline(measurer, timeline, column, listing.not_considered), style.width);
-  text += "\n" + terminal_charts(timeline_charts(measurer, timeline), style, kChartRows);
-  const std::string waits = waits_table(timeline, style);
-  return text + (waits.empty() ? "" : "\n" + waits) + "\n" +
-         measure_table(measurer.measures(), {column}, style, price_note(measurer, {}));
+  Answer out;
+  out.say(headline(measurer, timeline, column, listing.not_considered));
+  out.put("\n");
+  out.add(timeline_figure(measurer, timeline));
+  out.add_section(waits_table(timeline));
+  out.put("\n");
+  add_measures(measurer.measures(), {column}, style.format, price_note(measurer, {}), out);
+  return out;
 }
 
 }  // namespace tightfit

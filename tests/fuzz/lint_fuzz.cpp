@@ -52,7 +52,7 @@ void check_report(const LintReport& report, const std::string& text) {
   const std::string lines = lint_as_text(files, false);
   FUZZ_CHECK(static_cast<std::size_t>(std::count(lines.begin(), lines.end(), '\n')) ==
              report.problems.size());
-  FUZZ_CHECK(!lint_as_json(files).empty());
+  FUZZ_CHECK(!document_text(lint_document(files), OutputFormat::kJson).empty());
   FUZZ_CHECK(!lint_as_sarif(files, "0").empty());
   FUZZ_CHECK(!lint_as_junit(files, true).empty());
   lint_as_github(files);

@@ -139,7 +139,7 @@ Json forecast_json(const ForecastView& view) {
 
 }  // namespace
 
-std::string forecast_document(const ForecastView& view) {
+Answer forecast_document(const ForecastView& view) {
   const Forecaster& forecaster = view.forecaster;
   const std::vector<Measure>& measures = forecaster.measures();
   const StudyListing& listing = view.listing;
@@ -160,7 +160,7 @@ std::string forecast_document(const ForecastView& view) {
     document["then"] = measures_json(measures, view.compared(0).runs[shown]);
     add_outcome(document, view, 0);
     add_pod_lists(document, view.details(0));
-    return document_text(document, listing.style.format);
+    return Answer::of_document(std::move(document));
   }
   document["pods"] = state.pods().size();
   document["configurations"] = Json::array();
@@ -173,7 +173,7 @@ std::string forecast_document(const ForecastView& view) {
     }
     add_outcome(item, view, i);
   }
-  return document_text(document, listing.style.format);
+  return Answer::of_document(std::move(document));
 }
 
 }  // namespace tightfit

@@ -49,10 +49,7 @@ std::string facts_line(const ForecastView& view) {
 std::string opening(const ForecastView& view) {
   const std::vector<ForecastSentence> summary = forecast_summary(view);
   std::string out;
-  std::string doubts = group_caveat(view.listing.not_considered) +
-                       forecast_caveat(view.forecaster) +
-                       not_considered_text(view.listing.not_considered);
-  if (!doubts.empty()) out += tagged("p role=note", std::string(trimmed(doubts)));
+
   out += tagged(summary.front().is_risk ? "h1 class=bad" : "h1", summary.front().text);
   std::string risks;
   for (std::size_t i = 1; i < summary.size(); ++i) {
@@ -122,8 +119,14 @@ std::string details_table(const ForecastTable& table, const std::string& title) 
 
 }  // namespace
 
-std::string forecast_page(const ForecastView& view) {
-  std::string out = page_head("tightfit forecast", kForecastStyle) + opening(view);
+Answer forecast_page(const ForecastView& view) {
+  Answer page = Answer::of(Lines{page_head("tightfit forecast", kForecastStyle)});
+  const std::string doubts = group_caveat(view.listing.not_considered) +
+                             forecast_caveat(view.forecaster) +
+                             not_considered_text(view.listing.not_considered);
+  if (!doubts.empty())
+    std::get<Lines>(page.blocks[0]).text += tagged("p role=note", std::string(trimmed(doubts)));
+  std::string out = opening(view);
   const std::vector<Chart> charts = forecast_charts(view);
   if (!charts.empty()) {
     out += "<h2>Over time</h2>\n<p class=soft>One of the runs.</p>\n<div class=chart>" +
@@ -136,7 +139,8 @@ std::string forecast_page(const ForecastView& view) {
           table, table.title + (view.count() > 1 ? " with " + view.compared(i).name : ""));
     }
   }
-  return out + "</main>\n</body>\n</html>\n";
+  page.put(out + "</main>\n</body>\n</html>\n");
+  return page;
 }
 
 }  // namespace tightfit

@@ -26,19 +26,19 @@ bool tells_little(const ForecastView& view, const Measure& measure, std::size_t 
          measure.id == MeasureId::kNodesEmpty || measure.id == MeasureId::kNodesAdded;
 }
 
-std::string table_text(const ForecastTable& table, const StudyListing& listing) {
+void add_table(const ForecastTable& table, const StudyListing& listing, Answer& out) {
   Table shown(table.columns);
   const std::size_t rows =
       listing.top > 0 ? std::min(listing.top, table.rows.size()) : table.rows.size();
   for (std::size_t i = 0; i < rows; ++i) shown.add(table.rows[i]);
-  std::string text = shown.text(listing.style);
-  if (rows == table.rows.size()) return text;
-  return text + fmt::format("{} more rows with -o wide.\n", table.rows.size() - rows);
+  out.add(std::move(shown));
+  if (rows < table.rows.size())
+    out.put(fmt::format("{} more rows with -o wide.\n", table.rows.size() - rows));
 }
 
-std::string forecast_text(const ForecastView& view) {
+Answer forecast_text(const ForecastView& view) {
   const StudyListing& listing = view.listing;
-  const int width = listing.style.width;
+
   std::vector<std::string> paragraphs;
   for (ForecastSentence& sentence : forecast_summary(view)) {
     if (view.count() == 1 && !paragraphs.empty()) {
@@ -50,28 +50,28 @@ std::string forecast_text(const ForecastView& view) {
   const std::string caveat = forecast_caveat(view.forecaster);
   paragraphs.front() = group_caveat(listing.not_considered) + caveat + (caveat.empty() ? "" : " ") +
                        paragraphs.front() + not_considered_text(listing.not_considered);
-  std::string text;
-  for (const std::string& paragraph : paragraphs) text += wrapped("", paragraph, width);
+  Answer out;
+  for (const std::string& paragraph : paragraphs) out.say(paragraph);
   if (view.forecaster.scenario().period) {
-    std::vector<Chart> charts = forecast_charts(view);
-    charts.resize(1);
-    text += "\n" + terminal_charts(charts, listing.style, kForecastChartRows);
+    out.put("\n");
+    out.add(Figure{{forecast_charts(view).front()}, kForecastChartRows});
   }
   for (std::size_t i = 0; i < view.count(); ++i) {
     for (const ForecastTable& table : forecast_tables(view, i)) {
-      text += "\n" + (view.count() > 1 ? visible_text(view.compared(i).name) + ":\n" : "") +
-              table_text(table, listing);
+      out.put("\n" + (view.count() > 1 ? visible_text(view.compared(i).name) + ":\n" : ""));
+      add_table(table, listing, out);
     }
   }
   const ForecastMeasures numbers =
       forecast_measures(view, listing.style.format == OutputFormat::kWide);
-  text += "\n" + measure_table(numbers.measures, numbers.columns, listing.style, view.note()) +
-          "\nAssumptions:\n";
-  for (const std::string& each : forecast_assumptions(view)) text += wrapped("- ", each, width);
-  return text;
+  out.put("\n");
+  add_measures(numbers.measures, numbers.columns, listing.style.format, view.note(), out);
+  out.put("\nAssumptions:\n");
+  for (const std::string& each : forecast_assumptions(view)) out.say(each, "- ");
+  return out;
 }
 
-std::string outcomes_csv(const RunDetails& details, const OutputStyle& style) {
+Table outcomes_csv(const RunDetails& details) {
   Table table({{"POD"}, {"NODE-NOW"}, {"NODE"}, {"REASON"}});
   for (const PodOutcome& pod : details.pods) {
     table.add({{pod.in_input ? pod_title(*pod.source) : pod.workload},
@@ -79,7 +79,7 @@ std::string outcomes_csv(const RunDetails& details, const OutputStyle& style) {
                {pod.node},
                {pod.node.empty() ? details.waiting[pod.reason].message : ""}});
   }
-  return table.text(style);
+  return table;
 }
 
 }  // namespace
@@ -193,23 +193,26 @@ std::vector<std::string> forecast_warnings(const ForecastView& view) {
   return warnings;
 }
 
-std::string forecast_report(const ForecastView& view) {
+Answer forecast_report(const ForecastView& view) {
   const StudyListing& listing = view.listing;
   const OutputFormat format = listing.style.format;
-  if (format == OutputFormat::kJson || format == OutputFormat::kYaml) {
-    return forecast_document(view);
+  if (listing.style.is_document()) return forecast_document(view);
+  if (format == OutputFormat::kHtml) return forecast_page(view);
+  if (format == OutputFormat::kSvg) {
+    return Answer::of(
+        Figure{.charts = forecast_charts(view), .heading = forecast_caveat(view.forecaster)});
   }
   if (format == OutputFormat::kCsv) {
-    return listing.compares
-               ? comparison_csv(view.forecaster.measures(), view.forecast.comparison, listing.style)
-               : outcomes_csv(view.details(0), listing.style);
+    return Answer::of(listing.compares
+                          ? comparison_csv(view.forecaster.measures(), view.forecast.comparison)
+                          : outcomes_csv(view.details(0)));
   }
   if (format != OutputFormat::kName || listing.compares) return forecast_text(view);
-  std::string names;
+  Answer out;
   for (const PodOutcome& pod : view.details(0).pods) {
-    if (!pod.node.empty()) names += "pod/" + visible_text(pod.source->name) + "\n";
+    if (!pod.node.empty()) out.name("pod/" + pod.source->name);
   }
-  return names;
+  return out;
 }
 
 }  // namespace tightfit

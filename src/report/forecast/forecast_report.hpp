@@ -49,13 +49,13 @@ std::vector<std::string> forecast_warnings(const ForecastView& view);
 
 // Sentences, tables and assumptions. Documents have all members of a Simulation or a Comparison,
 // and CSV has the same columns as theirs, so that programs can read both.
-std::string forecast_report(const ForecastView& view);
+Answer forecast_report(const ForecastView& view);
 
 // Nodes, their price and Pending pods during the period or the restarts; none without either.
 std::vector<Chart> forecast_charts(const ForecastView& view);
 
 // A page to decide by. It needs no network and no scripts.
-std::string forecast_page(const ForecastView& view);
+Answer forecast_page(const ForecastView& view);
 
 // The sentences and tables that all formats share.
 
@@ -93,6 +93,6 @@ struct ForecastMeasures {
 };
 ForecastMeasures forecast_measures(const ForecastView& view, bool all);
 
-std::string forecast_document(const ForecastView& view);
+Answer forecast_document(const ForecastView& view);
 
 }  // namespace tightfit

@@ -54,8 +54,10 @@ Chart time_chart(std::string title, std::vector<std::int64_t> times);
 std::string terminal_charts(const std::vector<Chart>& charts, const OutputStyle& style,
                             std::size_t height = 12);
 
-// The same as an SVG document, in light or dark colors as the viewer prefers.
-std::string svg_charts(const std::vector<Chart>& charts, const std::string& heading = "");
+// The same as an SVG document, in light or dark colors as the viewer prefers. `notice` stands
+// above all.
+std::string svg_charts(const std::vector<Chart>& charts, const std::string& heading = "",
+                       const std::string& notice = "");
 
 // The rest is for both drawings.
 

@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <cmath>
 
@@ -153,7 +155,8 @@ class Panel {
 
 }  // namespace
 
-std::string svg_charts(const std::vector<Chart>& charts, const std::string& heading) {
+std::string svg_charts(const std::vector<Chart>& charts, const std::string& heading,
+                       const std::string& notice) {
   // Charts over time have the whole width; of the others there are two in a row.
   const bool halves = !charts.empty() && !charts.front().time;
   const std::size_t columns = halves && charts.size() > 1 ? 2 : 1;
@@ -175,7 +178,22 @@ std::string svg_charts(const std::vector<Chart>& charts, const std::string& head
            ' ' + decimal_text(top + kPanel * static_cast<double>(i / columns), 0) + ")\">\n" +
            Panel(charts[i], panel).svg() + "</g>\n";
   }
-  return out + "</svg>\n";
+  out += "</svg>\n";
+  if (notice.empty()) return out;
+  std::string lines;
+  int above = 0;
+  for (const std::string& line :
+       folded(notice, static_cast<std::size_t>(panel) * columns / 8, " ")) {
+    above += 18;
+    lines += fmt::format("<text x=\"12\" y=\"{}\">{}</text>\n", above, xml_text(line));
+  }
+  above += 9;
+  return fmt::format(
+      "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{0}\" height=\"{1}\" "
+      "viewBox=\"0 0 {0} {1}\" role=\"img\">\n<title>{2}</title>\n"
+      "<rect class=\"page\" width=\"{0}\" height=\"{1}\"/>\n{3}"
+      "<g transform=\"translate(0 {4})\">\n{5}</g>\n</svg>\n",
+      width, above + top + kPanel * static_cast<double>(rows), xml_text(notice), lines, above, out);
 }
 
 }  // namespace tightfit

@@ -10,19 +10,30 @@
 
 namespace tightfit {
 
-std::string wrapped(const std::string& mark, const std::string& raw, int width) {
+constexpr std::string_view kFormatNames[] = {"table", "wide", "json",  "yaml",  "csv",   "name",
+                                             "html",  "svg",  "sarif", "junit", "github"};
+
+OutputFormat output_format(std::string_view name) {
+  const auto* const found = std::ranges::find(kFormatNames, name);
+  return static_cast<OutputFormat>(found == std::end(kFormatNames) ? 0 : found - kFormatNames);
+}
+
+std::string_view format_name(OutputFormat format) { return kFormatNames[static_cast<int>(format)]; }
+
+std::string wrapped(const std::string& mark, const std::string& raw, int width, bool hangs) {
+  const std::size_t indent = mark.size() + (hangs ? 2 : 0);
   const std::string text = visible_text(raw);
   const std::size_t columns = width > 0 ? static_cast<std::size_t>(std::max(width, 40)) : 80;
   std::string out = mark;
-  std::size_t at = mark.size();
+  std::size_t at = indent;
   for (std::size_t start = 0; start < text.size();) {
     std::size_t end = std::min(text.find(' ', start), text.size());
     if (text.compare(end, 2, " %") == 0) end = std::min(text.find(' ', end + 1), text.size());
     const std::size_t length = end - start;
-    if (at > mark.size() && at + 1 + length > columns) {
-      out += "\n" + std::string(mark.size(), ' ');
-      at = mark.size();
-    } else if (at > mark.size()) {
+    if (at > indent && at + 1 + length > columns) {
+      out += "\n" + std::string(indent, ' ');
+      at = indent;
+    } else if (at > indent) {
       out += ' ';
       ++at;
     }

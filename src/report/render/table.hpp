@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <string>
@@ -12,18 +11,23 @@
 
 namespace tightfit {
 
-enum class OutputFormat : std::uint8_t { kTable, kWide, kJson, kYaml, kCsv, kName };
+enum class OutputFormat : std::uint8_t {
+  kTable,
+  kWide,
+  kJson,
+  kYaml,
+  kCsv,
+  kName,
+  kHtml,
+  kSvg,
+  kSarif,
+  kJunit,
+  kGithub
+};
 
-inline constexpr std::array<std::string_view, 6> kOutputFormatNames = {"table", "wide", "json",
-                                                                       "yaml",  "csv",  "name"};
-
-// The format of one of these names.
-inline OutputFormat output_format(std::string_view name) {
-  for (std::size_t i = 0; i < kOutputFormatNames.size(); ++i) {
-    if (kOutputFormatNames[i] == name) return static_cast<OutputFormat>(i);
-  }
-  return OutputFormat::kTable;
-}
+// The format for a value of -o. Other names, such as "text" and "terminal", stand for kTable.
+OutputFormat output_format(std::string_view name);
+std::string_view format_name(OutputFormat format);
 
 // The style of an answer.
 struct OutputStyle {
@@ -32,14 +36,20 @@ struct OutputStyle {
   bool color = false;
   bool unicode = false;  // whether bars may be drawn in more than ASCII
   int width = 0;         // columns of the terminal, 0: any
+
+  bool is_text() const { return format == OutputFormat::kTable || format == OutputFormat::kWide; }
+  bool is_document() const {
+    return format == OutputFormat::kJson || format == OutputFormat::kYaml;
+  }
 };
 
 // Texts in sentences, cells and headings may come from outside, so all of them go through
 // visible_text (base/text.hpp).
 
 // `mark` and then `text`, in lines of at most `width` characters (0: 80). Later lines are indented
-// by the length of the mark.
-std::string wrapped(const std::string& mark, const std::string& text, int width);
+// by the length of the mark, and with `hangs` by two more.
+std::string wrapped(const std::string& mark, const std::string& text, int width,
+                    bool hangs = false);
 
 // `text` in lines of at most `width` characters if possible. Lines end after a character of
 // `breaks`; a space there is dropped. Returns at least one line.
