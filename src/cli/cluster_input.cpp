@@ -17,6 +17,7 @@
 #include "cli/text_file.hpp"
 #include "config/embedded_config.hpp"
 #include "explain/request_explanation.hpp"
+#include "kube/devices/device_counts.hpp"
 #include "kube/source/input_gaps.hpp"
 #include "lint/lint.hpp"
 #include "report/explain_words.hpp"
@@ -197,6 +198,13 @@ Failure no_nodes(const SnapshotInputs& inputs) {
     return {ExitCode::kUnreadable, {"the input has no nodes; -R takes folders below folders, too"}};
   }
   return {ExitCode::kUnreadable, {with_dump_command("the input has no nodes")}};
+}
+
+void doubt_device_counts(const Snapshot& snapshot, Invocation& invocation) {
+  const std::string doubt = device_count_doubt(snapshot);
+  if (doubt.empty()) return;
+  invocation.caveats.push_back(
+      {CaveatKind::kAssumption, "devices may be miscounted: " + doubt, kMayFitOtherwise});
 }
 
 void warn_of_lost_pods(std::size_t pods) {

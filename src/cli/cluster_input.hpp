@@ -70,6 +70,9 @@ std::string with_dump_command(std::string message);
 // The error if nodes are needed but there are none.
 Failure no_nodes(const SnapshotInputs& inputs);
 
+// For answers that count devices: adds a caveat if the counts may be wrong.
+void doubt_device_counts(const Snapshot& snapshot, Invocation& invocation);
+
 // Warns of pods whose node is not in the snapshot: they do not count.
 void warn_of_lost_pods(std::size_t pods);
 

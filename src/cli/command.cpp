@@ -194,7 +194,8 @@ Answer LintOutput::answer(const std::vector<LintedFile>& files, const OutputStyl
   if (style.format == OutputFormat::kJunit) out.file = lint_as_junit(files, strict_, linter);
   if (style.format == OutputFormat::kGithub) out.file = lint_as_github(files);
   if (style.is_text())
-    out.put(lint_as_text(files, style.color) + (style.width > 0 ? verdict(files) : ""));
+    out.put(lint_as_text(files, style.color, style.width) +
+            (style.width > 0 ? verdict(files) : ""));
   return out;
 }
 

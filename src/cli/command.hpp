@@ -61,9 +61,7 @@ struct Invocation {
   bool gated = false;                                // --fail-on
   InputRecord input;                                 // what the answer has to say about its input
   std::shared_ptr<const schedule::Devices> devices;  // of the input
-  // Other reasons why the answer is not sure, each without a capital and a full stop.
-  std::vector<std::string> caveats;
-  std::string unpriced;  // the caveat about nodes without a price, if there is one
+  Caveats caveats;  // other ones that are found before there is an answer
   int verbosity = 0;
   OutputStyle style;  // by -o, --no-headers, --color, the locale and the terminal
 };

@@ -105,14 +105,24 @@ class DrainCommand final : public Command {
     for (const DrainedNode& node : plan.nodes) {
       for (const MovedPod& pod : node.moved) moved.push_back(pod.pod);
     }
-    listing.not_considered = not_considered(scene.snapshot_cluster(), moved, configuration);
+    Caveats found = not_considered(scene.snapshot_cluster(), moved, configuration);
     if (!scene.snapshot().present.disruption_budgets && !rules_.disable_eviction) {
-      listing.not_considered.emplace_back("PodDisruptionBudgets, which are not in the input");
+      found.push_back({CaveatKind::kNotInInput, "PodDisruptionBudgets", kMayBeWorse});
     }
+    const bool evicts = std::ranges::any_of(plan.nodes, [](const DrainedNode& node) {
+      return !node.moved.empty() || !node.deleted.empty();
+    });
+    add_caveats(listing.caveats, found, evicts ? kMayBeWorse : 0);
     if (!shows_warnings_on_screen(listing.style)) {
       for (const std::string& warning : drain_warnings(scene, plan, listing)) log_warning(warning);
+      // For other formats the renderer does this.
+      if (listing.style.is_text() && listing.style.headers && !is_certain(listing.caveats)) {
+        for (const std::string& each : caveat_sentences(listing.caveats)) log_warning(each);
+      }
     }
     Answer answer = drain_report(scene, plan, listing);
+    add_caveats(answer.caveats, listing.caveats);
+    answer.gate = kMayBeWorse;
     const bool all = std::all_of(plan.nodes.begin(), plan.nodes.end(),
                                  [](const DrainedNode& node) { return node.holds.empty(); });
     const bool incomplete = withhold_if_incomplete(invocation, answer);

@@ -5,7 +5,7 @@
 #include "base/text.hpp"
 #include "cli/cluster_input.hpp"
 #include "cli/command.hpp"
-#include "cli/doubt_warning.hpp"
+#include "cli/log.hpp"
 #include "cli/node_autoscaler_options.hpp"
 #include "explain/compat/fit_ranking.hpp"
 #include "explain/pod_answer.hpp"
@@ -113,7 +113,7 @@ class ExplainCommand final : public Command {
     }
     const PodAnswer answer = explain_pod(cluster, chosen, *profile, rival);
     const OutputStyle& style = invocation.style;
-    warn_of_doubts(doubt_texts(answer.doubts), style);
+
     const bool is_bare = style.format == OutputFormat::kCsv || style.format == OutputFormat::kName;
     if (is_bare && (answer.creation || !answer.rejection.empty())) {
       log_warning(headline(cluster, answer));
@@ -140,9 +140,7 @@ class ExplainCommand final : public Command {
           {"there is no node " + name + (meant.empty() ? "" : "; did you mean " + meant + "?")}};
     }
     const NodeAnswer answer = explain_node_removal(cluster, *profile, autoscaling, *node);
-    if (!invocation.style.is_text() && !invocation.style.is_document()) {
-      for (const std::string& doubt : answer.doubts) log_warning("not sure: " + doubt);
-    }
+    add_caveats(invocation.caveats, answer.caveats);
     return node_answer_report(answer, autoscaling, invocation.style);
   }
 

@@ -11,15 +11,37 @@
 #include "cli/log.hpp"
 #include "kube/objects/cluster_release.hpp"
 #include "kube/source/input_gaps.hpp"
-#include "report/input_notice.hpp"
 #include "schedule/device_model.hpp"
 
 namespace tightfit::cli {
 namespace {
 
+// "the input is incomplete: WHAT (REMEDY)", in one line.
+std::string gaps_text(const InputRecord& record) {
+  const bool certain = has_gap(record, GapLevel::kProvable) || has_gap(record, GapLevel::kDropped);
+  std::string text = certain ? "the input is incomplete: " : "the input is probably incomplete: ";
+  for (const InputGap& gap : record.gaps) {
+    if (&gap != &record.gaps.front()) text += "; ";
+    text += gap.remedy.empty() ? gap.message : fmt::format("{} ({})", gap.message, gap.remedy);
+  }
+  return text;
+}
+
 std::string way_out(const InputRecord& record) {
   return has_gap(record, GapLevel::kDropped) ? ""
                                              : "; if nothing is missing, use --assume-complete";
+}
+
+// Why a gate that has passed cannot; "" if it can.
+std::string gate_problem(const Answer& answer, const Invocation& invocation) {
+  if (!answer.input.gaps.empty()) return gaps_text(answer.input) + way_out(answer.input);
+  for (const Caveat& caveat : answer.caveats) {
+    if ((caveat.effect & answer.gate) == 0) continue;
+    if (caveat.kind == CaveatKind::kNoPrice) return caveat.subject;
+    if (!invocation.assume_complete)
+      return caveat_sentences({caveat}).front() + "; --assume-complete accepts that";
+  }
+  return "";
 }
 
 }  // namespace
@@ -56,39 +78,46 @@ std::optional<Failure> accept_input(const Snapshot& snapshot, Scope scope, Invoc
   return std::nullopt;
 }
 
-Outcome qualify_outcome(Outcome outcome, const CLI::App& app, Invocation& invocation) {
+Outcome qualify_outcome(Outcome outcome, const Invocation& invocation) {
   const InputRecord& record = invocation.input;
   if (!outcome.ok()) {
     // It may be why a pod or a node was not found.
     if (!record.gaps.empty()) log_warning(gaps_text(record));
     return outcome;
   }
-  if (!record.gaps.empty() && invocation.gated && outcome.value().status == ExitCode::kFine) {
-    return Failure{ExitCode::kUnreadable,
-                   {"--fail-on cannot pass: " + gaps_text(record) + way_out(record)}};
+  Answer& answer = outcome.value();
+  answer.input = record;
+  Caveats caveats;
+  if (!record.gaps.empty()) {
+    // drain exits with 1 for an incomplete input, so it has to name the way out.
+    const bool is_held = answer.gate != 0 && !invocation.gated && answer.status != ExitCode::kFine;
+    caveats.push_back({CaveatKind::kIncompleteInput,
+                       gaps_text(record) + (is_held ? way_out(record) : ""), kAnyEffect});
   }
-  if (!invocation.unpriced.empty() && invocation.gated &&
-      outcome.value().status == ExitCode::kFine) {
-    for (const std::string& condition : app.get_option("--fail-on")->results()) {
-      if (condition.find("Price") == condition.npos) continue;
-      return Failure{ExitCode::kUnreadable, {"--fail-on cannot pass: " + invocation.unpriced}};
-    }
+  if (record.version.empty() || parse_release(record.version)) {
+    answer.input.version.clear();
+  } else {
+    const std::string_view rules = semantics_name(invocation.semantics);
+    caveats.push_back(
+        {CaveatKind::kRelease,
+         fmt::format("rules of Kubernetes {}; the cluster runs {} (by its {})",
+                     rules.substr(rules.find('-') + 1), record.version, record.version_source)});
   }
-  std::string notice = input_notice(record, invocation.semantics);
-  if (!record.gaps.empty() && app.get_name() == "drain" &&
-      outcome.value().status != ExitCode::kFine) {
-    notice += way_out(record);
-  }
-  // This shows only while pods are placed, when an answer may have listed its doubts already.
+  add_caveats(caveats, invocation.caveats);
+  // This shows only while pods are placed, after an answer has looked for its caveats.
   if (invocation.devices != nullptr && std::count(invocation.devices->gave_up.begin(),
                                                   invocation.devices->gave_up.end(), true) > 0) {
-    invocation.caveats.emplace_back(
-        "a search for devices was given up, where kube-scheduler may go on or time out");
+    caveats.push_back(
+        {CaveatKind::kAssumption,
+         "a search for devices was given up, where kube-scheduler may go on or time out",
+         kMayFitOtherwise});
   }
-  for (const std::string& caveat : invocation.caveats) {
-    notice.append(notice.empty() ? "" : "; ").append(caveat);
+  add_caveats(caveats, answer.caveats);
+  answer.caveats = std::move(caveats);
+  if (!invocation.gated || answer.status != ExitCode::kFine) return outcome;
+  if (const std::string problem = gate_problem(answer, invocation); !problem.empty()) {
+    return Failure{ExitCode::kUnreadable, {"--fail-on cannot pass: " + problem}};
   }
-  add_input_notice(record, notice, outcome.value());
   return outcome;
 }
 

@@ -23,9 +23,9 @@ enum class Scope : std::uint8_t {
 // the cluster's release unless the user chose some. Fails if too much is missing for `scope`.
 std::optional<Failure> accept_input(const Snapshot& snapshot, Scope scope, Invocation& invocation);
 
-// Call it after the command, whose options `app` has: makes the answer say why it is not sure, and
-// keeps --fail-on from passing.
-Outcome qualify_outcome(Outcome outcome, const CLI::App& app, Invocation& invocation);
+// Call it after the command: adds the caveats about the input to its answer, and keeps --fail-on
+// from passing if a caveat could make it fail.
+Outcome qualify_outcome(Outcome outcome, const Invocation& invocation);
 
 // For an answer that scripts act on. Returns whether the input is incomplete; if so, a list of
 // names is withheld.

@@ -7,6 +7,7 @@
 #include <sys/ioctl.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <chrono>
 #include <csignal>
@@ -48,6 +49,19 @@ Log& log() {
   return only;
 }
 
+// The message in lines that fit on the terminal behind `level`, which the logger prints.
+std::string fitted(std::string_view level, std::string_view message) {
+  constexpr int kNarrowest = 40;
+  const int width = terminal_width(STDERR_FILENO);
+  if (width == 0) return visible_text(message);
+  std::string text;
+  const std::size_t room = static_cast<std::size_t>(std::max(width, kNarrowest)) - level.size();
+  for (const std::string& line : folded(visible_text(message), room, " ")) {
+    text += (text.empty() ? "" : "\n" + std::string(level.size(), ' ')) + line;
+  }
+  return text;
+}
+
 }  // namespace
 
 bool wants_color(std::string_view choice, int descriptor) {
@@ -74,9 +88,11 @@ void open_log(int verbosity, bool color) {
 
 void log_error(std::string_view message) { log().plain->error("{}", visible_text(message)); }
 
-void log_warning(std::string_view message) { log().plain->warn("{}", visible_text(message)); }
+void log_warning(std::string_view message) {
+  log().plain->warn("{}", fitted("warning: ", message));
+}
 
-void log_note(std::string_view message) { log().plain->info("{}", visible_text(message)); }
+void log_note(std::string_view message) { log().plain->info("{}", fitted("note: ", message)); }
 
 void log_info(int level, std::string_view message) {
   if (level <= log().verbosity) log().klog->info("{}", visible_text(message));
@@ -173,9 +189,9 @@ bool is_unicode_locale() {
   return false;
 }
 
-int stdout_width() {
+int terminal_width(int descriptor) {
   winsize size{};
-  if (ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) != 0) return 0;
+  if (ioctl(descriptor, TIOCGWINSZ, &size) != 0) return 0;
   return size.ws_col > 0 ? size.ws_col : 80;
 }
 

@@ -20,6 +20,7 @@ bool wants_color(std::string_view choice, int descriptor);
 // Call it before the functions below. `verbosity`: -v N.
 void open_log(int verbosity, bool color);
 
+// Warnings and notes wrap on a terminal. Errors do not, because many end in a command to copy.
 void log_error(std::string_view message);    // "error: ..."
 void log_warning(std::string_view message);  // "warning: ..."
 void log_note(std::string_view message);     // "note: ..."
@@ -57,8 +58,8 @@ class ProgressLine {
 // be written, or "".
 std::string write_stdout(std::string_view text);
 
-// The width of the terminal in columns; 0 if standard output is not a terminal.
-int stdout_width();
+// The width of the terminal in columns; 0 if the descriptor (1 or 2) is not a terminal.
+int terminal_width(int descriptor);
 
 // Whether the user's locale is UTF-8, by its name. The locale need not be installed.
 bool is_unicode_locale();

@@ -4,10 +4,8 @@
 
 #include "cli/cluster_input.hpp"
 #include "cli/command.hpp"
-#include "cli/doubt_warning.hpp"
 #include "cli/log.hpp"
 #include "explain/causes.hpp"
-#include "kube/devices/device_counts.hpp"
 #include "kube/objects/pod_request.hpp"
 #include "report/cluster_report.hpp"
 #include "report/explain_words.hpp"
@@ -68,9 +66,7 @@ class NodesCommand final : public Command {
                        : pool_uses(snapshot, nodes.value(), label_, invocation.semantics);
     if (uses.empty()) log_note("no nodes found matching the selector " + selector_);
     note_resizes(snapshot);
-    if (const std::string doubt = device_count_doubt(snapshot); !doubt.empty()) {
-      invocation.caveats.push_back("devices may be miscounted: " + doubt);
-    }
+    doubt_device_counts(snapshot, invocation);
     const ResourceColumnChoice resources = resources_of(uses);
     if (sort_by_ != "name" && sort_by_ != "pods" && !resources.has(sort_by_)) {
       return Failure{
@@ -157,22 +153,17 @@ class CapacityCommand final : public Command {
     listing.semantics = invocation.semantics;
     listing.pool_label = label_;
     listing.top = listing.style.is_text() && !all_ ? 10 : 0;
-    for (const SnapshotPod* pod : pods) add_doubts(cluster, *pod, *profile, listing.doubts);
-    warn_of_doubts(doubt_texts(listing.doubts), listing.style);
-    return capacity_report(cluster, find_capacity(cluster, *profile, pods), listing);
+    for (const SnapshotPod* pod : pods) {
+      for (const Doubt& doubt : find_doubts(cluster, place(cluster, *pod, *profile))) {
+        if (doubt.refuses || doubt.admits) add_caveats(listing.caveats, {doubt.caveat()});
+      }
+    }
+    Answer answer = capacity_report(cluster, find_capacity(cluster, *profile, pods), listing);
+    add_caveats(answer.caveats, listing.caveats);
+    return answer;
   }
 
  private:
-  // What could change on which nodes the pod fits.
-  static void add_doubts(SnapshotCluster& cluster, const SnapshotPod& pod,
-                         const schedule::Profile& profile, std::vector<Doubt>& doubts) {
-    for (Doubt& doubt : find_doubts(cluster, place(cluster, pod, profile))) {
-      const bool known = std::any_of(doubts.begin(), doubts.end(),
-                                     [&](const Doubt& other) { return other.what == doubt.what; });
-      if ((doubt.refuses || doubt.admits) && !known) doubts.push_back(std::move(doubt));
-    }
-  }
-
   // The pod that --cpu and --memory describe. It has no name if neither is given.
   std::optional<Failure> read_requests(Semantics semantics, SnapshotPod& pod) const {
     Container container;

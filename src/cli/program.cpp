@@ -134,7 +134,7 @@ void Program::parse(int argc, const char* const* argv) {
       .headers = !has_flag(app, "--no-headers") || !app["--no-headers"]->as<bool>(),
       .color = wants_color(color_, 1),
       .unicode = is_unicode_locale(),
-      .width = stdout_width()};
+      .width = terminal_width(1)};
   invocation_.semantics = *parse_release(semantics_);
   invocation_.semantics_chosen = app_.count("--semantics") > 0;
   invocation_.assume_complete = has_flag(app, "--assume-complete");
@@ -335,12 +335,13 @@ int run_program(Program& program, int argc, const char* const* argv) {
   if (program.chosen() == nullptr) {
     return usage_error(program, "a command is missing");
   }
-  Outcome outcome = qualify_outcome(program.chosen()->run(program.invocation()),
-                                    program.chosen_app(), program.invocation());
+  Outcome outcome =
+      qualify_outcome(program.chosen()->run(program.invocation()), program.invocation());
   if (!outcome.ok()) return fail(outcome.status());
   const ExitCode status = outcome.value().status;
   const Rendered rendered = render(std::move(outcome.value()), program.invocation().style);
   for (const std::string& warning : rendered.warnings) log_warning(warning);
+  for (const std::string& note : rendered.notes) log_note(note);
   return finish(rendered.out, status);
 }
 

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <algorithm>
 #include <map>
-#include <set>
 #include <utility>
 
 #include "cli/cluster_input.hpp"
 #include "cli/command.hpp"
 #include "cli/log.hpp"
 #include "explain/pod_answer.hpp"
+#include "report/cause_words.hpp"
 #include "report/explain_report.hpp"
 #include "report/explain_words.hpp"
 
@@ -170,8 +170,7 @@ class ScoreCommand final : public Command {
                 const std::vector<schedule::Plugin>& plugins, const ScoreListing& listing) const {
     const OutputFormat format = listing.style.format;
     ScoreReport report(listing, plugins);
-    std::set<std::string> not_considered;
-    const schedule::Profile* sampling = nullptr;
+    Caveats caveats;
     std::size_t gated = 0;
     for (const Scored& one : scored) {
       if (!pods_.empty() || scored.size() == 1) {
@@ -185,13 +184,7 @@ class ScoreCommand final : public Command {
         look_at_rest(cluster, placement);
       }
       report.add(cluster, placement, one.replicas);
-      for (const Doubt& doubt : find_doubts(cluster, placement)) {
-        if (doubt.kind == DoubtKind::kSampling) {
-          sampling = one.profile;
-        } else {
-          not_considered.insert(doubt.text());
-        }
-      }
+      add_caveats(caveats, pod_caveats(cluster, placement, find_doubts(cluster, placement)));
       if (!placement.placed() && format == OutputFormat::kName) {
         log_note(pod_title(*one.pod) +
                  " fits nowhere: " + short_failure_message(cluster, placement));
@@ -201,11 +194,9 @@ class ScoreCommand final : public Command {
       log_note(counted(static_cast<std::int64_t>(gated), "pod") +
                " with scheduling gates: the scheduler waits until they are removed");
     }
-    if (sampling != nullptr) log_note("not sure: " + sampling_text(cluster, *sampling));
-    if (!not_considered.empty()) {
-      log_note("not considered: " + listed_names({not_considered.begin(), not_considered.end()}));
-    }
-    return report.answer();
+    Answer answer = report.answer();
+    answer.caveats = std::move(caveats);
+    return answer;
   }
 
   std::vector<std::string> pods_;

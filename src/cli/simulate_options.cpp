@@ -187,11 +187,11 @@ void warn_of_unpriced(const Scene& scene, const Prices& prices, Invocation& invo
     if (!prices.empty() && !prices.of(node) && ++count == 1) example = node.name;
   }
   if (count == 0) return;
-  invocation.unpriced = (count == 1 ? "node " + example + " has no price and counts"
-                                    : std::to_string(count) + " nodes, such as " + example +
-                                          ", have no price and count") +
-                        " as free (--price sets one)";
-  invocation.caveats.push_back(invocation.unpriced);
+  const std::string nodes = count == 1 ? "node " + example + " has no price and counts"
+                                       : std::to_string(count) + " nodes, such as " + example +
+                                             ", have no price and count";
+  invocation.caveats.push_back(
+      {CaveatKind::kNoPrice, nodes + " as free (--price sets one)", kMayCostMore});
 }
 
 }  // namespace tightfit::cli

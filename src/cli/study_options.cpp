@@ -6,7 +6,7 @@
 #include <algorithm>
 
 #include "base/time.hpp"
-#include "cli/doubt_warning.hpp"
+#include "cli/log.hpp"
 #include "cli/text_file.hpp"
 #include "kube/source/byte_source.hpp"
 #include "report/forecast/forecast_report.hpp"
@@ -23,11 +23,8 @@ class StudyAnswer {
         measurer_(measurer),
         configurations_(configurations),
         invocation_(invocation),
-        listing_{invocation.style,
-                 invocation.semantics,
-                 flags.compares,
-                 configurations.front().name,
-                 {}} {
+        listing_{invocation.style, invocation.semantics, flags.compares,
+                 configurations.front().name} {
     listing_.top = flags.all_rows || listing_.style.format != OutputFormat::kTable ? 0 : 10;
   }
 
@@ -36,18 +33,21 @@ class StudyAnswer {
     for (const ScenePod& pod : scene_.pods()) {
       if (!pod.stays) pods.push_back(pod.source);
     }
-    doubt(pods);
+
     RETURN_IF_FAILED(prepare(measurer_.measures(), 1, {}));
     Comparison comparison = with_progress(
         "placing pods", [&] { return compare(measurer_, configurations_, options_); });
     if (!flags_.shard.empty()) return write_shard(comparison, {});
     if (flags_.compares) {
       if (flags_.scene.manifests.empty()) check_drains(measurer_, configurations_[0], comparison);
-      if (style_.format == OutputFormat::kCsv) log_note(kNotAForecast);
+      if (style_.format == OutputFormat::kCsv || style_.format == OutputFormat::kName)
+        log_note(kNotAForecast);
     }
 
     const auto report = flags_.compares ? comparison_report : simulation_report;
     Answer answer = report(measurer_, comparison, listing_);
+    qualify(answer, study_caveats(scene_, pods, configurations_));
+    if (flags_.compares) withhold_if_incomplete(invocation_, answer);
     answer.status = gate(measurer_.measures(), comparison, Bounds::kMedian);
     return answer;
   }
@@ -66,13 +66,13 @@ class StudyAnswer {
 
  private:
   Outcome follow(const loop::LoadedCluster& cluster, const ClusterTrace& trace) {
-    doubt(traced_pods(cluster, trace));
     RETURN_IF_FAILED(prepare(measurer_.measures(), 1, {}));
     const Timeline timeline = with_progress("scaling workloads", [&] {
       return run_timeline(measurer_, cluster, configurations_.front(), trace, flags_.from_empty,
                           options_.progress);
     });
     Answer answer = timeline_report(measurer_, timeline, listing_);
+    qualify(answer, study_caveats(scene_, traced_pods(cluster, trace), configurations_));
     // Only the first step that fails is reported.
     for (const TimelineStep& step : timeline.steps) {
       const Comparison then{
@@ -100,19 +100,18 @@ class StudyAnswer {
     }
     const ScenarioKey key = scenario_key(forecaster);
     RETURN_IF_FAILED(prepare(forecaster.measures(), forecaster.default_runs(), key));
-    add_forecast_caveats(forecaster, invocation_.caveats, invocation_.unpriced);
-    doubt_other_schedulers(forecaster, configurations_, invocation_.caveats);
+
     const Forecast made = with_progress(
         "forecasting", [&] { return make_forecast(forecaster, configurations_, options_); });
     if (!flags_.shard.empty()) return write_shard(made.comparison, key);
 
-    doubt(forecaster.pods_to_place());
     const ForecastView view{forecaster, made, listing_};
     if (!style_.is_text() && !style_.is_document() && style_.format != OutputFormat::kHtml) {
       // These have no place for it.
       for (const auto& line : forecast_warnings(view)) log_note(line);
     }
     Answer answer = forecast_report(view);
+    qualify(answer, forecast_caveats(forecaster, configurations_));
     answer.status = gate(forecaster.measures(), made.comparison, Bounds::kEveryRun);
     if (answer.status != ExitCode::kFine) return answer;
     const auto hidden = find_hidden_failure(forecaster, configurations_, conditions_, options_);
@@ -125,15 +124,9 @@ class StudyAnswer {
     return Failure{ExitCode::kUnreadable, std::move(lines)};
   }
 
-  // Lists what some configuration does not consider for these pods.
-  void doubt(const std::vector<const SnapshotPod*>& pods) {
-    std::vector<std::string>& all = listing_.not_considered;
-    for (const Configuration& configuration : configurations_) {
-      for (std::string& reason : not_considered(scene_.snapshot_cluster(), pods, configuration)) {
-        if (std::ranges::count(all, reason) == 0) all.push_back(std::move(reason));
-      }
-    }
-    warn_of_doubts(all, style_);
+  void qualify(Answer& answer, Caveats caveats) const {
+    answer.caveats = std::move(caveats);
+    answer.gate = judged_;
   }
 
   // Reads the conditions, which runs to make, and the runs of other shards.
@@ -147,6 +140,9 @@ class StudyAnswer {
       const Result<Condition> read = parse_condition(text, measures, names);
       if (!read.ok()) return Failure{ExitCode::kUsage, {"--fail-on: " + read.status().message}};
       conditions_.push_back(read.value());
+      const Measure& measure = measures[read.value().measure];
+      if (measure.unit == MeasureUnit::kMoney) judged_ |= kMayCostMore;
+      if (is_harm(measure) || measure.id == MeasureId::kPodsPlaced) judged_ |= kMayBeWorse;
     }
     options_.orders = flags_.orders > 0 ? static_cast<std::size_t>(flags_.orders) : default_runs;
     options_.seed = static_cast<std::uint64_t>(flags_.seed);
@@ -219,6 +215,7 @@ class StudyAnswer {
   StudyListing listing_;
   ComparisonOptions options_;
   std::vector<Condition> conditions_;
+  Effects judged_ = 0;  // what could make one of them true
 };
 
 }  // namespace
@@ -239,6 +236,10 @@ Outcome StudyOptions::answer(const Measurer& measurer, std::vector<Configuration
                              Invocation& invocation) const {
   for (Configuration& configuration : configurations) adopt_pods(measurer.scene(), configuration);
   warn_of_unpriced(measurer.scene(), measurer.prices(), invocation);
+  if (invocation.style.format == OutputFormat::kName && scene.over_time && shard.empty() &&
+      (compares || !is_forecast())) {
+    log_note("-o name lists nothing for this answer; -o csv has its numbers");
+  }
   StudyAnswer study(*this, measurer, configurations, invocation);
   return scene.over_time ? study.over_time() : study.place();
 }

@@ -15,7 +15,6 @@
 #include "kube/source/byte_source.hpp"
 #include "lint/lint.hpp"
 #include "lint/migrate.hpp"
-#include "report/input_notice.hpp"
 #include "report/lint_report.hpp"
 #include "report/policy_migration.hpp"
 #include "report/suggestion_report.hpp"
@@ -144,10 +143,10 @@ class ValidateCommand final : public Command {
     warn_of_lost_pods(scene.lost_pods());
     Configuration defaults{
         "", load_scheduler_config(default_candidate().text, target.semantics).profiles};
-    std::vector<std::string> doubts;
+    doubt_device_counts(snapshot, invocation);
     if (scene.asked_count() > 0) {
       adopt_pods(scene, defaults);
-      doubts = not_considered(scene, defaults);
+      add_caveats(invocation.caveats, not_considered(scene, defaults));
     }
     const Measurer measurer(scene, {});
     const auto made = suggest_configuration(measurer, defaults, target,
@@ -156,8 +155,9 @@ class ValidateCommand final : public Command {
     if (scene.asked_count() > 0 && made.value().best == 0) {
       log_note("no policy does better, so this is kube-scheduler's default");
     }
-    return Answer::of_file(suggestion_report(
-        measurer, made.value(), input_notice(invocation.input, target.semantics), doubts));
+    Answer answer = Answer::of_file(suggestion_report(measurer, made.value()));
+    answer.file_has_comments = true;
+    return answer;
   }
 
   // Reads the file, or the files of a folder that have a configuration.
@@ -259,7 +259,8 @@ class MigrateCommand final : public Command {
       if (is_open_file(name)) return Answer::of_file(migration.text);
       const std::string problem = migration.changed ? replace_file(name, migration.text) : "";
       if (!problem.empty()) return Failure{ExitCode::kUnreadable, {problem}};
-      out += lint_as_text({{name, migration.text, migration.report}}, invocation.style.color);
+      out += lint_as_text({{name, migration.text, migration.report}}, invocation.style.color,
+                          invocation.style.width);
     }
     return Answer::of(Lines{std::move(out)});
   }

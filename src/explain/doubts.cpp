@@ -193,8 +193,13 @@ void add_volume_doubts(const schedule::Cluster& cluster, const Placement& placem
 
 }  // namespace
 
-std::string Doubt::text() const {
-  return kind == DoubtKind::kMissingKind ? what + ", which are not in the input" : what;
+Caveat Doubt::caveat() const {
+  Caveat made{CaveatKind::kNotSimulated, what,
+              kMayDiffer | (refuses ? kMayBeWorse : 0) | (admits ? kMayBeBetter : 0)};
+  if (kind == DoubtKind::kMissingKind) made.kind = CaveatKind::kNotInInput;
+  if (kind == DoubtKind::kPodGroup) made.kind = CaveatKind::kPodGroup;
+  if (kind == DoubtKind::kSampling) made.kind = CaveatKind::kSampling;
+  return made;
 }
 
 std::vector<Doubt> find_doubts(const SnapshotCluster& cluster, const Placement& placement) {
@@ -211,6 +216,7 @@ std::vector<Doubt> find_doubts(const SnapshotCluster& cluster, const Placement& 
     const bool known = std::any_of(doubts.begin(), doubts.end(),
                                    [&](const Doubt& doubt) { return doubt.what == use.what; });
     DoubtKind kind = plugin ? DoubtKind::kVolumes : DoubtKind::kPlugin;
+    if (use.plugin == "GangScheduling") kind = DoubtKind::kPodGroup;
     if (use.needs == Needs::kClaim) kind = DoubtKind::kClaim;
     if (plugin == Plugin::kDynamicResources) kind = DoubtKind::kDevices;
     if (plugin == Plugin::kNodeResourcesFit) kind = DoubtKind::kMissingObject;  // a RuntimeClass

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "explain/not_considered.hpp"
 
-#include <algorithm>
 #include <unordered_set>
 
 #include "explain/pod_answer.hpp"
@@ -9,13 +8,25 @@
 namespace tightfit {
 namespace {
 
-std::string of_pods(const std::string& what, std::size_t pods) {
-  return what + " of " + std::to_string(pods) + (pods == 1 ? " pod" : " pods");
-}
+// Doubts of one kind, which many pods may have, as one caveat.
+struct SharedDoubt {
+  std::string what;
+  std::size_t pods = 0;
+  Effects effect = 0;
+
+  void add(Effects of_pod) {
+    pods += of_pod != 0 ? 1 : 0;
+    effect |= of_pod;
+  }
+  Caveat caveat() const {
+    return {CaveatKind::kNotSimulated,
+            what + " of " + std::to_string(pods) + (pods == 1 ? " pod" : " pods"), effect};
+  }
+};
 
 }  // namespace
 
-std::vector<std::string> not_considered(const Scene& scene, const Configuration& configuration) {
+Caveats not_considered(const Scene& scene, const Configuration& configuration) {
   std::vector<const SnapshotPod*> pods;
   for (const ScenePod& pod : scene.pods()) {
     if (!pod.stays) pods.push_back(pod.source);
@@ -23,12 +34,11 @@ std::vector<std::string> not_considered(const Scene& scene, const Configuration&
   return not_considered(scene.snapshot_cluster(), pods, configuration);
 }
 
-std::vector<std::string> not_considered(const SnapshotCluster& cluster,
-                                        const std::vector<const SnapshotPod*>& pods,
-                                        const Configuration& configuration) {
-  std::vector<std::string> reasons;
-  std::size_t with_devices = 0;
-  std::size_t with_volumes = 0;
+Caveats not_considered(const SnapshotCluster& cluster, const std::vector<const SnapshotPod*>& pods,
+                       const Configuration& configuration) {
+  Caveats caveats;
+  SharedDoubt devices{"the devices"};
+  SharedDoubt volumes{"the volumes"};
   std::unordered_set<std::string> asked;  // one pod of each controller
   Placement placement;
   for (const SnapshotPod* pod : pods) {
@@ -45,23 +55,33 @@ std::vector<std::string> not_considered(const SnapshotCluster& cluster,
     placement.pod = &source;
     placement.asked = source;
     placement.profile = &configuration.profiles[*profile];
-    bool has_devices = false;
-    bool has_volumes = false;
+    Effects by_devices = 0;
+    Effects by_volumes = 0;
     for (const Doubt& doubt : find_doubts(cluster, placement)) {
       if (doubt.kind == DoubtKind::kDevices) {
-        has_devices = true;
+        by_devices |= doubt.caveat().effect;
       } else if (doubt.kind == DoubtKind::kVolumes || doubt.kind == DoubtKind::kClaim) {
-        has_volumes = true;
-      } else if (std::find(reasons.begin(), reasons.end(), doubt.text()) == reasons.end()) {
-        reasons.push_back(doubt.text());
+        by_volumes |= doubt.caveat().effect;
+      } else {
+        add_caveats(caveats, {doubt.caveat()});
       }
     }
-    if (has_devices) ++with_devices;
-    if (has_volumes) ++with_volumes;
+    devices.add(by_devices);
+    volumes.add(by_volumes);
   }
-  if (with_volumes > 0) reasons.insert(reasons.begin(), of_pods("the volumes", with_volumes));
-  if (with_devices > 0) reasons.insert(reasons.begin(), of_pods("the devices", with_devices));
-  return reasons;
+  if (volumes.pods > 0) caveats.insert(caveats.begin(), volumes.caveat());
+  if (devices.pods > 0) caveats.insert(caveats.begin(), devices.caveat());
+  return caveats;
+}
+
+Caveats study_caveats(const Scene& scene, const std::vector<const SnapshotPod*>& pods,
+                      const std::vector<Configuration>& configurations) {
+  Caveats caveats;
+  for (const Configuration& each : configurations) {
+    add_caveats(caveats, not_considered(scene.snapshot_cluster(), pods, each),
+                configurations.size() > 1 ? kAnyEffect : kMayFitOtherwise);
+  }
+  return caveats;
 }
 
 }  // namespace tightfit

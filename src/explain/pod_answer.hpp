@@ -10,6 +10,7 @@
 #include "cluster/creation.hpp"
 #include "cluster/placement.hpp"
 #include "core/node_score.hpp"
+#include "explain/caveat.hpp"
 #include "schedule/cycle/decide.hpp"
 #include "schedule/plugins/plugins.hpp"
 
@@ -19,6 +20,7 @@ enum class DoubtKind : std::uint8_t {
   kDevices,        // devices that the pod claims, or gets by a DeviceClass
   kVolumes,        // volumes of kinds that are not simulated
   kClaim,          // a PersistentVolumeClaim, if the input has none
+  kPodGroup,       // the pods that are scheduled together with it
   kPlugin,         // an enabled plugin or an extender that is not known here
   kMissingObject,  // an object that the pod names is not in the input
   kMissingKind,    // the input has no objects of a kind
@@ -33,8 +35,7 @@ struct Doubt {
   bool refuses = false;  // it could keep the pod from a node where it fits here
   bool admits = false;   // it could let the pod on a node that refuses it here
 
-  // As answers name it: "Coscheduling", "Services, which are not in the input".
-  std::string text() const;
+  Caveat caveat() const;
 };
 
 std::vector<Doubt> find_doubts(const SnapshotCluster& cluster, const Placement& placement);

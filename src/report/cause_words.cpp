@@ -38,26 +38,25 @@ std::vector<std::string> resized_requests(const Pod& pod) {
 
 }  // namespace
 
-std::vector<std::string> doubt_texts(const std::vector<Doubt>& doubts) {
-  std::vector<std::string> texts;
+Caveats pod_caveats(const SnapshotCluster& cluster, const Placement& placement,
+                    const std::vector<Doubt>& doubts) {
+  Effects rests_on = placement.placed() ? kAnyEffect : kMayBeBetter;
+  if (placement.placed() && (placement.kubelet || is_daemon(*placement.pod)))
+    rests_on = kMayFitOtherwise;
+  if (is_static(*placement.pod)) rests_on = 0;
+  Caveats caveats;
   for (const Doubt& doubt : doubts) {
-    if (doubt.kind != DoubtKind::kSampling) texts.push_back(doubt.text());
+    Caveat caveat = doubt.caveat();
+    if (doubt.kind == DoubtKind::kSampling) {
+      caveat.subject = fmt::format("kube-scheduler {} {} nodes, from an unknown start",
+                                   schedule::anything_scores(*placement.profile)
+                                       ? "compares only some of the"
+                                       : "takes the first that fits of",
+                                   cluster.scheduled().node_count());
+    }
+    add_caveats(caveats, {caveat}, rests_on);
   }
-  return texts;
-}
-
-std::string group_caveat(const std::vector<std::string>& not_considered) {
-  if (std::count(not_considered.begin(), not_considered.end(), "the other pods of its group") > 0) {
-    return "Not sure: all pods of a pod group may stay Pending unless enough of them fit "
-           "together. ";
-  }
-  const auto is_about_devices = [](const std::string& text) {
-    return text.starts_with("resourceClaim ") || text.starts_with("the devices of ") ||
-           text.find(" by a DeviceClass") != std::string::npos;
-  };
-  return std::any_of(not_considered.begin(), not_considered.end(), is_about_devices)
-             ? "Not sure: devices may decide otherwise. "
-             : "";
+  return caveats;
 }
 
 std::string resize_text(const SnapshotPod& pod) {

@@ -10,12 +10,9 @@
 
 namespace tightfit {
 
-// As answers name them, without the doubt about sampling.
-std::vector<std::string> doubt_texts(const std::vector<Doubt>& doubts);
-
-// "Not sure: ... ", to begin an answer with, if a pod group or devices are among these; ""
-// otherwise.
-std::string group_caveat(const std::vector<std::string>& not_considered);
+// The doubts about a pod, with their effects on the answer where it goes.
+Caveats pod_caveats(const SnapshotCluster& cluster, const Placement& placement,
+                    const std::vector<Doubt>& doubts);
 
 // "Its resize from cpu 1 to 3 is deferred ..."; "" if none is pending.
 std::string resize_text(const SnapshotPod& pod);

@@ -39,7 +39,7 @@ struct CapacityListing {
   // The names of the shapes: "shop/deployment/web".
   std::vector<std::string> shapes;
   // What could change how many fit.
-  std::vector<Doubt> doubts;
+  Caveats caveats;
 };
 
 // How many pods fit, in one line, then where, and what runs out first there.
@@ -52,7 +52,7 @@ struct StudyListing {
   Semantics semantics = kDefaultSemantics;
   bool compares = false;      // otherwise there is one configuration
   std::string configuration;  // the first one; "": kube-scheduler's defaults
-  std::vector<std::string> not_considered;
+
   std::size_t top = 0;  // rows; 0: all
 };
 
@@ -63,11 +63,7 @@ Answer simulation_report(const Measurer& measurer, const Comparison& comparison,
 
 // Its first sentences: "7 of 9 pods would find a node, and 2 pods would be preempted. 8 of 12 nodes
 // would be used, 7 are now."
-std::string simulation_headline(const Measurer& measurer, const Comparison& comparison,
-                                const std::vector<std::string>& not_considered);
-
-// " Not considered: the volumes of 3 pods, Coscheduling."; "" if everything was considered.
-std::string not_considered_text(const std::vector<std::string>& reasons);
+std::string simulation_headline(const Measurer& measurer, const Comparison& comparison);
 
 // Which pods would wait, and why.
 Table refused_table(const Scene& scene, const std::vector<Refused>& refused);
@@ -97,6 +93,9 @@ Answer timeline_report(const Measurer& measurer, const Timeline& timeline,
                        const StudyListing& listing);
 
 // Measures of placements, for people and for programs.
+
+// Whether it counts pods, rollouts or workloads that find no room.
+bool is_harm(const Measure& measure);
 
 // "12", "61.4%", "1562.20", "1.5Gi". In kCsv plain numbers.
 std::string measure_text(const Measure& measure, std::int64_t value, OutputFormat format);
@@ -129,6 +128,10 @@ struct MeasureColumn {
 void add_measures(const std::vector<Measure>& measures, const std::vector<MeasureColumn>& columns,
                   OutputFormat format, const std::string& note, Answer& out);
 
+// The same for the cluster as it is and for each configuration.
+void add_compared_measures(const Measurer& measurer, const Comparison& comparison,
+                           OutputFormat format, Answer& out);
+
 inline constexpr char kNotAForecast[] = "Not a forecast: all pods are placed afresh at one moment.";
 
 // Says what NOW leaves out to count the price as the runs do, and the currency;
@@ -144,15 +147,12 @@ std::vector<std::string> comparison_verdicts(const Measurer& measurer,
                                              const Comparison& comparison);
 
 // What each configuration would change compared with the first one, in a sentence. Then all numbers
-// side by side, and the pods that would wait.
+// side by side, and the pods that would wait. kName has the nodes that the last one leaves empty.
 Answer comparison_report(const Measurer& measurer, const Comparison& comparison,
                          const StudyListing& listing);
 
 // A row for the cluster as it is, and one for each run.
 Table comparison_csv(const std::vector<Measure>& measures, const Comparison& comparison);
-
-// The beginning of an HTML page, up to its <main>. `style`: CSS besides that of all pages.
-std::string page_head(const std::string& title, std::string_view style = {});
 
 // The same answers as an HTML page to share. It needs no network, and is readable without scripts.
 // Equal comparisons give equal pages.

@@ -7,90 +7,17 @@
 #include <utility>
 #include <vector>
 
-#include "base/text.hpp"
 #include "explain/capacity.hpp"
 #include "report/cluster_report.hpp"
 #include "report/explain_words.hpp"
-#include "report/render/document_text.hpp"
+#include "report/render/page.hpp"
 
 namespace tightfit {
 namespace {
 
-// The style of pages, and a script that makes tables sortable. Pages are readable without the
-// script.
-
-constexpr std::string_view kPageStyle = R"(
-:root { color-scheme: light dark; --page: #fff; --ink: #1b2126; --soft: #55606a; --line: #d5dbe0;
-  --good: #0b6b3a; --bad: #b3261e; --accent: #0b57a4;
-  --f1: #dbe9f6; --f2: #a6cbe8; --f3: #5ba3d0; --f4: #2572b4; --f5: #08408a; }
-@media (prefers-color-scheme: dark) { :root { --page: #14181c; --ink: #e6eaee; --soft: #a3aeb8;
-  --line: #38424b; --good: #6fd19b; --bad: #ff9a90; --accent: #8cc4f8;
-  --f1: #17354f; --f2: #1f5480; --f3: #2f7ab3; --f4: #62a8df; --f5: #b4dbfb; } }
-* { box-sizing: border-box; }
-body { margin: 0 auto; padding: 1.5rem; max-width: 76rem; background: var(--page); color: var(--ink);
-  font: 1rem/1.5 system-ui, sans-serif; }
-h1 { margin: 0 0 .5rem; font-size: 1.6rem; line-height: 1.3; font-weight: 650; max-width: 50rem; }
-h2 { margin: 2.5rem 0 .5rem; font-size: 1.15rem; }
-p { margin: .4rem 0; max-width: 50rem; }
-.soft, figcaption, caption { color: var(--soft); }
-.scroll { overflow-x: auto; }
-table { border-collapse: collapse; font-variant-numeric: tabular-nums; }
-caption { text-align: left; padding-bottom: .4rem; }
-th, td { padding: .3rem 1.2rem .3rem 0; text-align: left; vertical-align: top;
-  border-bottom: 1px solid var(--line); }
-th { font-weight: 600; }
-td.n, th.n { text-align: right; white-space: nowrap; }
-.less, .more { font-size: .85em; color: var(--soft); }
-.good { color: var(--good); } .bad { color: var(--bad); }
-th button { all: unset; cursor: pointer; }
-th button:hover { text-decoration: underline; }
-th button:focus-visible, summary:focus-visible { outline: 2px solid var(--accent); outline-offset: 2px; }
-th[aria-sort=ascending] button::after { content: " \2191"; }
-th[aria-sort=descending] button::after { content: " \2193"; }
-.figures { display: grid; gap: 1.5rem; align-items: end; grid-template-columns: repeat(auto-fit, minmax(17rem, 1fr)); }
-figure { margin: 0; min-width: 0; }
-figcaption { margin-bottom: .5rem; }
-figcaption b { color: var(--ink); }
-svg { display: block; width: 100%; height: auto; }
-svg text { fill: var(--soft); font: 11px system-ui, sans-serif; }
-.pool { margin: .5rem 0 .15rem; font-size: .8rem; color: var(--soft); }
-.f0 { fill: none; stroke: var(--soft); stroke-opacity: .55; }
-.dense .f0 { stroke-opacity: .15; }
-.f1 { fill: var(--f1); } .f2 { fill: var(--f2); } .f3 { fill: var(--f3); }
-.f4 { fill: var(--f4); } .f5 { fill: var(--f5); }
-.legend { display: flex; flex-wrap: wrap; gap: .3rem 1.2rem; margin: .5rem 0 1rem; padding: 0;
-  list-style: none; font-size: .85rem; color: var(--soft); }
-.legend svg { display: inline-block; width: .9rem; height: .9rem; vertical-align: -.1rem; margin-right: .35rem; }
-summary { cursor: pointer; margin: 2rem 0 .5rem; font-weight: 600; }
-#tip { position: fixed; pointer-events: none; padding: .25rem .6rem; border-radius: .3rem;
-  background: var(--ink); color: var(--page); font-size: .85rem; }
-.why { min-width: 15rem; }
-@media (max-width: 40rem) { table { font-size: .85rem; } th, td { padding-right: .6rem; }
-  .less { display: block; } }
-@media print { body { max-width: none; padding: 0; } figure, tr { break-inside: avoid; } #tip { display: none; } }
-)";
-
-constexpr std::string_view kPageScript = R"(
-const value = (row, column) => row.cells[column].dataset.v ?? row.cells[column].textContent;
-for (const table of document.querySelectorAll("table.sortable")) {
-  const body = table.tBodies[0];
-  table.querySelectorAll("thead th").forEach((head, column) => {
-    const button = document.createElement("button");
-    button.type = "button";
-    button.append(...head.childNodes);
-    head.append(button);
-    button.addEventListener("click", () => {
-      const down = head.ariaSort !== "descending" && (head.classList.contains("n") || head.ariaSort);
-      table.querySelectorAll("thead th").forEach((other) => other.removeAttribute("aria-sort"));
-      head.setAttribute("aria-sort", down ? "descending" : "ascending");
-      const order = new Intl.Collator(undefined, { numeric: true });
-      const rows = [...body.rows].map((row) => [value(row, column), row]);
-      rows.sort(([a], [b]) => (down ? order.compare(b, a) : order.compare(a, b)));
-      body.append(...rows.map(([, row]) => row));
-    });
-  });
-}
-const nodes = [...document.querySelectorAll("#nodes tbody tr")];
+// Names the node under the pointer, by the table of all nodes.
+constexpr char kMapScript[] = R"(<script>
+const nodes = [...document.querySelectorAll("details tbody tr")];
 const tip = document.createElement("div");
 tip.id = "tip";
 tip.hidden = true;
@@ -111,19 +38,10 @@ for (const map of document.querySelectorAll("svg.map")) {
   });
   map.addEventListener("pointerleave", () => (tip.hidden = true));
 }
+</script>
 )";
 
 using schedule::NodeId;
-
-std::string page_text(const std::string& text) { return xml_text(visible_text(text)); }
-
-std::string element(const std::string& tag, const std::string& text) {
-  return "<" + tag + ">" + page_text(text) + "</" + tag.substr(0, tag.find(' ')) + ">";
-}
-
-std::string number_cell(const std::string& text) {
-  return "<td class=n>" + page_text(text) + "</td>";
-}
 
 // Nodes of one instance type, which are drawn together.
 struct Pool {
@@ -136,13 +54,6 @@ struct Picture {
   std::string name;
   std::vector<NodeFill> nodes;
   TieWidth ties;
-};
-
-// What differs between the pages of commands.
-struct PageText {
-  std::string title;
-  std::vector<std::string> verdicts;  // the first one is the heading
-  std::string context;
 };
 
 // kube-scheduler's defaults have no name.
@@ -162,20 +73,18 @@ class Page {
     }
   }
 
-  Answer text(const PageText& words) {
-    Answer page = Answer::of(Lines{page_head(words.title)});
-    for (std::size_t i = 0; i < words.verdicts.size(); ++i) {
-      out_ += element(i == 0 ? "h1" : "p", words.verdicts[i]) + "\n";
-    }
-    out_ += element("p class=soft", words.context) + "\n";
-    add_measures();
+  // `title`, `verdicts` and `context` differ between commands.
+  Answer answer(std::string title, const std::vector<std::string>& verdicts, std::string context) {
+    page_.title = std::move(title);
+    for (const std::string& verdict : verdicts) page_.say(verdict);
+    page_.add(Paragraph{std::move(context), Tone::kAside});
+    page_.add(Heading{"Side by side"});
+    add_compared_measures(measurer_, comparison_, OutputFormat::kHtml, page_);
     add_pictures();
     add_refused();
     add_preempted();
     add_nodes();
-    page.put(out_ + "</main>\n<script>" + std::string(kPageScript) +
-             "</script>\n</body>\n</html>\n");
-    return page;
+    return std::move(page_);
   }
 
  private:
@@ -191,37 +100,6 @@ class Page {
     }
     if (pools.size() > kMostPools) pools = {{"", std::move(all)}};
     for (auto& [name, nodes] : pools) pools_.push_back({name, std::move(nodes)});
-  }
-
-  void add_measures() {
-    out_ +=
-        "<h2 id=numbers>Side by side</h2>\n<div class=scroll tabindex=0 role=region "
-        "aria-labelledby=numbers><table>\n<thead><tr><td></td><th class=n scope=col>Now</th>";
-    for (const ComparedConfiguration& compared : comparison_.configurations) {
-      out_ += element("th class=n scope=col", name_of(compared));
-    }
-    out_ += "</tr></thead>\n<tbody>\n";
-    const std::vector<Measure>& measures = measurer_.measures();
-    for (std::size_t i = 0; i < measures.size(); ++i) {
-      const auto text = [&](std::int64_t value) {
-        return measure_text(measures[i], value, OutputFormat::kTable);
-      };
-      out_ += "<tr>" + element("th scope=row", measures[i].title) +
-              number_cell(text(comparison_.baseline[i]));
-      for (const ComparedConfiguration& compared : comparison_.configurations) {
-        const std::int64_t lowest = compared.lowest(i);
-        const std::int64_t highest = compared.highest(i);
-        out_ += "<td class=n>" + page_text(text(compared.median(i)));
-        if (lowest != highest) {
-          out_ += element("span class=less", " (" + text(lowest) + "–" + text(highest) + ")");
-        }
-        out_ += "</td>";
-      }
-      out_ += "</tr>\n";
-    }
-    out_ += "</tbody></table></div>\n";
-    const std::string note = price_note(measurer_, comparison_);
-    if (!note.empty()) out_ += element("p class=soft", note) + "\n";
   }
 
   void add_map(const Picture& picture, std::size_t number, const Pool& pool, std::size_t first) {
@@ -280,7 +158,7 @@ class Page {
               ">" + band_name(i) + "</text>";
       label += " " + band_name(i) + ": " + std::to_string(counts[i]) + ".";
     }
-    out_ += "<svg role=img aria-label=\"" + page_text(label) + "\" viewBox=\"0 0 " +
+    out_ += "<svg role=img aria-label=\"" + xml_text(label) + "\" viewBox=\"0 0 " +
             std::to_string(kWidth) + " " + std::to_string(kHeight + 34) + "\">" + bars + "</svg>\n";
   }
 
@@ -311,98 +189,78 @@ class Page {
       add_histogram(picture);
       out_ += "</figure>\n";
     }
-    out_ += "</div>\n";
+    page_.add(Markup{out_ + "</div>\n"});
   }
 
   void add_refused() {
-    std::string rows;
+    Table table({{"CONFIGURATION"}, {"PODS", true}, {"FOR EXAMPLE"}, {"REASON"}});
     for (const ComparedConfiguration& compared : comparison_.configurations) {
       for (const Refused& refused : compared.first.refused) {
-        const SnapshotPod& pod = *measurer_.scene().pods()[refused.pods.front()].source;
-        rows += "<tr>" + element("td", name_of(compared)) +
-                number_cell(std::to_string(refused.pods.size())) + element("td", pod_title(pod)) +
-                element("td class=why", refused.message) + "</tr>\n";
+        table.add({{name_of(compared)},
+                   {std::to_string(refused.pods.size())},
+                   {title(refused.pods.front())},
+                   {refused.message}});
       }
     }
-    out_ += "<h2 id=waiting>Pods without a node</h2>\n";
-    if (rows.empty()) {
-      out_ += "<p>None: all pods have a node.</p>\n";
-      return;
-    }
-    out_ +=
-        "<div class=scroll tabindex=0 role=region aria-labelledby=waiting><table "
-        "class=sortable>\n<thead><tr><th scope=col>Configuration</th><th class=n "
-        "scope=col>Pods</th><th scope=col>For example</th><th scope=col>Why</th></tr></thead>\n"
-        "<tbody>\n" +
-        rows + "</tbody></table></div>\n";
+    page_.add(Heading{"Pods without a node"});
+    if (table.empty()) page_.say("None: all pods have a node.");
+    page_.add_section(std::move(table));
   }
 
   void add_preempted() {
     constexpr std::size_t kRows = 1000;
-    std::string rows;
-    std::size_t count = 0;
+    Table table({{"CONFIGURATION"}, {"POD"}, {"FROM"}, {"FOR"}});
     for (const ComparedConfiguration& compared : comparison_.configurations) {
-      for (const Preempted& preempted : compared.first.preempted) {
-        if (++count > kRows) continue;
-        const auto title = [&](std::size_t pod) {
-          return element("td", pod_title(*measurer_.scene().pods()[pod].source));
-        };
-        rows += "<tr>" + element("td", name_of(compared)) + title(preempted.pod) +
-                element("td", measurer_.scene().node(preempted.node).name) + title(preempted.by) +
-                "</tr>\n";
+      for (const Preempted& each : compared.first.preempted) {
+        table.add({{name_of(compared)},
+                   {title(each.pod)},
+                   {measurer_.scene().node(each.node).name},
+                   {title(each.by)}});
       }
     }
-    if (rows.empty()) return;
-    out_ +=
-        "<h2 id=preempted>Preempted pods</h2>\n<div class=scroll tabindex=0 role=region "
-        "aria-labelledby=preempted><table class=sortable>\n<thead><tr><th "
-        "scope=col>Configuration</th><th scope=col>Pod</th><th scope=col>From</th><th "
-        "scope=col>For</th></tr></thead>\n<tbody>\n" +
-        rows + "</tbody></table></div>\n";
-    if (count > kRows) out_ += element("p", std::to_string(count - kRows) + " more") + "\n";
+    if (table.empty()) return;
+    const std::size_t more = table.keep_first(kRows);
+    page_.add(Heading{"Preempted pods"});
+    page_.add(std::move(table));
+    if (more > 0) page_.say(std::to_string(more) + " more");
   }
 
   void add_nodes() {
-    out_ +=
-        "<details><summary>All nodes</summary>\n<div class=scroll tabindex=0 role=region "
-        "aria-label=\"All nodes\"><table class=sortable id=nodes>\n<thead><tr><th "
-        "scope=col>Node</th><th scope=col>Type</th>";
+    std::vector<TableColumn> columns = {{"NODE"}, {"TYPE"}};
     for (const Picture& picture : pictures_) {
-      out_ += element("th class=n scope=col", picture.name + ": cpu") +
-              element("th class=n scope=col", "memory");
+      columns.insert(columns.end(), {{picture.name + ": cpu", true}, {"memory", true}});
     }
-    out_ += "</tr></thead>\n<tbody>\n";
+    Table table(std::move(columns));
     for (const Pool& pool : pools_) {
       for (const NodeId node : pool.nodes) {
         const SnapshotNode& object = measurer_.scene().node(node);
-        out_ += "<tr>" + element("td", object.name) +
-                element("td", std::string(label_value(object, "node.kubernetes.io/instance-type")));
+        std::vector<Cell> row = {
+            {object.name}, {std::string(label_value(object, "node.kubernetes.io/instance-type"))}};
         for (const Picture& picture : pictures_) {
-          for (const std::int64_t percent : picture.nodes[node].percent) {
-            out_ += "<td class=n>" + std::to_string(percent) + "%</td>";
-          }
+          for (const std::int64_t percent : picture.nodes[node].percent)
+            row.push_back({std::to_string(percent) + "%"});
         }
-        out_ += "</tr>\n";
+        table.add(std::move(row));
       }
     }
-    out_ += "</tbody></table></div></details>\n";
+    page_.add(Markup{"<details><summary>All nodes</summary>\n"});
+    page_.add(std::move(table));
+    page_.add(Markup{std::string("</details>\n") + kMapScript});
+  }
+
+  std::string title(std::size_t pod) const {
+    return pod_title(*measurer_.scene().pods()[pod].source);
   }
 
   const Measurer& measurer_;
   const Comparison& comparison_;
   std::vector<Pool> pools_;
   std::vector<Picture> pictures_;
-  std::string out_;
+  std::string out_;  // the pictures
+  Answer page_;
 };
 
 }  // namespace
-
-std::string page_head(const std::string& title, std::string_view style) {
-  return "<!doctype html>\n<html lang=en>\n<meta charset=utf-8>\n"
-         "<meta name=viewport content=\"width=device-width, initial-scale=1\">\n" +
-         element("title", title) + "\n<style>" + std::string(kPageStyle) + std::string(style) +
-         "</style>\n<body>\n<main>\n";
-}
 
 Answer comparison_page(const Measurer& measurer, const Comparison& comparison,
                        const StudyListing& listing) {
@@ -410,27 +268,26 @@ Answer comparison_page(const Measurer& measurer, const Comparison& comparison,
   for (const ComparedConfiguration& compared : comparison.configurations) {
     names += (names.empty() ? "" : ", ") + compared.name;
   }
-  PageText words{"tightfit compare: " + names, comparison_verdicts(measurer, comparison), ""};
+
   const Scene& scene = measurer.scene();
-  words.context = counted(static_cast<std::int64_t>(scene.asked_count()), "pod") +
-                  " placed again on " +
-                  counted(static_cast<std::int64_t>(scene.node_count()), "node") +
-                  " by the rules of " + std::string(semantics_name(listing.semantics)) + ".";
+  std::string context = counted(static_cast<std::int64_t>(scene.asked_count()), "pod") +
+                        " placed again on " +
+                        counted(static_cast<std::int64_t>(scene.node_count()), "node") +
+                        " by the rules of " + std::string(semantics_name(listing.semantics)) + ".";
   const std::size_t orders = comparison.configurations.front().runs.size();
   if (orders > 1) {
-    words.context += " They came in " + std::to_string(orders) +
-                     " orders: numbers are medians, with the range in brackets.";
+    context += " They came in " + std::to_string(orders) +
+               " orders: numbers are medians, with the range in brackets.";
   }
-  words.context += not_considered_text(listing.not_considered);
-  return Page(measurer, comparison).text(words);
+  return Page(measurer, comparison)
+      .answer("tightfit compare: " + names, comparison_verdicts(measurer, comparison), context);
 }
 
 Answer simulation_page(const Measurer& measurer, const Comparison& comparison,
                        const StudyListing& listing) {
   return Page(measurer, comparison)
-      .text({"tightfit simulate",
-             {simulation_headline(measurer, comparison, listing.not_considered)},
-             "By the rules of " + std::string(semantics_name(listing.semantics)) + "."});
+      .answer("tightfit simulate", {simulation_headline(measurer, comparison)},
+              "By the rules of " + std::string(semantics_name(listing.semantics)) + ".");
 }
 
 }  // namespace tightfit

@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "base/text.hpp"
-#include "report/cause_words.hpp"
 #include "report/cluster_report.hpp"
 #include "report/explain_words.hpp"
 
@@ -45,6 +44,11 @@ void add_price_note(Json& json, const Measurer& measurer, const Comparison& comp
   if (comparison.now == comparison.baseline) return;
   json["usedNodesPriceNow"] =
       money_text(comparison.baseline[measurer.place(MeasureId::kMonthlyPrice)]);
+}
+
+bool is_harm(const Measure& measure) {
+  return measure.id == MeasureId::kPodsLost || measure.id == MeasureId::kPodsWaiting ||
+         measure.id == MeasureId::kRolloutsStalled || measure.id == MeasureId::kWorkloadsDown;
 }
 
 std::string measure_text(const Measure& measure, std::int64_t value, OutputFormat format) {
@@ -124,7 +128,11 @@ void add_measures(const std::vector<Measure>& measures, const std::vector<Measur
     std::vector<Cell> cells = {{measure.title}};
     const auto text = [&](std::int64_t value) { return measure_text(measure, value, format); };
     for (const MeasureColumn& column : columns) {
-      std::string& cell = cells.emplace_back().text;
+      const bool is_worse = is_harm(measure) && &column != &columns.front() &&
+                            !column.highest.empty() &&
+                            column.highest[i] > columns.front().values[i];
+      std::string& cell =
+          cells.emplace_back(Cell{"", is_worse ? CellStyle::kBad : CellStyle::kPlain}).text;
       cell = text(column.values[i]);
       if (column.lowest.empty() || column.lowest[i] == column.highest[i]) continue;
       cell += " (" + text(column.lowest[i]) + "-" + text(column.highest[i]) + ")";
@@ -144,7 +152,7 @@ Answer comparison_document(const Measurer& measurer, const Comparison& compariso
   Json document = make_document("Comparison");
   document["caveat"] = kNotAForecast;
   document["semantics"] = semantics_name(listing.semantics);
-  document["notConsidered"] = listing.not_considered;
+  document["notConsidered"] = Json::array();
   document["nodes"] = measurer.scene().node_count();
   document["pods"] = measurer.scene().asked_count();
   document["now"] = measures_json(measures, comparison.now);
@@ -163,7 +171,7 @@ Answer comparison_document(const Measurer& measurer, const Comparison& compariso
 }
 
 MeasureColumn column_of(const ComparedConfiguration& compared, std::size_t measures) {
-  MeasureColumn column{compared.name, {}, {}, {}};
+  MeasureColumn column{compared.name.empty() ? "THEN" : compared.name, {}, {}, {}};
   for (std::size_t i = 0; i < measures; ++i) {
     column.values.push_back(compared.median(i));
     column.lowest.push_back(compared.lowest(i));
@@ -173,6 +181,15 @@ MeasureColumn column_of(const ComparedConfiguration& compared, std::size_t measu
 }
 
 }  // namespace
+
+void add_compared_measures(const Measurer& measurer, const Comparison& comparison,
+                           OutputFormat format, Answer& out) {
+  std::vector<MeasureColumn> columns = {{"NOW", comparison.baseline, {}, {}}};
+  for (const ComparedConfiguration& compared : comparison.configurations) {
+    columns.push_back(column_of(compared, measurer.measures().size()));
+  }
+  add_measures(measurer.measures(), columns, format, price_note(measurer, comparison), out);
+}
 
 Table comparison_csv(const std::vector<Measure>& measures, const Comparison& comparison) {
   std::vector<TableColumn> columns = {{"configuration"}, {"run"}};
@@ -206,19 +223,16 @@ Answer comparison_report(const Measurer& measurer, const Comparison& comparison,
 
   const std::vector<ComparedConfiguration>& all = comparison.configurations;
   Answer out;
-  for (std::string& sentence : comparison_verdicts(measurer, comparison)) {
-    if (out.blocks.empty()) {
-      sentence = group_caveat(listing.not_considered) + sentence +
-                 not_considered_text(listing.not_considered);
+  if (style.format == OutputFormat::kName) {
+    const std::vector<NodeFill> fill = measurer.fill(all.back().first.nodes);
+    for (schedule::NodeId node = 0; node < fill.size(); ++node) {
+      if (!fill[node].used) out.name("node/" + measurer.scene().node(node).name);
     }
-    out.say(sentence);
+    return out;
   }
-  std::vector<MeasureColumn> columns = {{"NOW", comparison.baseline, {}, {}}};
-  for (const ComparedConfiguration& compared : all) {
-    columns.push_back(column_of(compared, measurer.measures().size()));
-  }
+  for (const std::string& sentence : comparison_verdicts(measurer, comparison)) out.say(sentence);
   out.put("\n");
-  add_measures(measurer.measures(), columns, style.format, price_note(measurer, comparison), out);
+  add_compared_measures(measurer, comparison, style.format, out);
   for (const ComparedConfiguration& compared : all) {
     if (compared.first.refused.empty()) continue;
     out.put("\n" + visible_text(compared.name) + ":\n");

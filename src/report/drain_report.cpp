@@ -10,7 +10,6 @@
 
 #include "base/names.hpp"
 #include "cluster/protection.hpp"
-#include "report/cluster_report.hpp"
 #include "report/explain_words.hpp"
 #include "report/render/document_text.hpp"
 #include "report/render/table.hpp"
@@ -198,8 +197,10 @@ double remaining_percent(const DrainPlan& plan, std::size_t resource) {
 Answer drain_document(const Scene& scene, const DrainPlan& plan, const DrainListing& listing) {
   Json document = make_document("Drain");
   document["warnings"] = drain_warnings(scene, plan, listing);
+  for (const std::string& each : caveat_sentences(listing.caveats))
+    document["warnings"].push_back(each);
   document["semantics"] = semantics_name(listing.semantics);
-  document["notConsidered"] = listing.not_considered;
+  document["notConsidered"] = Json::array();
   if (!listing.prices.empty()) {
     document["monthlySaving"] = money_text(monthly_saving(scene, plan, listing.prices));
   }
@@ -352,9 +353,7 @@ std::vector<std::string> drain_warnings(const Scene& scene, const DrainPlan& pla
                        counted(static_cast<std::int64_t>(plan.unschedulable_pods), "Pending pod"));
   }
   if (drains) add_list("Pending, and may need a drained node: ", unjudged_pending_pods(scene));
-  if (!listing.not_considered.empty()) {
-    warnings.push_back(not_considered_text(listing.not_considered).substr(1));
-  }
+
   return warnings;
 }
 

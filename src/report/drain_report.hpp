@@ -15,7 +15,7 @@ namespace tightfit {
 struct DrainListing {
   OutputStyle style;
   Semantics semantics = kDefaultSemantics;
-  std::vector<std::string> not_considered;
+  Caveats caveats;
   Prices prices;
   DrainRules rules;
   std::optional<ScaleDownAnswer> scale_down;  // what the node autoscaler would do by itself

@@ -512,8 +512,8 @@ Json explain_document(const SnapshotCluster& cluster, const PodAnswer& answer,
   document["node"] = placement.placed() && !answer.creation
                          ? Json(cluster.node(placement.decision.node).name)
                          : Json();
-  document["certain"] = answer.doubts.empty();
-  document["notConsidered"] = doubt_texts(answer.doubts);
+  document["certain"] = true;
+  document["notConsidered"] = Json::array();
   std::string message = placement.kubelet ? answer.rejection : failure_message(cluster, placement);
   if (answer.creation) message = answer.creation->message;
   document["message"] = message.empty() ? Json() : Json(message);
@@ -553,14 +553,17 @@ Json explain_document(const SnapshotCluster& cluster, const PodAnswer& answer,
 
 Answer explain_report(const SnapshotCluster& cluster, const PodAnswer& answer,
                       const OutputStyle& style, const ExplainDetail& detail) {
-  if (style.is_text()) return TextAnswer(cluster, answer, style, detail.groups).text();
-  if (style.format == OutputFormat::kCsv) return Answer::of(explain_csv(cluster, answer));
   Answer out;
-  if (style.is_document()) {
+  if (style.is_text()) {
+    out = TextAnswer(cluster, answer, style, detail.groups).text();
+  } else if (style.format == OutputFormat::kCsv) {
+    out.add(explain_csv(cluster, answer));
+  } else if (style.is_document()) {
     out.document = explain_document(cluster, answer, detail.fit_ranking);
   } else if (answer.placement.placed() && !answer.creation) {
     out.name("node/" + cluster.node(answer.placement.decision.node).name);
   }
+  out.caveats = pod_caveats(cluster, answer.placement, answer.doubts);
   return out;
 }
 

@@ -80,13 +80,6 @@ std::string choice_text(const SnapshotCluster& cluster, const PodAnswer& answer)
          (lead < 0 ? " fewer than " : " more than ") + node_name(cluster, placement.node(rival));
 }
 
-std::string sampling_sentence(const SnapshotCluster& cluster, const PodAnswer& answer) {
-  const bool is_sampled =
-      std::any_of(answer.doubts.begin(), answer.doubts.end(),
-                  [](const Doubt& doubt) { return doubt.kind == DoubtKind::kSampling; });
-  return is_sampled ? " Not sure: " + sampling_text(cluster, *answer.placement.profile) + "." : "";
-}
-
 // Other pods that may take the room before this one.
 std::string competitors_sentence(const PodAnswer& answer) {
   if (answer.competitors == 0) return "";
@@ -123,18 +116,12 @@ std::string departure_text(const SnapshotCluster& cluster, const PodAnswer& answ
          (answer.placement.asked.nominated_node_name == node ? ", its nominated node." : ".");
 }
 
-std::string doubts_sentence(const std::vector<Doubt>& doubts) {
-  const std::string text = doubts_text(doubts);
-  return text.empty() ? "" : " Not considered: " + text + ".";
-}
-
 // Why no node takes the pod, and what could let it on one all the same: what follows "it fits".
 std::string nowhere_text(const SnapshotCluster& cluster, const PodAnswer& answer) {
-  std::vector<Doubt> open = answer.doubts;
-  std::erase_if(open, [](const Doubt& doubt) { return !doubt.admits; });
-  return (open.empty() ? "nowhere: " : "nowhere, as far as the input tells: ") +
-         short_failure_message(cluster, answer.placement) + preemption_text(cluster, answer) +
-         doubts_sentence(open);
+  return (std::ranges::none_of(answer.doubts, &Doubt::admits)
+              ? "nowhere: "
+              : "nowhere, as far as the input tells: ") +
+         short_failure_message(cluster, answer.placement) + preemption_text(cluster, answer);
 }
 
 // What would happen to the pod, as the end of a sentence.
@@ -142,15 +129,13 @@ std::string outcome_text(const SnapshotCluster& cluster, const PodAnswer& answer
   const Placement& placement = answer.placement;
   if (placement.kubelet) {
     return "bypass kube-scheduler and go to " + placement.pod->node_name + " (spec.nodeName)" +
-           (answer.rejection.empty() ? "." : ", but " + answer.rejection + ".") +
-           doubts_sentence(answer.doubts);
+           (answer.rejection.empty() ? "." : ", but " + answer.rejection + ".");
   }
   if (!placement.placed()) return "fit " + nowhere_text(cluster, answer);
   const std::string& node = node_name(cluster, placement.decision.node);
   const bool stays = placement.pod->state == PodState::kBound && placement.pod->node_name == node;
   return (stays ? "go there again" : "go to " + node) + choice_text(cluster, answer) + "." +
-         competitors_sentence(answer) + doubts_sentence(answer.doubts) +
-         sampling_sentence(cluster, answer);
+         competitors_sentence(answer);
 }
 
 }  // namespace
@@ -189,12 +174,6 @@ std::string shape_text(const std::vector<UtilizationShapePoint>& shape) {
   return text;
 }
 
-std::string sampling_text(const SnapshotCluster& cluster, const schedule::Profile& profile) {
-  return "of " + std::to_string(cluster.scheduled().node_count()) + " nodes kube-scheduler " +
-         (schedule::anything_scores(profile) ? "compares some" : "takes the first that fits") +
-         ", and a dump does not show where it begins";
-}
-
 std::string_view unconsidered_reason(const PodAnswer& answer) {
   const SnapshotPod& pod = *answer.placement.pod;
   const bool is_open =
@@ -207,9 +186,7 @@ std::string_view unconsidered_reason(const PodAnswer& answer) {
   return claim_message(schedule_message(pod));
 }
 
-namespace {
-
-std::string pod_verdict(const SnapshotCluster& cluster, const PodAnswer& answer) {
+std::string headline(const SnapshotCluster& cluster, const PodAnswer& answer) {
   const Placement& placement = answer.placement;
   const SnapshotPod& pod = *placement.pod;
   std::string title = pod_title(pod);
@@ -217,7 +194,8 @@ std::string pod_verdict(const SnapshotCluster& cluster, const PodAnswer& answer)
     return title + " is a static pod: the kubelet of " + pod.controller->name +
            " runs it, and kube-scheduler never places it.";
   }
-  const std::string would = answer.doubts.empty() ? "would " : "may ";
+  const std::string would =
+      is_certain(pod_caveats(cluster, placement, answer.doubts)) ? "would " : "may ";
   const std::string outcome = outcome_text(cluster, answer);
   if (answer.creation) {
     return (pod.state == PodState::kTemplate ? "A new pod of " : "") + title +
@@ -247,14 +225,12 @@ std::string pod_verdict(const SnapshotCluster& cluster, const PodAnswer& answer)
       }
       if (answer.rest_refused) {
         return text + title + " would get only " + std::to_string(answer.admitted) + " of " +
-               counted(answer.fitting(), "pod") + ": then " + answer.rest_refused->message + "." +
-               doubts_sentence(answer.doubts);
+               counted(answer.fitting(), "pod") + ": then " + answer.rest_refused->message + ".";
       }
       if (is_daemon(pod) && placement.placed()) {
         return text + (text.empty() ? title : "The DaemonSet") +
                " has a pod on each node that takes it: " + std::to_string(answer.fitting()) +
-               " of " + std::to_string(cluster.scheduled().node_count()) + "." +
-               doubts_sentence(answer.doubts);
+               " of " + std::to_string(cluster.scheduled().node_count()) + ".";
       }
       return text + (text.empty() ? "A pod of " : "") + title + " " + would + outcome;
     case PodState::kPending:
@@ -281,12 +257,6 @@ std::string pod_verdict(const SnapshotCluster& cluster, const PodAnswer& answer)
       break;
   }
   return text + title + " is on " + pod.node_name + ". Placed now, it " + would + outcome;
-}
-
-}  // namespace
-
-std::string headline(const SnapshotCluster& cluster, const PodAnswer& answer) {
-  return group_caveat(doubt_texts(answer.doubts)) + pod_verdict(cluster, answer);
 }
 
 std::string failure_message(const SnapshotCluster& cluster, const Placement& placement) {
@@ -320,25 +290,6 @@ std::string without_long_end(const std::string& message) {
   std::size_t more = 0;
   for (std::size_t at = end; at != message.npos; at = message.find(", ", at + 1)) ++more;
   return message.substr(0, end) + " and " + std::to_string(more) + " more reasons.";
-}
-
-std::string doubts_text(const std::vector<Doubt>& doubts) {
-  std::vector<Doubt> named = doubts;
-  std::erase_if(named, [](const Doubt& doubt) { return doubt.kind == DoubtKind::kSampling; });
-  std::string text;
-  for (std::size_t i = 0; i < named.size(); ++i) {
-    // If several kinds in a row are missing, only the last one says so.
-    const bool kind_follows = i + 1 < named.size() && named[i + 1].kind == DoubtKind::kMissingKind;
-    text += (i == 0 ? "" : ", ") + (kind_follows ? named[i].what : named[i].text());
-  }
-  return text;
-}
-
-std::string listed_names(const std::vector<std::string>& names) {
-  std::string text;
-  const std::size_t shown = std::min(kResourcesShown, names.size());
-  for (std::size_t i = 0; i < shown; ++i) text += (i == 0 ? "" : ", ") + names[i];
-  return text + and_more(names.size() - shown);
 }
 
 std::string reasons_text(const schedule::Refusal& refusal) {

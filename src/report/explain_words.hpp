@@ -28,15 +28,12 @@ std::string pods_text(const PodChoice& pods);
 std::string shape_text(const std::vector<UtilizationShapePoint>& shape);
 
 // The whole answer in one line: the chosen node and its lead, or why the pod fits nowhere, in
-// kube-scheduler's words; and what was not considered.
+// kube-scheduler's words.
 std::string headline(const SnapshotCluster& cluster, const PodAnswer& answer);
 
 // Why a pod waits by its status, if that is about something that is not considered here; ""
 // otherwise.
 std::string_view unconsidered_reason(const PodAnswer& answer);
-
-// Why the answer for a pod is not sure in a large cluster, as the end of a sentence.
-std::string sampling_text(const SnapshotCluster& cluster, const schedule::Profile& profile);
 
 // Why the pod fits nowhere, as kube-scheduler would write it to the pod's status, without the part
 // about preemption. Empty if the pod gets a node.
@@ -45,12 +42,6 @@ std::string failure_message(const SnapshotCluster& cluster, const Placement& pla
 std::string short_failure_message(const SnapshotCluster& cluster, const Placement& placement);
 // Such a message without the end of a very long list of reasons.
 std::string without_long_end(const std::string& message);
-
-// "persistentVolumeClaim data-0, the plugin Coscheduling"; "" without doubts.
-std::string doubts_text(const std::vector<Doubt>& doubts);
-
-// "cpu, memory, a.com/b, a.com/c and 5 more".
-std::string listed_names(const std::vector<std::string>& names);
 
 // "Insufficient cpu, Insufficient memory".
 std::string reasons_text(const schedule::Refusal& refusal);

@@ -46,7 +46,8 @@ Answer explanation_text(const std::vector<hpa::Explanation>& explanations, hpa::
   for (std::size_t at = 0; at < text.size();) {
     const std::size_t end = text.find('\n', at);
     const std::size_t first = text.find_first_not_of(' ', at);
-    out.add(Paragraph{text.substr(first, end - first), text.substr(at, first - at), true});
+    out.add(Paragraph{text.substr(first, end - first), Tone::kPlain, text.substr(at, first - at),
+                      true});
     at = end + 1;
   }
   return out;

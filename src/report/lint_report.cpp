@@ -2,6 +2,7 @@
 #include "report/lint_report.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "base/text.hpp"
 #include "report/render/document_text.hpp"
@@ -273,18 +274,22 @@ std::string_view style(Severity severity) {
 
 }  // namespace
 
-std::string lint_as_text(const std::vector<LintedFile>& files, bool color) {
+std::string lint_as_text(const std::vector<LintedFile>& files, bool color, int width) {
   std::string out;
   for (const LintedFile& file : files) {
     for (const Finding& problem : file.report.problems) {
       const Severity severity = problem.rule->severity;
-      out += visible_text(file.name) + ':' + std::to_string(problem.place.line) + ':' +
-             std::to_string(problem.place.column) + ": ";
+      const std::string place = visible_text(file.name) + ':' + std::to_string(problem.place.line) +
+                                ':' + std::to_string(problem.place.column) + ": ";
+      out += place;
       if (color) out += style(severity);
       out += severity_name(severity);
       if (color) out += kPlain;
-      out += ": ";
-      out += visible_text(problem_line(problem)) + " [" + std::string(problem.rule->name) + "]\n";
+      const std::string text =
+          visible_text(problem_line(problem)) + " [" + std::string(problem.rule->name) + "]";
+      const std::size_t columns = display_width(place + text) + severity_name(severity).size() + 2;
+      out += width > 0 && std::cmp_greater(columns, width) ? ":\n" + wrapped("  ", text, width)
+                                                           : ": " + text + "\n";
     }
   }
   return out;

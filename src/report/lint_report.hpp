@@ -29,8 +29,9 @@ struct Linter {
 // `tightfit validate`.
 const Linter& configuration_linter();
 
-// FILE:LINE:COLUMN: LEVEL: FIELD: MESSAGE [RULE], one line each. The column counts bytes.
-std::string lint_as_text(const std::vector<LintedFile>& files, bool color);
+// FILE:LINE:COLUMN: LEVEL: FIELD: MESSAGE [RULE], one line each. The column counts bytes. What
+// is wider than a terminal of `width` columns (0: none) continues below its place, wrapped.
+std::string lint_as_text(const std::vector<LintedFile>& files, bool color, int width = 0);
 
 // kind ValidationReport, see configs/schema/validationreport.schema.json.
 Json lint_document(const std::vector<LintedFile>& files);

@@ -243,21 +243,19 @@ std::vector<Row> rows_of(const SnapshotCluster& cluster, const Capacity& capacit
 }
 
 // What the number of pods is: "At most ", or nothing where it is exact.
-std::string bound_text(const Capacity& capacity, const std::vector<Doubt>& doubts) {
+std::string bound_text(const Capacity& capacity, const Caveats& caveats) {
   if (!capacity.complete) return "At least ";
-  const bool fewer =
-      std::any_of(doubts.begin(), doubts.end(), [](const Doubt& doubt) { return doubt.refuses; });
-  const bool more =
-      std::any_of(doubts.begin(), doubts.end(), [](const Doubt& doubt) { return doubt.admits; });
-  return fewer && !more && capacity.pods > 0 ? "At most " : "";
+  Effects effects = 0;
+  for (const Caveat& caveat : caveats) effects |= caveat.effect;
+  return (effects & kMayFitOtherwise) == kMayBeWorse && capacity.pods > 0 ? "At most " : "";
 }
 
 // "57 more of shop/web-7f fit; then cpu runs out.", or "12 more pods fit, one of each in turn: a,
 // b; then b lacks nvidia.com/gpu."
 std::string count_sentence(const Capacity& capacity, const std::vector<std::string>& shapes,
-                           const std::vector<Doubt>& doubts) {
+                           const Caveats& caveats) {
   const bool several = shapes.size() > 1;
-  std::string text = bound_text(capacity, doubts);
+  std::string text = bound_text(capacity, caveats);
   text += capacity.pods == 0 ? "No" : std::to_string(capacity.pods);
   text += several ? " more pods" : " more of " + shapes.front();
   text += capacity.pods == 1 ? " fits" : " fit";
@@ -298,7 +296,7 @@ Answer capacity_document(const Capacity& capacity, const CapacityListing& listin
   document["message"] = capacity.complete ? Json(capacity.message) : Json();
   if (capacity.creation) document["notCreated"] = creation_json(*capacity.creation);
   document["notConsidered"] = Json::array();
-  for (const Doubt& doubt : listing.doubts) document["notConsidered"].push_back(doubt.text());
+
   document["label"] = listing.pool_label.empty() ? Json() : Json(listing.pool_label);
   document["items"] = Json::array();
   for (const Row& row : rows) {
@@ -347,11 +345,7 @@ Answer capacity_report(const SnapshotCluster& cluster, const Capacity& capacity,
     table.add(std::move(cells));
   }
 
-  std::string first = group_caveat(doubt_texts(listing.doubts)) +
-                      count_sentence(capacity, listing.shapes, listing.doubts);
-  const std::string doubts = doubts_text(listing.doubts);
-  if (!doubts.empty()) first += " Not considered: " + doubts + ".";
-  out.say(first);
+  out.say(count_sentence(capacity, listing.shapes, listing.caveats));
   out.say(stop_sentence(capacity, listing.shapes));
   out.add_section(std::move(table));
   if (!pools) out.put(names.legend());

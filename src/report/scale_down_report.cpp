@@ -26,10 +26,6 @@ std::string more_with_wide(std::size_t more) {
   return more == 0 ? "" : fmt::format("{} more with -o wide.\n", more);
 }
 
-std::string doubt_lines(const std::vector<std::string>& doubts) {
-  return doubts.empty() ? "" : fmt::format("Not sure: {}.", fmt::join(doubts, "; "));
-}
-
 std::string blocker_text(const Blocker& blocker) {
   return blocker.pod == nullptr ? blocker.message : pod_title(*blocker.pod) + " " + blocker.message;
 }
@@ -41,15 +37,47 @@ Json blocker_json(const Blocker& blocker) {
           {"change", blocker.remedy.empty() ? Json() : Json(blocker.remedy)}};
 }
 
+// Replicas that block for the same reason.
+struct BlockerGroup {
+  const Blocker* first = nullptr;
+  std::size_t pods = 1;
+
+  std::string text() const {
+    if (pods == 1) return fmt::format("{} ({}).", blocker_text(*first), first->rule);
+    const SnapshotPod& pod = *first->pod;
+    return fmt::format("each of {} pods of {}/{}/{} {} ({}).", pods, pod.namespace_name,
+                       lower_case(pod.controller->kind), pod.controller->name, first->message,
+                       first->rule);
+  }
+};
+
+std::vector<BlockerGroup> blocker_groups(const std::vector<Blocker>& blockers) {
+  std::vector<BlockerGroup> groups;
+  for (const Blocker& blocker : blockers) {
+    const auto same = std::ranges::find_if(groups, [&](const BlockerGroup& group) {
+      const SnapshotPod* const pod = group.first->pod;
+      return pod != nullptr && blocker.pod != nullptr && pod->controller &&
+             pod->controller == blocker.pod->controller &&
+             pod->namespace_name == blocker.pod->namespace_name &&
+             group.first->message == blocker.message;
+    });
+    if (same == groups.end()) {
+      groups.push_back({&blocker});
+    } else {
+      ++same->pods;
+    }
+  }
+  return groups;
+}
+
 std::string node_headline(const NodeAnswer& answer) {
   const std::string_view who = autoscaler_name(answer.autoscaler);
   const std::string& node = answer.node->name;
   if (answer.being_deleted && answer.blockers.empty()) return node + " is being deleted.";
   if (!answer.blockers.empty()) {
-    const Blocker& first = answer.blockers.front();
     const std::string start = answer.being_deleted ? node + " is being deleted, but"
                                                    : fmt::format("{} keeps {}:", who, node);
-    return fmt::format("{} {} ({}).", start, blocker_text(first), first.rule);
+    return start + " " + blocker_groups(answer.blockers).front().text();
   }
   std::string pods = fmt::format("its {} pods fit on other nodes", answer.moves.size());
   if (answer.moves.size() == 1) pods = "its pod fits on another node";
@@ -59,11 +87,10 @@ std::string node_headline(const NodeAnswer& answer) {
 
 Answer node_answer_text(const NodeAnswer& answer, const NodeAutoscaling& autoscaling,
                         const OutputStyle& style) {
-  const std::vector<Blocker>& blockers = answer.blockers;
+  const std::vector<BlockerGroup> blockers = blocker_groups(answer.blockers);
   Answer out;
-  out.say(doubt_lines(answer.doubts));
   out.say(node_headline(answer));
-  if (!blockers.empty()) out.say(blockers.front().remedy);
+  if (!blockers.empty()) out.say(blockers.front().first->remedy);
   if (blockers.empty() && !answer.being_deleted) {
     out.say(answer.utilization
                 ? "By default it waits until a node has been unneeded for 10 minutes "
@@ -73,9 +100,7 @@ Answer node_answer_text(const NodeAnswer& answer, const NodeAutoscaling& autosca
   if (blockers.size() > 1) out.put("\nAlso:\n");
   const std::size_t shown = blockers_shown(blockers.size(), style);
   for (std::size_t i = 1; i < shown; ++i) {
-    out.say(
-        fmt::format("{} ({}). {}", blocker_text(blockers[i]), blockers[i].rule, blockers[i].remedy),
-        "- ");
+    out.say(blockers[i].text() + " " + blockers[i].first->remedy, "- ");
   }
   out.put(more_with_wide(blockers.size() - shown));
   if (style.format == OutputFormat::kWide && !answer.moves.empty()) {
@@ -88,15 +113,15 @@ Answer node_answer_text(const NodeAnswer& answer, const NodeAutoscaling& autosca
   out.say(fmt::format(
       "Utilization: {:.4g}% of {}, threshold {:.4g}%. Rules: cluster-autoscaler 1.{}{}.",
       answer.utilization->share * 100, answer.utilization->resource, answer.threshold * 100,
-      autoscaling.minor_version,
+      std::max(autoscaling.minor_version, kOldestAutoscaler),
       autoscaling.pod == nullptr ? "" : ", with the flags of " + pod_title(*autoscaling.pod)));
   return out;
 }
 
 Json node_answer_json(const NodeAnswer& answer, const NodeAutoscaling& autoscaling) {
   Json json = make_document("NodeExplanation");
-  json["certain"] = answer.doubts.empty();
-  json["caveats"] = answer.doubts;
+  json["certain"] = true;
+  json["caveats"] = caveat_sentences(answer.caveats);
   json["answer"] = node_headline(answer);
   json["node"] = answer.node->name;
   json["autoscaler"] = lower_case(autoscaler_name(answer.autoscaler));
@@ -234,7 +259,8 @@ void add_scale_down(const ScaleDownAnswer& answer, const Prices& prices, const O
   }
   out.put("\n");
   out.add(Heading{"Node autoscaling"});
-  out.say(doubt_lines(answer.doubts));
+  // They are about this section, and not about what can be drained.
+  add_caveats(out.caveats, answer.caveats, 0);
   out.say(summary);
   if (answer.at_higher_threshold) {
     out.say(fmt::format("--scale-down-utilization-threshold={} instead of {} would free {}{}.",
@@ -245,8 +271,8 @@ void add_scale_down(const ScaleDownAnswer& answer, const Prices& prices, const O
 }
 
 Json scale_down_json(const ScaleDownAnswer& answer, const Prices& prices) {
-  Json json = {{"certain", answer.doubts.empty()},
-               {"caveats", answer.doubts},
+  Json json = {{"certain", is_certain(answer.caveats)},
+               {"caveats", caveat_sentences(answer.caveats)},
                {"autoscalers", Json::array()}};
   for (const NodeAutoscaler autoscaler : answer.autoscalers) {
     json["autoscalers"].push_back(lower_case(autoscaler_name(autoscaler)));

@@ -11,7 +11,7 @@
 namespace tightfit {
 
 // The answer of `explain node/NAME` in any format. kCsv has a row for each blocker, and kName the
-// blocking pods; the caller has to report the doubts for these two.
+// blocking pods.
 Answer node_answer_report(const NodeAnswer& answer, const NodeAutoscaling& autoscaling,
                           const OutputStyle& style);
 

@@ -10,7 +10,6 @@
 #include "base/time.hpp"
 #include "core/policy.hpp"
 #include "hpa/autoscaler_model.hpp"
-#include "report/cause_words.hpp"
 #include "report/cluster_report.hpp"
 #include "report/explain_words.hpp"
 #include "report/render/document_text.hpp"
@@ -103,7 +102,7 @@ Answer simulation_document(const Measurer& measurer, const Comparison& compariso
   Json document = make_document("Simulation");
   document["semantics"] = semantics_name(listing.semantics);
   document["configuration"] = listing.configuration.empty() ? Json() : Json(listing.configuration);
-  document["notConsidered"] = listing.not_considered;
+  document["notConsidered"] = Json::array();
   document["nodes"] = scene.node_count();
   document["now"] = measures_json(measurer.measures(), comparison.now);
   document["then"] = measures_json(measurer.measures(), compared.runs.front());
@@ -147,42 +146,26 @@ Table pods_csv(const Scene& scene, const SimulationRun& run) {
   return table;
 }
 
-// The number of rows that a table shows, of `all`.
-struct FirstRows {
-  FirstRows(std::size_t top, std::size_t rows)
-      : all(rows), shown(top > 0 ? std::min(top, rows) : rows) {}
-  std::string rest() const {
-    return shown < all ? std::to_string(all - shown) + " more rows with --all.\n" : "";
-  }
-  std::size_t all;
-  std::size_t shown;
-};
+// Adds a table with its first `top` rows (0: all). `legend` stands below it.
+void add_first_rows(Table table, std::size_t top, const std::string& legend, Answer& out) {
+  if (table.empty()) return;
+  const std::size_t more = table.keep_first(top);
+  out.add_section(std::move(table));
+  out.put(legend + (more > 0 ? std::to_string(more) + " more rows with --all.\n" : ""));
+}
 
 // Which pods would be preempted, and for which pods.
-void add_preempted(const Scene& scene, const SimulationRun& run, const NodeNames& names,
-                   std::size_t top, Answer& out) {
-  if (run.preempted.empty()) return;
+Table preempted_table(const Scene& scene, const SimulationRun& run, const NodeNames& names) {
   Table table({{"PREEMPTED"}, {"FROM"}, {"FOR"}});
-  const FirstRows rows(top, run.preempted.size());
-  for (std::size_t i = 0; i < rows.shown; ++i) {
-    const Preempted& preempted = run.preempted[i];
+  for (const Preempted& preempted : run.preempted) {
     table.add({{title_of(scene, preempted.pod)},
                {names.shown(node_name(scene, preempted.node))},
                {title_of(scene, preempted.by)}});
   }
-  out.add_section(std::move(table));
-  out.put(rows.rest());
+  return table;
 }
 
 }  // namespace
-
-std::string not_considered_text(const std::vector<std::string>& reasons) {
-  std::string text;
-  for (const std::string& reason : reasons) {
-    text += (text.empty() ? " Not considered: " : ", ") + reason;
-  }
-  return text.empty() ? "" : text + ".";
-}
 
 Table refused_table(const Scene& scene, const std::vector<Refused>& refused) {
   Table table({{"WAITING", true}, {"FOR EXAMPLE"}, {"REASON"}});
@@ -194,8 +177,7 @@ Table refused_table(const Scene& scene, const std::vector<Refused>& refused) {
   return table;
 }
 
-std::string simulation_headline(const Measurer& measurer, const Comparison& comparison,
-                                const std::vector<std::string>& not_considered) {
+std::string simulation_headline(const Measurer& measurer, const Comparison& comparison) {
   const std::vector<std::int64_t>& now = comparison.now;
   const std::vector<std::int64_t>& then = comparison.configurations.front().runs.front();
   const std::size_t preempted = comparison.configurations.front().first.preempted.size();
@@ -209,8 +191,7 @@ std::string simulation_headline(const Measurer& measurer, const Comparison& comp
   text += preempted == 0 ? "."
                          : ", and " + counted(static_cast<std::int64_t>(preempted), "pod") +
                                " would be preempted.";
-  return group_caveat(not_considered) + text + not_considered_text(not_considered) + " " +
-         std::to_string(then[used]) + " of " +
+  return text + " " + std::to_string(then[used]) + " of " +
          counted(static_cast<std::int64_t>(measurer.scene().node_count()), "node") +
          " would be used, " + std::to_string(now[used]) +
          (now[used] == 1 ? " is now." : " are now.");
@@ -233,22 +214,16 @@ Answer simulation_report(const Measurer& measurer, const Comparison& comparison,
     }
     return out;
   }
-  out.say(simulation_headline(measurer, comparison, listing.not_considered));
+  out.say(simulation_headline(measurer, comparison));
   const NodeNames names(scene.snapshot(), style);
-  const std::vector<Group> groups = placed_groups(scene, run);
-  if (!groups.empty()) {
-    const FirstRows rows(listing.top, groups.size());
-    Table table({{"PODS", true}, {"POD"}, {"NODES"}});
-    for (std::size_t i = 0; i < rows.shown; ++i) {
-      const Group& group = groups[i];
-      table.add({{std::to_string(group.pods)},
-                 {pod_title(*group.first)},
-                 {nodes_text(scene, group, names, style.format == OutputFormat::kWide)}});
-    }
-    out.add_section(std::move(table));
-    out.put(names.legend() + rows.rest());
+  Table placed({{"PODS", true}, {"POD"}, {"NODES"}});
+  for (const Group& group : placed_groups(scene, run)) {
+    placed.add({{std::to_string(group.pods)},
+                {pod_title(*group.first)},
+                {nodes_text(scene, group, names, style.format == OutputFormat::kWide)}});
   }
-  add_preempted(scene, run, names, listing.top, out);
+  add_first_rows(std::move(placed), listing.top, names.legend(), out);
+  add_first_rows(preempted_table(scene, run, names), listing.top, "", out);
   out.add_section(refused_table(scene, run.refused));
   out.put("\n");
   add_measures(measurer.measures(),
@@ -310,7 +285,7 @@ std::vector<WaitGroup> wait_groups(const Timeline& timeline) {
 
 // "From 7 to 12 of 12 nodes would be used within 20h. 3 pods would wait for one, up to 5m."
 std::string headline(const Measurer& measurer, const Timeline& timeline,
-                     const MeasureColumn& column, const std::vector<std::string>& not_considered) {
+                     const MeasureColumn& column) {
   const std::size_t used = measurer.place(MeasureId::kNodesUsed);
   const std::int64_t span = timeline.steps.back().time - timeline.steps.front().time;
   const std::string most = std::to_string(column.highest[used]);
@@ -320,7 +295,7 @@ std::string headline(const Measurer& measurer, const Timeline& timeline,
                      " of " +
                      counted(static_cast<std::int64_t>(measurer.scene().node_count()), "node") +
                      " would be used within " + hpa::span_text(span) + ".";
-  text = group_caveat(not_considered) + text + not_considered_text(not_considered);
+
   std::int64_t longest = 0;
   std::int64_t waiting = 0;
   for (const Wait& wait : timeline.waits) {
@@ -371,7 +346,7 @@ Answer timeline_document(const Measurer& measurer, const Timeline& timeline,
   Json document = make_document("Timeline");
   document["semantics"] = semantics_name(listing.semantics);
   document["configuration"] = listing.configuration.empty() ? Json() : Json(listing.configuration);
-  document["notConsidered"] = listing.not_considered;
+  document["notConsidered"] = Json::array();
   document["nodes"] = measurer.scene().node_count();
   add_price_note(document, measurer, {});
   document["preempted"] = timeline.preempted;
@@ -427,9 +402,10 @@ Answer timeline_report(const Measurer& measurer, const Timeline& timeline,
   if (style.is_document()) return timeline_document(measurer, timeline, listing);
   if (style.format == OutputFormat::kCsv) return Answer::of(steps_csv(measurer, timeline));
   if (style.format == OutputFormat::kSvg) return Answer::of(timeline_figure(measurer, timeline));
+  if (style.format == OutputFormat::kName) return {};
   const MeasureColumn column = summary(measurer, timeline.steps);
   Answer out;
-  out.say(headline(measurer, timeline, column, listing.not_considered));
+  out.say(headline(measurer, timeline, column));
   out.put("\n");
   out.add(timeline_figure(measurer, timeline));
   out.add_section(waits_table(timeline));

@@ -5,7 +5,6 @@
 
 #include <algorithm>
 
-#include "kube/devices/device_counts.hpp"
 #include "report/crowding_text.hpp"
 #include "report/explain_words.hpp"
 #include "report/render/table.hpp"
@@ -25,14 +24,6 @@ std::string commented(std::string_view lines) {
 }
 
 std::string comment_lines(const std::string& text) { return wrapped("", text, 78); }
-
-std::string caveats_comment(const Snapshot& snapshot, const std::string& notice,
-                            const std::vector<std::string>& doubts) {
-  std::vector<std::string> all = {notice, device_count_doubt(snapshot)};
-  if (!doubts.empty()) all.push_back("this does not consider " + listed_names(doubts));
-  std::erase(all, "");
-  return all.empty() ? "" : comment_lines(fmt::format("Not sure: {}.", fmt::join(all, "; ")));
-}
 
 std::string sets_text(const std::vector<RequiredNodes>& sets) {
   constexpr std::size_t kShown = 3;
@@ -71,11 +62,10 @@ std::string candidates_table(const Measurer& measurer, const Suggestion& suggest
 
 }  // namespace
 
-std::string suggestion_report(const Measurer& measurer, const Suggestion& suggestion,
-                              const std::string& notice, const std::vector<std::string>& doubts) {
+std::string suggestion_report(const Measurer& measurer, const Suggestion& suggestion) {
   const Scene& scene = measurer.scene();
   const TriedCandidate& chosen = suggestion.tried[suggestion.best];
-  const std::string caveats = caveats_comment(scene.snapshot(), notice, doubts);
+
   std::string headline = chosen.candidate.name() + ": " + suggestion.by_nodes.reason;
   constexpr std::string_view kForEks =
       "\nThe last line is EKS's setting. Apply it with:\n"
@@ -84,7 +74,7 @@ std::string suggestion_report(const Measurer& measurer, const Suggestion& sugges
   const std::string file =
       commented(suggestion.target == TargetKind::kEks ? kForEks : "") + chosen.candidate.text;
   if (scene.asked_count() == 0) {
-    return commented(comment_lines("Not simulated: the input has no pods to place.") + caveats +
+    return commented(comment_lines("Not simulated: the input has no pods to place.") +
                      comment_lines(headline)) +
            file;
   }
@@ -95,7 +85,7 @@ std::string suggestion_report(const Measurer& measurer, const Suggestion& sugges
       "Pending ones that run now. A candidate loses pods if in any order it has more of either "
       "than the default.",
       counted(static_cast<std::int64_t>(scene.asked_count()), "pod"), chosen.result.runs.size());
-  return commented(caveats + comment_lines(headline) + sets_text(suggestion.sets) + "\n" +
+  return commented(comment_lines(headline) + sets_text(suggestion.sets) + "\n" +
                    candidates_table(measurer, suggestion) + "\n" + comment_lines(method)) +
          file;
 }

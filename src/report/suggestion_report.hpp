@@ -8,10 +8,9 @@
 
 namespace tightfit {
 
-// The best candidate's file, after comments with the results of all. `notice`: input_notice().
-// `doubts`: what the simulation did not consider. Thread-safe, as is the next.
-std::string suggestion_report(const Measurer& measurer, const Suggestion& suggestion,
-                              const std::string& notice, const std::vector<std::string>& doubts);
+// The best candidate's file, after comments with the results of all.
+// Thread-safe, as is the next.
+std::string suggestion_report(const Measurer& measurer, const Suggestion& suggestion);
 
 // The sets of nodes that the rule packing-crowds-out warns of.
 std::vector<ClusterFacts::NeededNodes> find_needed_nodes(const Snapshot& snapshot);

@@ -254,8 +254,8 @@ esac
         no_slices = [each for each in items if each["kind"] != "ResourceSlice"]
         for objects, served, forbidden, expected in ((items, ["resourceslices"], False, "^team/new-1 would go to b"),
                                                      (no_slices, ["resourceslices"], False, "^team/new-1 fits nowhere: "),
-                                                     (items, ["resourceslices"], True, "^Not sure: devices"),
-                                                     (items, [], False, "^Not sure: devices")):
+                                                     (items, ["resourceslices"], True, "^Not sure: .*resourceClaim g"),
+                                                     (items, [], False, "^Not sure: .*resourceClaim g")):
             self.kubectl(objects, served, forbidden)
             live = self.tightfit("explain deployment/new")
             self.assertRegex(live.stdout, expected)
@@ -284,7 +284,7 @@ esac
             self.write("redacted", text)
             name = json.loads(text)["items"][7]["metadata"]["name"]
             answer = self.unwrapped(f"capacity pod/{name} -f redacted --assume-complete")
-            self.assertRegex(answer, f"^{expected or 'Not sure: devices'}")
+            self.assertRegex(answer, f"^{expected or 'Not sure: this does not consider resourceClaim'}")
             self.assertRegex(self.unwrapped("capacity new-1 -f plain --assume-complete"), f"^{expected or '4 more'}")
 
     def test_redaction_of_any_string(self):

@@ -183,8 +183,8 @@ class Advice(unittest.TestCase):
                 self.assertEqual((named["drained"], reasons(named, "warnings")), (True, [reason]))
 
     def test_warnings_come_first_and_reach_stderr(self):
-        items = [node("a", meta=DO_NOT_DISRUPT), *kept("b", 4)]
-        self.assertIn("do-not-disrupt", run(items, "drain", "a").stdout.splitlines()[0])
+        items = [node("a", meta=DO_NOT_DISRUPT), pod("web-1", "a"), *kept("b", 4)]
+        self.assertRegex(run(items, "drain", "a").stdout, "^Not sure: .*PodDisruptionBudgets.*\nWarning: .*do-not-disrupt")
         for form in ("table", "wide", "json", "yaml", "csv", "name"):
             self.assertRegex(run(items, "drain", "a", "-o", form).stderr, "(?s)do-not-disrupt.*PodDisruptionBudgets")
 

@@ -16,8 +16,8 @@ NAME = re.compile(r'^"|\d|\w[A-Z]|^-+\w|\w[./_=\[{-]\w')
 PROSE = {"API", "kube-scheduler"}  # but for these
 MESSAGE = re.compile(r"(error|warning|note): (.*)")
 # What other fields tell, or another command: score has the plugins, and the path and cause stand for
-# the conditions and events of an autoscaler.
-LEFT_OUT = {"apiVersion", "kind", "semantics", "profile", "plugins", "conditions", "events"}
+# the conditions and events of an autoscaler. caveats_test.py has the details of caveats.
+LEFT_OUT = {"apiVersion", "kind", "semantics", "profile", "plugins", "conditions", "events", "caveatDetails"}
 # Deprecated members of an Explanation, which have cases of their own.
 DEPRECATED = {"filtered", "candidates", "winners", "runnerUp", "why", "counterfactuals", "notes", "scope"}
 # Kubernetes' own words and the names of its metrics are compared in full.

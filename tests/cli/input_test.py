@@ -218,7 +218,7 @@ esac
     def test_unsupported_release(self):
         for release, nearest in (("1.29", "1.34"), ("1.50", "1.38")):
             self.write("c", listed([node("ash", f"v{release}.0"), node("oak")] + PODS))
-            self.assertRegex(self.unwrapped("explain web-1 -f c"), f"^Not sure: .*Kubernetes {release}.*follows {nearest}")
+            self.assertRegex(self.unwrapped("explain web-1 -f c"), f"^shop/web-1 .* note: rules of Kubernetes {nearest}; the cluster runs {release}")
             self.assertEqual(self.semantics("-f c"), "k8s-" + nearest)
 
 

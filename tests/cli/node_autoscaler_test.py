@@ -187,10 +187,10 @@ class Commands(unittest.TestCase):
         self.assertIn("Karpenter can remove 0 of 2 nodes. Workloads block 1 more (146.00 a month).", said(items, "drain", "--price", "0.2"))
 
     def test_an_assumed_autoscaler_is_said_first(self):
-        items = [node("a"), web()]
-        self.assertRegex(said(items, "explain", "node", "a"), "^Not sure: the input shows no node autoscaler")
+        items = [node("a"), node("b"), web()]
+        self.assertRegex(said(items, "explain", "node", "a", "--assume-complete"), "^Not sure: no node autoscaler found")
         for form in "csv", "name":
-            self.assertIn("not sure", run(items, "explain", "no/a", "-o", form).stderr)
+            self.assertIn("not sure: no node autoscaler", run(items, "explain", "no/a", "-o", form).stderr)
 
     def test_bad_flags_are_refused(self):
         for flag in "threshold=1", "scale-down-utilization-threshold=70", "scale-down-utilization-threshold=nan", "nodes=1", "nodes=1:2:x":

@@ -81,7 +81,7 @@ class Suggest(unittest.TestCase):
         self.assertGreater(len(names), 2, names)
 
     def test_says_first_what_it_could_not_try(self):
-        self.assertRegex(suggest([node("a")]), r"(?s)^# Not simulated: the input has no pods to place\..*\n# pack-nodes: ")
+        self.assertRegex(suggest([node("a")]), r"(?s)^# Not sure: .*\n# Not simulated: the input has no pods to place\..*\n# pack-nodes: ")
         claim = [{"name": "data", "persistentVolumeClaim": {"claimName": "data"}}]
         self.assertRegex(suggest([node("a"), pod("db-0", "a", volumes=claim)]), r"^# Not sure: .*volumes")
         self.assertEqual(run([pod("a-1")], "validate", "--suggest").returncode, 3)

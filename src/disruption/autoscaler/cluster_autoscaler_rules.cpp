@@ -99,8 +99,8 @@ std::optional<Blocker> check_local_storage(const SnapshotPod& pod) {
   }
   if (first.empty()) return std::nullopt;
   return Blocker{"LocalStorageRequested", &pod, std::move(first),
-                 fmt::format("If the data may be lost, annotate the pod with {}={}.",
-                             kSafeToEvictVolumes, all)};
+                 fmt::format("If the data may be lost, annotate the pod{} with {}={}.",
+                             pod.controller ? " template" : "", kSafeToEvictVolumes, all)};
 }
 
 // cluster-autoscaler lets some pods pass that the API server then refuses to evict.
@@ -201,9 +201,8 @@ RuleFindings check(const ScaleDownFacts& facts, const SnapshotNode& node, const 
   for (const SnapshotPod* pod : pods) {
     if (auto blocker = check_pod(facts, *pod)) blockers.push_back(std::move(*blocker));
   }
-  if (!flags.min_sizes.contains(node_group(node))) {
-    found.doubts.emplace_back(
-        "which node groups are autoscaled, and their minimum sizes, are not known");
+  if (!facts.autoscaling.is_assumed() && !flags.min_sizes.contains(node_group(node))) {
+    found.doubts.emplace_back("the minimum sizes of node groups are not known");
   }
   if (flags.has_min_total) {
     found.doubts.emplace_back("the minimum of --cores-total or --memory-total is not checked");

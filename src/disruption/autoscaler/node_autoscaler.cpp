@@ -16,8 +16,6 @@
 namespace tightfit {
 namespace {
 
-constexpr int kOldestAutoscaler = 34;
-
 // These set the value and return "", or return what they expected.
 
 std::string_view read_flag_value(std::string_view text, bool& value) {
@@ -137,21 +135,25 @@ std::int64_t latest_time(const Snapshot& snapshot) {
   return latest;
 }
 
+void doubt(NodeAutoscaling& found, Effects effect, std::string sentence) {
+  found.caveats.push_back({CaveatKind::kNodeAutoscaler, std::move(sentence), effect});
+}
+
 void read_pod_flags(const SnapshotPod& pod, bool overridden, NodeAutoscaling& found) {
   for (const std::string& flag : pod.autoscaler_flags) {
     const std::string problem = found.flags.set(flag);
     if (!problem.empty()) {
-      found.doubts.push_back("a flag of cluster-autoscaler's pod is ignored: " + problem);
+      doubt(found, kMayFitOtherwise, "a flag of cluster-autoscaler's pod is ignored: " + problem);
     }
   }
   if (pod.autoscaler_flags.empty() && !overridden) {
-    found.doubts.emplace_back(
-        "cluster-autoscaler's pod shows no flags for scale-down, so this assumes the defaults "
-        "(a shell command is not read: use --autoscaler-flag)");
+    doubt(found, kMayFitOtherwise,
+          "cluster-autoscaler's pod shows no flags for scale-down, so this assumes the defaults "
+          "(a shell command is not read: use --autoscaler-flag)");
   }
   if (pod.state == PodState::kPending || pod.replicas == 0 ||
       pod.pod.status.ready == ReadyStatus::kFalse) {
-    found.doubts.emplace_back("cluster-autoscaler is not ready, and removes no node until it is");
+    doubt(found, kMayBeWorse, "cluster-autoscaler is not ready, and removes no node until it is");
   }
 }
 
@@ -204,18 +206,18 @@ NodeAutoscaling find_node_autoscaling(const Snapshot& snapshot, Semantics semant
   if (found.pod != nullptr) {
     read_pod_flags(*found.pod, !flags.empty(), found);
   } else if (found.is_assumed()) {
-    found.doubts.emplace_back(
-        "the input shows no node autoscaler, so this assumes cluster-autoscaler with its default "
-        "flags");
+    doubt(found, kMayFitOtherwise,
+          "no node autoscaler found; assuming cluster-autoscaler's defaults");
   } else if (flags.empty()) {
-    found.doubts.emplace_back(
-        "cluster-autoscaler's pod is not in the input, so this assumes its default flags");
+    doubt(found, kMayFitOtherwise,
+          "cluster-autoscaler's pod is not in the input; assuming its defaults");
   }
   for (const std::string& flag : flags) found.flags.set(flag);
-  if (found.minor_version < kOldestAutoscaler) {
-    found.doubts.push_back(fmt::format(
-        "cluster-autoscaler 1.{} may differ from 1.{}, the oldest release whose rules are known",
-        found.minor_version, kOldestAutoscaler));
+  // Without its pod the version is the cluster's, about which every answer has a note.
+  if (found.minor_version < kOldestAutoscaler && found.pod != nullptr) {
+    doubt(found, 0,
+          fmt::format("rules of cluster-autoscaler 1.{}; the cluster runs 1.{}", kOldestAutoscaler,
+                      found.minor_version));
   }
   return found;
 }

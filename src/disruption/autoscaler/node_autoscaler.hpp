@@ -11,9 +11,13 @@
 #include <vector>
 
 #include "core/semantics.hpp"
+#include "explain/caveat.hpp"
 #include "kube/objects/snapshot.hpp"
 
 namespace tightfit {
+
+// The minor of the oldest release of cluster-autoscaler whose rules are known.
+inline constexpr int kOldestAutoscaler = 34;
 
 enum class NodeAutoscaler : std::uint8_t { kClusterAutoscaler, kKarpenter };
 
@@ -51,7 +55,7 @@ struct NodeAutoscaling {
   const SnapshotPod* pod = nullptr;  // cluster-autoscaler's, which the flags were read from
   int minor_version = 0;             // of cluster-autoscaler: 37 for 1.37
   // Why the real cluster-autoscaler may have other rules or flags.
-  std::vector<std::string> doubts;
+  Caveats caveats;
   // The latest time in the input, in seconds since 1970. A dump does not say when it was made.
   std::int64_t now = 0;
 

@@ -20,10 +20,15 @@ namespace {
 using schedule::NodeId;
 using schedule::PodId;
 
-void merge_doubts(const std::vector<std::string>& added, std::vector<std::string>& doubts) {
-  for (const std::string& doubt : added) {
-    if (std::find(doubts.begin(), doubts.end(), doubt) == doubts.end()) doubts.push_back(doubt);
-  }
+Caveat missing_budgets(Effects effect) {
+  return {CaveatKind::kNotInInput, "PodDisruptionBudgets", effect};
+}
+
+// Whether other flags of cluster-autoscaler, or a budget that the input lacks, could lift it.
+bool depends_on_settings(const Blocker& blocker) {
+  return blocker.rule == "NotUnderutilized" || blocker.rule == "LocalStorageRequested" ||
+         blocker.rule == "UnmovableKubeSystemPod" ||
+         (blocker.rule == "NotReplicated" && blocker.pod->controller);
 }
 
 // The rule that keeps the node whatever its pods are; "" if there is none.
@@ -124,7 +129,9 @@ class NodeRemoval {
     pods_.resize(cluster_.pods().size());
     for (std::size_t i = 0; i < added.size(); ++i) pods_[added[i]] = pods[i];
     moved_.insert(moved_.end(), pods.begin(), pods.end());
-    merge_doubts(findings_[node].doubts, doubts_);
+    for (const std::string& doubt : findings_[node].doubts) {
+      add_caveats(caveats_, {{CaveatKind::kNodeAutoscaler, doubt, kMayBeWorse}});
+    }
     if (!findings_[node].being_deleted) --group_sizes_[node_group(source_.node(node))];
     return moves;
   }
@@ -140,10 +147,10 @@ class NodeRemoval {
   }
 
   // What may keep the nodes that were removed here.
-  std::vector<std::string> doubts() const {
-    std::vector<std::string> all = doubts_;
+  Caveats caveats() const {
+    Caveats all = caveats_;
     if (!moved_.empty() && !source_.snapshot().present.disruption_budgets) {
-      all.emplace_back("PodDisruptionBudgets are missing from the input");
+      all.push_back(missing_budgets(kMayBeWorse));
     }
     Configuration configuration;
     configuration.profiles = {profile_};
@@ -153,9 +160,7 @@ class NodeRemoval {
     std::erase_if(open, [](const SnapshotPod* pod) {
       return pod->unmodelled.empty() && pod->claims.empty() && pod->devices == 0;
     });
-    for (const std::string& what : not_considered(source_, open, configuration)) {
-      all.push_back("this does not consider " + what);
-    }
+    add_caveats(all, not_considered(source_, open, configuration), kMayBeWorse);
     return all;
   }
 
@@ -237,7 +242,7 @@ class NodeRemoval {
   std::vector<NodeId> order_;
   std::map<std::string_view, std::int64_t> group_sizes_;
   NodePods moved_;
-  std::vector<std::string> doubts_;
+  Caveats caveats_;
 };
 
 // The name by which commands find the pod's workload.
@@ -263,13 +268,6 @@ void add_blocked(const SnapshotNode& node, const std::vector<Blocker>& blockers,
   if (here.size() == 1) ++workloads[*here.begin()].alone;
 }
 
-// Without budgets in the input, every pod of kube-system seems to have none.
-void doubt_system_pod(const Snapshot& snapshot, const Blocker& blocker,
-                      std::vector<std::string>& doubts) {
-  if (blocker.rule != "UnmovableKubeSystemPod" || snapshot.present.disruption_budgets) return;
-  merge_doubts({"PodDisruptionBudgets are missing from the input"}, doubts);
-}
-
 }  // namespace
 
 NodeAnswer explain_node_removal(const SnapshotCluster& cluster, const schedule::Profile& profile,
@@ -286,7 +284,6 @@ NodeAnswer explain_node_removal(const SnapshotCluster& cluster, const schedule::
   if (!removal.is_karpenters(node)) {
     const NodeUtilization& used = answer.utilization.emplace(removal.utilization(node));
     answer.threshold = used.of_gpus ? autoscaling.flags.gpu_threshold : autoscaling.flags.threshold;
-    answer.doubts = autoscaling.doubts;
   }
   if (auto blocker = removal.check_group(node)) blockers.push_back(std::move(*blocker));
   if (auto blocker = removal.check_threshold(node, answer.threshold)) {
@@ -300,19 +297,33 @@ NodeAnswer explain_node_removal(const SnapshotCluster& cluster, const schedule::
 
   NodeRemoval::Moves moves = removal.move_pods(node, /*explain=*/true);
   answer.moves = std::move(moves.done);
-  if (found.being_deleted) return answer;
+  Caveats assumed = answer.utilization ? autoscaling.caveats : Caveats();
+  if (found.being_deleted) {
+    add_caveats(answer.caveats, assumed, 0);
+    return answer;
+  }
   if (moves.stuck != nullptr) {
     if (blockers.empty() && removal.is_karpenters(node)) {
-      answer.doubts.emplace_back(
-          "Karpenter may replace the node by a cheaper one, which is not simulated");
+      answer.caveats.push_back(
+          {CaveatKind::kNodeAutoscaler,
+           "Karpenter may replace the node by a cheaper one, which is not simulated",
+           kMayBeBetter});
     }
     blockers.push_back({kNoPlaceRule, moves.stuck, "fits on no other node: " + moves.why,
                         "Make room elsewhere, or relax the pod's requests or constraints."});
   }
-  if (blockers.empty()) merge_doubts(removal.doubts(), answer.doubts);
-  for (const Blocker& blocker : blockers) {
-    doubt_system_pod(cluster.snapshot(), blocker, answer.doubts);
+  if (blockers.empty()) {
+    add_caveats(assumed, removal.caveats());
+    add_caveats(answer.caveats, assumed, kMayBeWorse);
+    return answer;
   }
+  // Without budgets in the input, every pod of kube-system seems to have none.
+  if (!cluster.snapshot().present.disruption_budgets &&
+      std::ranges::count(blockers, "UnmovableKubeSystemPod", &Blocker::rule) > 0) {
+    assumed.push_back(missing_budgets(kMayBeBetter));
+  }
+  add_caveats(answer.caveats, assumed,
+              std::ranges::all_of(blockers, depends_on_settings) ? kMayBeBetter : 0);
   return answer;
 }
 
@@ -340,14 +351,14 @@ ScaleDownAnswer explain_scale_down(const SnapshotCluster& cluster, const schedul
   answer.autoscalers.assign(autoscalers.begin(), autoscalers.end());
 
   const bool has_threshold = autoscalers.contains(NodeAutoscaler::kClusterAutoscaler);
-  if (has_threshold) answer.doubts = autoscaling.doubts;
+  if (has_threshold) answer.caveats = autoscaling.caveats;
   if (has_threshold && answer.threshold < kHigherThreshold) {
     NodeRemoval higher = removal;
     SnapshotNodes& freed = answer.at_higher_threshold.emplace();
     for (const NodeId node : too_full) {
       if (higher.remove(node, kHigherThreshold).empty()) freed.push_back(&cluster.node(node));
     }
-    merge_doubts(higher.doubts(), answer.doubts);
+    add_caveats(answer.caveats, higher.caveats());
   }
 
   std::map<std::string, BlockingWorkload> workloads;
@@ -362,7 +373,7 @@ ScaleDownAnswer explain_scale_down(const SnapshotCluster& cluster, const schedul
     answer.blocked.push_back(&cluster.node(node));
     add_blocked(cluster.node(node), found.blockers, workloads);
   }
-  merge_doubts(removal.doubts(), answer.doubts);
+  add_caveats(answer.caveats, removal.caveats());
   for (auto& [name, workload] : workloads) answer.workloads.push_back(std::move(workload));
   std::stable_sort(answer.workloads.begin(), answer.workloads.end(),
                    [](const BlockingWorkload& a, const BlockingWorkload& b) {

@@ -31,7 +31,7 @@ struct NodeAnswer {
   double threshold = 0;
   std::vector<std::pair<const SnapshotPod*, const SnapshotNode*>>
       moves;  // if all pods fit elsewhere
-  std::vector<std::string> doubts;
+  Caveats caveats;
 };
 
 NodeAnswer explain_node_removal(const SnapshotCluster& cluster, const schedule::Profile& profile,
@@ -62,7 +62,7 @@ struct ScaleDownAnswer {
   // What kHigherThreshold would free as well; absent if no lower threshold applies.
   std::optional<SnapshotNodes> at_higher_threshold;
   std::map<std::string_view, std::size_t> others;  // how many of the other nodes stay, by rule
-  std::vector<std::string> doubts;
+  Caveats caveats;
 };
 
 ScaleDownAnswer explain_scale_down(const SnapshotCluster& cluster, const schedule::Profile& profile,

@@ -133,10 +133,21 @@ void PartsReader::look_at(const TextObject& object) {
     item["spec"].erase("template");
   }
   std::vector<std::string>& lines = is_manifest(object, item) ? parts_.manifests : parts_.items;
+  const Json metadata = item.value("metadata", Json::object());
+  if (&lines == &parts_.items && metadata.contains("name") &&
+      (item["kind"] == "Pod" || item["kind"] == "Node")) {
+    // Of several copies only the last one counts.
+    const Json key =
+        Json::array({item["kind"], metadata.value("namespace", Json()), metadata["name"]});
+    const auto [known, is_new] =
+        places_.try_emplace(key.dump(-1, ' ', false, Json::error_handler_t::replace), lines.size());
+    if (!is_new) lines[std::exchange(known->second, lines.size())].clear();
+  }
   lines.push_back(item.dump(-1, ' ', false, Json::error_handler_t::replace));
 }
 
 std::string snapshot_text(ObjectParts parts, const InputRecord& record, bool redacted) {
+  std::erase(parts.items, "");
   if (redacted) {
     std::vector<std::string*> objects;
     for (std::string& item : parts.items) objects.push_back(&item);

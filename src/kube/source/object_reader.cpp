@@ -370,7 +370,8 @@ bool ObjectReader::add(ReadObject object, TextPosition position, bool listed) {
     put_in_namespace(namespace_, object);
   }
   if (!object.kind) {
-    skip(object.other_kind, position);
+    // Most dumps have Events, and nobody expects them to count.
+    if (object.other_kind != kind_for_message("v1", "Event")) skip(object.other_kind, position);
     return true;
   }
   switch (*object.kind) {
@@ -465,9 +466,6 @@ void ObjectReader::add_workload(ReadObject object, TextPosition position) {
     object.pod.has_workload = object.created;
     add_pod(std::move(object), false);
     if (workload != nullptr) workload->pod = &snapshot_.pods.back();
-  } else if (object.kind != ObjectKind::kReplicaSet) {
-    skip(object.pod.workload_kind + " that another object controls, with the same template",
-         position);
   }
 }
 

@@ -237,6 +237,7 @@ class PartsReader final : public ObjectReader {
 
  private:
   ObjectParts& parts_;
+  std::map<std::string, std::size_t> places_;  // of nodes and pods in parts_.items
 };
 
 }  // namespace tightfit

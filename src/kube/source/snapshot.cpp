@@ -7,6 +7,7 @@
 #include <map>
 #include <memory>
 #include <string>
+#include <tuple>
 #include <unordered_map>
 #include <unordered_set>
 #include <utility>
@@ -95,11 +96,25 @@ struct SameIdentity {
   bool operator()(const Object* a, const Object* b) const { return identity(*a) == identity(*b); }
 };
 
-// A manifest of a running workload is meant to replace it.
-bool is_update_of(const SnapshotPod& later, const SnapshotPod& earlier) {
-  return earlier.has_workload && !later.has_workload;
+// Whether a repetition needs no warning: a manifest of a running workload is meant to replace it,
+// and a must-gather has each pod in two files.
+bool is_expected(const SnapshotPod& later, const SnapshotPod& earlier) {
+  if (later.is_new || later.state == PodState::kTemplate)
+    return earlier.has_workload && !later.has_workload;
+  const auto facts = [](const SnapshotPod& pod) {
+    return std::tie(static_cast<const schedule::PodRequirements&>(pod), pod.state, pod.node_name,
+                    pod.labels, pod.annotations, pod.controller, pod.priority, pod.terminating,
+                    pod.claims, pod.pod.status.ready);
+  };
+  return facts(later) == facts(earlier);
 }
-bool is_update_of(const SnapshotNode& /*later*/, const SnapshotNode& /*earlier*/) { return false; }
+bool is_expected(const SnapshotNode& later, const SnapshotNode& earlier) {
+  const auto facts = [](const SnapshotNode& node) {
+    return std::tie(node.labels, node.annotations, node.taints, node.unschedulable,
+                    node.allocatable, node.allowed_pods, node.not_ready, node.terminating);
+  };
+  return facts(later) == facts(earlier);
+}
 
 // The objects that are repeated later.
 template <typename Object>
@@ -115,7 +130,7 @@ std::unordered_set<const Object*> replaced(const std::deque<Object>& objects,
     const auto [known, is_new] = last.insert(&object);
     // Before the API server names a pod, it has only its generateName.
     if (is_new || object.name.ends_with('-')) continue;
-    if (!is_update_of(object, **known) && ++repeats == 1) {
+    if (!is_expected(object, **known) && ++repeats == 1) {
       first = &object;
       before = (*known)->place;
     }

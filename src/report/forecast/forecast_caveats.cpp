@@ -2,6 +2,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <deque>
 
 #include "report/explain_words.hpp"
 #include "report/forecast/forecast_report.hpp"
@@ -9,8 +10,12 @@
 namespace tightfit {
 namespace {
 
+void assume(Caveats& caveats, Effects effect, std::string sentence) {
+  caveats.push_back({CaveatKind::kAssumption, std::move(sentence), effect});
+}
+
 // What a manifest may change, or meet, unseen.
-void doubt_changes(const Forecaster& forecaster, std::vector<std::string>& caveats) {
+void doubt_changes(const Forecaster& forecaster, Caveats& caveats) {
   const Snapshot& snapshot = forecaster.measurer().scene().snapshot();
   for (const Change& change : forecaster.changes()) {
     const SnapshotPod& pod = *change.manifest.pod;
@@ -20,67 +25,72 @@ void doubt_changes(const Forecaster& forecaster, std::vector<std::string>& cavea
         return limit.first == "count/replicasets.apps";
       });
       if (!counts || quota.namespace_name != pod.namespace_name) continue;
-      caveats.push_back(fmt::format("ResourceQuota {} may refuse the new ReplicaSet of {}",
-                                    quota.name, pod.name));
+      assume(caveats, kMayBeWorse,
+             fmt::format("ResourceQuota {} may refuse the new ReplicaSet of {}", quota.name,
+                         pod.name));
     }
   }
   const std::set<std::size_t> alike = forecaster.alike_manifests();
   if (alike.empty()) return;
   const bool roll_out = !forecaster.changes()[*alike.begin()].keeps_pods();
   if (roll_out && alike.size() == 1) return;
-  caveats.push_back(
+  // --fail-on tries these cases itself.
+  assume(
+      caveats, kMayDiffer,
       fmt::format("the pods of {} look as before and {}", manifest_names(forecaster, alike),
                   roll_out ? "are all rolled out, but one may free the room that another needs"
                            : "are not rolled out, but a change of env or the like would not show"));
 }
 
-}  // namespace
-
-std::string manifest_names(const Forecaster& forecaster, const std::set<std::size_t>& places) {
-  std::vector<std::string> names;
-  names.reserve(places.size());
-  for (const std::size_t i : places) names.push_back(forecaster.changes()[i].manifest.pod->name);
-  return listed_names(names);
-}
-
-void add_forecast_caveats(const Forecaster& forecaster, std::vector<std::string>& caveats,
-                          std::string& unpriced) {
+void doubt_scenario(const Forecaster& forecaster, Caveats& caveats) {
   const Scenario& scenario = forecaster.scenario();
   const Scene& scene = forecaster.measurer().scene();
   const Snapshot& snapshot = scene.snapshot();
   for (const Change& update : forecaster.updates()) {
     if (update.injected.empty()) continue;
-    caveats.push_back(fmt::format(
-        "the pods of {} have containers that its manifest lacks ({}), and need more room if a "
-        "webhook adds them",
-        update.manifest.pod->name, fmt::join(update.injected, ", ")));
+    assume(
+        caveats, kMayBeWorse,
+        fmt::format(
+            "the pods of {} have containers that its manifest lacks ({}), and need more room if a "
+            "webhook adds them",
+            update.manifest.pod->name, fmt::join(update.injected, ", ")));
   }
   doubt_changes(forecaster, caveats);
   if (scenario.period && scenario.loss.kind != NodeLoss::Kind::kNone) {
-    caveats.emplace_back("cluster-autoscaler is assumed to get new nodes where the lost ones were");
+    assume(caveats, kMayBeWorse,
+           "cluster-autoscaler is assumed to get new nodes where the lost ones were");
   }
   const std::size_t tried = most_nodes_tried(snapshot.pods.size());
   if (scenario.loss.kind == NodeLoss::Kind::kWorstNode && tried < scene.node_count()) {
-    caveats.push_back(fmt::format("only the {} likeliest of {} nodes were tried as the worst one",
-                                  tried, scene.node_count()));
+    assume(caveats, kMayBeWorse,
+           fmt::format("only the {} likeliest of {} nodes were tried as the worst one", tried,
+                       scene.node_count()));
   }
   if (!scenario.period && !scenario.finds_additions && scenario.additions.empty()) return;
   if (std::ranges::any_of(snapshot.pods, [](const SnapshotPod& pod) { return pod.devices != 0; })) {
-    caveats.emplace_back("new nodes have no ResourceSlices, so pods that claim devices get none");
+    assume(caveats, kMayBeBetter,
+           "new nodes have no ResourceSlices, so pods that claim devices get none");
   }
+  const Prices& prices = forecaster.measurer().prices();
+  const bool has_prices =
+      !prices.empty() && std::ranges::all_of(snapshot.nodes, [&](const auto& node) {
+        return prices.of(node).has_value();
+      });
   for (const loop::NodeShape& shape : forecaster.groups().shapes()) {
-    if (forecaster.measurer().prices().empty() || shape.price || !unpriced.empty()) continue;
-    unpriced = "node group " + shape.group + " has no price and counts as free";
-    caveats.push_back(unpriced);
+    if (!has_prices || shape.price) continue;
+    add_caveats(caveats,
+                {{CaveatKind::kNoPrice,
+                  "node group " + shape.group + " has no price and counts as free", kMayCostMore}});
   }
   if (scenario.period && scenario.period->autoscaling.shows_karpenter) {
-    caveats.emplace_back("the cluster has Karpenter, and this applies cluster-autoscaler's rules");
+    assume(caveats, kMayDiffer,
+           "the cluster has Karpenter, and this applies cluster-autoscaler's rules");
   }
 }
 
+// Pods of other schedulers are not restarted, but updates and lost nodes do not spare them.
 void doubt_other_schedulers(const Forecaster& forecaster,
-                            const std::vector<Configuration>& configurations,
-                            std::vector<std::string>& caveats) {
+                            const std::vector<Configuration>& configurations, Caveats& caveats) {
   std::set<std::string> names;
   const auto check = [&](const SnapshotPod& pod) {
     const auto places = [&](const Configuration& each) {
@@ -95,9 +105,59 @@ void doubt_other_schedulers(const Forecaster& forecaster,
     }
   }
   if (names.empty()) return;
-  caveats.push_back(
-      fmt::format("no profile has the schedulerName {}, so such new pods count as Pending",
-                  fmt::join(names, " or ")));
+  assume(caveats, kMayBeBetter,
+         fmt::format("no profile has the schedulerName {}, so such new pods count as Pending",
+                     fmt::join(names, " or ")));
+}
+
+// The template of a running StatefulSet, with the claims of its ordinals instead of each
+// volumeClaimTemplate whose claims are all bound. Its new pods use those.
+SnapshotPod with_own_claims(const Forecaster& forecaster, const loop::Manifest& manifest) {
+  constexpr std::string_view kField = "volumeClaimTemplate ";
+  const auto& members = forecaster.cluster().state.workload(manifest.workload).facts->members;
+  const schedule::Volumes& volumes = forecaster.measurer().scene().cluster().volumes();
+  SnapshotPod pod = *manifest.pod;
+  std::erase_if(pod.unmodelled, [&](const schedule::UnmodelledUse& use) {
+    if (!use.what.starts_with(kField) || members.empty()) return false;
+    const std::string prefix = use.what.substr(kField.size()) + "-";
+    const SnapshotPod& member = *members.begin()->second;
+    if (std::ranges::count(member.claims, schedule::PodClaim{prefix + member.name}) == 0)
+      return false;
+    for (std::int64_t i = 0; i < std::max<std::int64_t>(pod.replicas, std::ssize(members)); ++i) {
+      const auto* const claim =
+          volumes.claim(pod.namespace_name, fmt::format("{}{}-{}", prefix, pod.name, i));
+      if (claim == nullptr || !claim->bound) return false;
+      pod.claims.push_back({claim->name});
+    }
+    return true;
+  });
+  return pod;
+}
+
+}  // namespace
+
+std::string manifest_names(const Forecaster& forecaster, const std::set<std::size_t>& places) {
+  std::vector<std::string> names;
+  names.reserve(places.size());
+  for (const std::size_t i : places) names.push_back(forecaster.changes()[i].manifest.pod->name);
+  return listed_names(names);
+}
+
+Caveats forecast_caveats(const Forecaster& forecaster,
+                         const std::vector<Configuration>& configurations) {
+  Caveats caveats;
+  doubt_scenario(forecaster, caveats);
+  doubt_other_schedulers(forecaster, configurations, caveats);
+  std::vector<const SnapshotPod*> pods = forecaster.pods_to_place();
+  std::deque<SnapshotPod> sets;
+  for (const Change& change : forecaster.changes()) {
+    if (change.kind == ChangeKind::kNew || change.manifest.pod->workload_kind != "StatefulSet")
+      continue;
+    std::ranges::replace(pods, change.manifest.pod,
+                         &sets.emplace_back(with_own_claims(forecaster, change.manifest)));
+  }
+  add_caveats(caveats, study_caveats(forecaster.measurer().scene(), pods, configurations));
+  return caveats;
 }
 
 }  // namespace tightfit

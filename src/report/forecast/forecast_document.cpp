@@ -149,7 +149,7 @@ Answer forecast_document(const ForecastView& view) {
   document["caveat"] = caveat.empty() ? "A forecast: see its range and its assumptions." : caveat;
   document["semantics"] = semantics_name(listing.semantics);
   if (!listing.compares) document["configuration"] = text_or_null(view.compared(0).name);
-  document["notConsidered"] = listing.not_considered;
+  document["notConsidered"] = Json::array();
   document["forecast"] = forecast_json(view);
   document["nodes"] = state.nodes().size();
   document["now"] = measures_json(measures, view.forecast.comparison.now);

@@ -8,13 +8,15 @@
 #include <utility>
 
 #include "base/text.hpp"
-#include "report/cause_words.hpp"
+#include "base/time.hpp"
+#include "core/policy.hpp"
 #include "report/explain_words.hpp"
 
 namespace tightfit {
 namespace {
 
 constexpr std::size_t kForecastChartRows = 8;
+constexpr std::size_t kMostPageRows = 500;
 
 bool tells_little(const ForecastView& view, const Measure& measure, std::size_t place) {
   if (measure.id == MeasureId::kNodes) {
@@ -24,51 +26,6 @@ bool tells_little(const ForecastView& view, const Measure& measure, std::size_t 
   return measure.id == MeasureId::kStranded || measure.id == MeasureId::kLargestPod ||
          measure.id == MeasureId::kPodsMoved || measure.id == MeasureId::kPodsPlaced ||
          measure.id == MeasureId::kNodesEmpty || measure.id == MeasureId::kNodesAdded;
-}
-
-void add_table(const ForecastTable& table, const StudyListing& listing, Answer& out) {
-  Table shown(table.columns);
-  const std::size_t rows =
-      listing.top > 0 ? std::min(listing.top, table.rows.size()) : table.rows.size();
-  for (std::size_t i = 0; i < rows; ++i) shown.add(table.rows[i]);
-  out.add(std::move(shown));
-  if (rows < table.rows.size())
-    out.put(fmt::format("{} more rows with -o wide.\n", table.rows.size() - rows));
-}
-
-Answer forecast_text(const ForecastView& view) {
-  const StudyListing& listing = view.listing;
-
-  std::vector<std::string> paragraphs;
-  for (ForecastSentence& sentence : forecast_summary(view)) {
-    if (view.count() == 1 && !paragraphs.empty()) {
-      paragraphs.back() += " " + sentence.text;
-    } else {
-      paragraphs.push_back(std::move(sentence.text));
-    }
-  }
-  const std::string caveat = forecast_caveat(view.forecaster);
-  paragraphs.front() = group_caveat(listing.not_considered) + caveat + (caveat.empty() ? "" : " ") +
-                       paragraphs.front() + not_considered_text(listing.not_considered);
-  Answer out;
-  for (const std::string& paragraph : paragraphs) out.say(paragraph);
-  if (view.forecaster.scenario().period) {
-    out.put("\n");
-    out.add(Figure{{forecast_charts(view).front()}, kForecastChartRows});
-  }
-  for (std::size_t i = 0; i < view.count(); ++i) {
-    for (const ForecastTable& table : forecast_tables(view, i)) {
-      out.put("\n" + (view.count() > 1 ? visible_text(view.compared(i).name) + ":\n" : ""));
-      add_table(table, listing, out);
-    }
-  }
-  const ForecastMeasures numbers =
-      forecast_measures(view, listing.style.format == OutputFormat::kWide);
-  out.put("\n");
-  add_measures(numbers.measures, numbers.columns, listing.style.format, view.note(), out);
-  out.put("\nAssumptions:\n");
-  for (const std::string& each : forecast_assumptions(view)) out.say(each, "- ");
-  return out;
 }
 
 Table outcomes_csv(const RunDetails& details) {
@@ -82,63 +39,49 @@ Table outcomes_csv(const RunDetails& details) {
   return table;
 }
 
-}  // namespace
-
-std::vector<ForecastTable> forecast_tables(const ForecastView& view, std::size_t configuration) {
+// Workloads that a loss hits, restarts that stall and pods that wait.
+void add_details(const ForecastView& view, std::size_t configuration, Answer& out) {
   const RunDetails& details = view.details(configuration);
-  ForecastTable hit{"Workloads that lose pods",
-                    {{"WORKLOAD"}, {"RUNNING", true}, {"SURVIVE", true}, {"IN THE END", true}},
-                    {}};
+  Table hit({{"WORKLOAD"}, {"RUNNING", true}, {"SURVIVE", true}, {"IN THE END", true}});
   for (const HitWorkload& each : details.loss.workloads) {
     if (each.survivors > 0 && each.after >= each.before) continue;
     const auto number = [](std::int64_t pods, bool is_bad) {
       return Cell{std::to_string(pods), is_bad ? CellStyle::kBad : CellStyle::kPlain};
     };
-    hit.rows.push_back({{each.title},
-                        number(each.before, false),
-                        number(each.survivors, each.survivors == 0),
-                        number(each.after, each.after < each.before)});
+    hit.add({{each.title},
+             number(each.before, false),
+             number(each.survivors, each.survivors == 0),
+             number(each.after, each.after < each.before)});
   }
-  ForecastTable stalled{"Rollouts that stall", {{"STALLED"}, {"REASON"}}, {}};
+  Table stalled({{"STALLED"}, {"REASON"}});
   for (const auto& [title, stall] : details.stalled_restarts) {
-    stalled.rows.push_back({{title, CellStyle::kBad}, {without_long_end(stall.cause)}});
+    stalled.add({{title, CellStyle::kBad}, {without_long_end(stall.cause)}});
   }
-  ForecastTable waiting{
-      "Pods without a node", {{"WAITING", true}, {"FOR EXAMPLE"}, {"REASON"}}, {}};
+  Table waiting({{"WAITING", true}, {"FOR EXAMPLE"}, {"REASON"}});
   for (const WaitingPods& each : details.waiting) {
-    waiting.rows.push_back({{std::to_string(each.pods), CellStyle::kBad},
-                            {each.example},
-                            {without_long_end(each.message)}});
+    waiting.add({{std::to_string(each.pods), CellStyle::kBad},
+                 {each.example},
+                 {without_long_end(each.message)}});
   }
-  std::vector<ForecastTable> tables = {std::move(hit), std::move(stalled), std::move(waiting)};
-  std::erase_if(tables, [](const ForecastTable& table) { return table.rows.empty(); });
-  return tables;
-}
-
-ForecastMeasures forecast_measures(const ForecastView& view, bool all) {
-  ForecastMeasures numbers{{}, {{"NOW", {}, {}, {}}}};
-  for (std::size_t i = 0; i < view.count(); ++i) {
-    numbers.columns.push_back({view.listing.compares ? view.compared(i).name : "THEN", {}, {}, {}});
-  }
-  const std::vector<Measure>& measures = view.forecaster.measures();
-  std::vector<std::size_t> order(measures.size());
-  std::iota(order.begin(), order.end(), std::size_t{0});
-  std::ranges::stable_partition(
-      order, [&](std::size_t place) { return measures[place].id == MeasureId::kNodes; });
-  for (const std::size_t place : order) {
-    if (!all && tells_little(view, measures[place], place)) continue;
-    numbers.measures.push_back(measures[place]);
-    numbers.columns.front().values.push_back(view.forecast.comparison.baseline[place]);
-    for (std::size_t i = 0; i < view.count(); ++i) {
-      MeasureColumn& column = numbers.columns[i + 1];
-      column.values.push_back(view.compared(i).median(place));
-      column.lowest.push_back(view.compared(i).lowest(place));
-      column.highest.push_back(view.compared(i).highest(place));
+  const bool is_page = view.listing.style.format == OutputFormat::kHtml;
+  const std::string& name = view.compared(configuration).name;
+  const auto add = [&](const std::string& title, Table table) {
+    if (table.empty()) return;
+    if (is_page) {
+      out.add(Heading{view.count() > 1 ? title + " with " + name : title});
+    } else {
+      out.put("\n" + (view.count() > 1 ? visible_text(name) + ":\n" : ""));
     }
-  }
-  return numbers;
+    const std::size_t more = table.keep_first(is_page ? kMostPageRows : view.listing.top);
+    out.add(std::move(table));
+    if (more > 0) out.put(fmt::format("{} more rows with -o wide.\n", more));
+  };
+  add("Workloads that lose pods", std::move(hit));
+  add("Rollouts that stall", std::move(stalled));
+  add("Pods without a node", std::move(waiting));
 }
 
+// Nodes, their price and Pending pods during the period or the restarts; none without either.
 std::vector<Chart> forecast_charts(const ForecastView& view) {
   const Forecaster& forecaster = view.forecaster;
   const std::optional<Period>& period = forecaster.scenario().period;
@@ -184,6 +127,97 @@ std::vector<Chart> forecast_charts(const ForecastView& view) {
   return charts;
 }
 
+Answer forecast_text(const ForecastView& view) {
+  Answer out;
+  std::string paragraph = forecast_caveat(view.forecaster);
+  for (const ForecastSentence& sentence : forecast_summary(view)) {
+    paragraph += (paragraph.empty() ? "" : " ") + sentence.text;
+    if (view.count() > 1) out.say(std::exchange(paragraph, ""));
+  }
+  out.say(paragraph);
+  if (view.forecaster.scenario().period) {
+    out.put("\n");
+    out.add(Figure{{forecast_charts(view).front()}, kForecastChartRows});
+  }
+  for (std::size_t i = 0; i < view.count(); ++i) add_details(view, i, out);
+  const OutputFormat format = view.listing.style.format;
+  const ForecastMeasures numbers = forecast_measures(view, format == OutputFormat::kWide);
+  out.put("\n");
+  add_measures(numbers.measures, numbers.columns, format, view.note(), out);
+  out.put("\nAssumptions:\n");
+  for (const std::string& each : forecast_assumptions(view)) out.say(each, "- ");
+  return out;
+}
+
+std::string facts_line(const ForecastView& view) {
+  const loop::LoadedCluster& cluster = view.forecaster.cluster();
+  std::string text = fmt::format(
+      "{} and {}, {}, by the rules of {}.", counted(std::ssize(cluster.state.nodes()), "node"),
+      counted(std::ssize(cluster.state.pods()), "pod"),
+      cluster.taken > 0 ? "as of " + time_text(cluster.taken * 1000).substr(0, 10)
+                        : "from an input without a date",
+      semantics_name(view.listing.semantics));
+  if (!view.forecaster.find(MeasureId::kMonthlyPrice)) return text;
+  return text + (view.currency().empty()
+                     ? " Prices are in the currency of their source (--currency)."
+                     : " Prices are in " + view.currency() + ".");
+}
+
+// A page to decide by.
+Answer forecast_page(const ForecastView& view) {
+  Answer out;
+  out.title = "tightfit forecast";
+  const auto aside = [&](const std::string& text) { out.add(Paragraph{text, Tone::kAside}); };
+  if (view.forecaster.scenario().period) aside(forecast_caveat(view.forecaster));
+  std::vector<ForecastSentence> summary = forecast_summary(view);
+  const auto risks = std::stable_partition(summary.begin() + 1, summary.end(),
+                                           [](const auto& each) { return !each.is_risk; });
+  for (auto each = summary.begin(); each != summary.end(); ++each) {
+    if (each == risks) out.add(Heading{"Risks"});
+    out.add(Paragraph{each->text, each->is_risk ? Tone::kRisk : Tone::kPlain});
+  }
+  aside(facts_line(view));
+  out.add(Heading{"Assumptions"});
+  for (const std::string& each : forecast_assumptions(view)) out.say(each, "- ");
+  if (std::vector<Chart> charts = forecast_charts(view); !charts.empty()) {
+    out.add(Heading{"Over time"});
+    aside("One of the runs.");
+    out.add(Figure{std::move(charts)});
+  }
+  out.add(Heading{"Side by side"});
+  aside("The median of the runs, and their range.");
+  const ForecastMeasures numbers = forecast_measures(view, false);
+  add_measures(numbers.measures, numbers.columns, OutputFormat::kHtml, view.note(), out);
+  for (std::size_t i = 0; i < view.count(); ++i) add_details(view, i, out);
+  return out;
+}
+
+}  // namespace
+
+ForecastMeasures forecast_measures(const ForecastView& view, bool all) {
+  ForecastMeasures numbers{{}, {{"NOW", {}, {}, {}}}};
+  for (std::size_t i = 0; i < view.count(); ++i) {
+    numbers.columns.push_back({view.listing.compares ? view.compared(i).name : "THEN", {}, {}, {}});
+  }
+  const std::vector<Measure>& measures = view.forecaster.measures();
+  std::vector<std::size_t> order(measures.size());
+  std::iota(order.begin(), order.end(), std::size_t{0});
+  std::ranges::stable_partition(
+      order, [&](std::size_t place) { return measures[place].id == MeasureId::kNodes; });
+  for (const std::size_t place : order) {
+    if (!all && tells_little(view, measures[place], place)) continue;
+    numbers.measures.push_back(measures[place]);
+    numbers.columns.front().values.push_back(view.forecast.comparison.baseline[place]);
+    for (std::size_t i = 0; i < view.count(); ++i) {
+      MeasureColumn& column = numbers.columns[i + 1];
+      column.values.push_back(view.compared(i).median(place));
+      column.lowest.push_back(view.compared(i).lowest(place));
+      column.highest.push_back(view.compared(i).highest(place));
+    }
+  }
+  return numbers;
+}
+
 std::vector<std::string> forecast_warnings(const ForecastView& view) {
   std::vector<std::string> warnings;
   if (view.forecaster.scenario().period) warnings.push_back(forecast_caveat(view.forecaster));
@@ -207,8 +241,9 @@ Answer forecast_report(const ForecastView& view) {
                           ? comparison_csv(view.forecaster.measures(), view.forecast.comparison)
                           : outcomes_csv(view.details(0)));
   }
-  if (format != OutputFormat::kName || listing.compares) return forecast_text(view);
+  if (format != OutputFormat::kName) return forecast_text(view);
   Answer out;
+  if (listing.compares) return out;
   for (const PodOutcome& pod : view.details(0).pods) {
     if (!pod.node.empty()) out.name("pod/" + pod.source->name);
   }

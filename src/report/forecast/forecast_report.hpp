@@ -29,14 +29,9 @@ struct ForecastView {
   }
 };
 
-// Adds the reasons why the forecast is not sure. Sets `unpriced` if it is "" and a node group has
-// no price.
-void add_forecast_caveats(const Forecaster& forecaster, std::vector<std::string>& caveats,
-                          std::string& unpriced);
-// Pods of other schedulers are not restarted, but updates and lost nodes do not spare them.
-void doubt_other_schedulers(const Forecaster& forecaster,
-                            const std::vector<Configuration>& configurations,
-                            std::vector<std::string>& caveats);
+// The reasons why a forecast with these configurations may be wrong.
+Caveats forecast_caveats(const Forecaster& forecaster,
+                         const std::vector<Configuration>& configurations);
 
 // The names of these places in Forecaster::changes(), as a list for a sentence.
 std::string manifest_names(const Forecaster& forecaster, const std::set<std::size_t>& places);
@@ -50,12 +45,6 @@ std::vector<std::string> forecast_warnings(const ForecastView& view);
 // Sentences, tables and assumptions. Documents have all members of a Simulation or a Comparison,
 // and CSV has the same columns as theirs, so that programs can read both.
 Answer forecast_report(const ForecastView& view);
-
-// Nodes, their price and Pending pods during the period or the restarts; none without either.
-std::vector<Chart> forecast_charts(const ForecastView& view);
-
-// A page to decide by. It needs no network and no scripts.
-Answer forecast_page(const ForecastView& view);
 
 // The sentences and tables that all formats share.
 
@@ -76,15 +65,6 @@ std::size_t stalled_runs(const ForecastView& view, std::size_t configuration, st
 
 // "7d", "36h", "1m30s".
 std::string period_text(loop::Millis duration);
-
-struct ForecastTable {
-  std::string title;
-  std::vector<TableColumn> columns;
-  std::vector<std::vector<Cell>> rows;
-};
-
-// Workloads that a loss hits, restarts that stall and pods that wait; no empty tables.
-std::vector<ForecastTable> forecast_tables(const ForecastView& view, std::size_t configuration);
 
 // The measures side by side, beginning with now. `all`: also those that tell little here.
 struct ForecastMeasures {

@@ -1,7 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "report/render/answer.hpp"
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <functional>
+
 #include "base/text.hpp"
+#include "kube/source/input_gaps.hpp"
+#include "report/render/page.hpp"
 
 namespace tightfit {
 namespace {
@@ -20,16 +27,56 @@ struct BlockText {
   std::string operator()(const Figure& figure) const {
     return terminal_charts(figure.charts, style, figure.rows);
   }
+  std::string operator()(const Markup& /*markup*/) const { return ""; }
 };
 
-Json qualified_document(Answer& answer) {
-  if (answer.notice.empty()) return std::move(answer.document);
-  Json document;
-  for (const auto& [name, member] : answer.document.items()) {
-    document[name] = name == "certain" ? Json(false) : std::move(member);
-    if (name == "kind") document["input"] = answer.input;
+// In the order of CaveatKind.
+constexpr std::string_view kCaveatNames[] = {"IncompleteInput", "Release",        "NoPrice",
+                                             "Assumption",      "NodeAutoscaler", "Sampling",
+                                             "PodGroup",        "NotSimulated",   "NotInInput"};
+
+template <typename Predicate>
+Caveats only_those(Caveats caveats, Predicate wanted) {
+  std::erase_if(caveats, [&](const Caveat& caveat) { return !wanted(caveat); });
+  return caveats;
+}
+
+Json input_member(const InputRecord& record, const Caveats& caveats) {
+  Json input = {{"complete", record.gaps.empty()},
+                {"warning", fmt::format("{}", fmt::join(caveat_sentences(caveats), "; "))},
+                {"missing", Json::array()}};
+  for (const InputGap& gap : record.gaps) {
+    input["missing"].push_back({{"reason", gap_traits(gap.reason).name}, {"message", gap.message}});
   }
+  if (!record.version.empty()) input["unsupportedRelease"] = record.version;
+  return input;
+}
+
+// The document with its caveats, which follow the kind.
+Json qualified_document(Answer& answer) {
+  Json document = {{"apiVersion", nullptr}, {"kind", nullptr}};
+  const Caveats of_input = only_those(
+      answer.caveats, [](const Caveat& each) { return each.kind <= CaveatKind::kAssumption; });
+  if (!of_input.empty()) document["input"] = input_member(answer.input, of_input);
+  Json not_considered = Json::array();
+  for (const Caveat& each : answer.caveats) {
+    document["caveatDetails"].push_back({{"kind", kCaveatNames[static_cast<int>(each.kind)]},
+                                         {"message", caveat_sentences({each}).front()},
+                                         {"changesVerdict", each.decides()}});
+    if (each.kind < CaveatKind::kPodGroup) continue;
+    not_considered.push_back(each.subject + (each.kind == CaveatKind::kNotInInput
+                                                 ? ", which are not in the input"
+                                                 : ""));
+  }
+  for (const auto& [name, member] : answer.document.items()) document[name] = std::move(member);
+  if (document.contains("certain")) document["certain"] = is_certain(answer.caveats);
+  if (document.contains("notConsidered")) document["notConsidered"] = std::move(not_considered);
   return document;
+}
+
+std::string comment_of(const std::string& sentence) {
+  constexpr std::size_t kWidth = 78;
+  return fmt::format("# {}\n", fmt::join(folded(visible_text(sentence), kWidth, " "), "\n# "));
 }
 
 }  // namespace
@@ -53,7 +100,7 @@ Answer Answer::of_file(std::string text) {
 }
 
 void Answer::say(std::string text, std::string mark) {
-  if (!text.empty()) add(Paragraph{std::move(text), std::move(mark)});
+  if (!text.empty()) add(Paragraph{std::move(text), Tone::kPlain, std::move(mark)});
 }
 
 void Answer::add_section(Table table) {
@@ -64,32 +111,57 @@ void Answer::add_section(Table table) {
 
 void Answer::name(const std::string& name) { put(visible_text(name) + "\n"); }
 
+std::vector<std::string> caveat_sentences(const Caveats& caveats) {
+  std::vector<std::string> sentences;
+  std::vector<std::string> absent;
+  std::vector<std::string> left_out;
+  for (const auto& [kind, subject, effect] : caveats) {
+    if (kind < CaveatKind::kPodGroup) sentences.push_back(subject);
+    if (kind == CaveatKind::kNotInInput) absent.push_back(subject);
+    if (kind == CaveatKind::kNotSimulated) left_out.push_back(subject);
+    if (kind == CaveatKind::kPodGroup) {
+      sentences.emplace_back("a pod group may stay Pending unless enough of its pods fit together");
+    }
+  }
+  if (!left_out.empty()) sentences.push_back("this does not consider " + listed_names(left_out));
+  if (!absent.empty())
+    sentences.push_back(fmt::format("the input has no {}", fmt::join(absent, ", ")));
+  return sentences;
+}
+
 Rendered render(Answer answer, const OutputStyle& style) {
-  const bool for_people = style.is_text() && style.headers && !answer.file;
-  const std::string sentence = answer.notice.empty() ? "" : "Not sure: " + answer.notice + ".";
   Rendered rendered;
-  // Other formats go to a file or a program, where nobody may see it.
-  if (!sentence.empty() && !for_people) rendered.warnings.push_back(answer.notice);
+  const bool for_people = style.is_text() && style.headers && !answer.file;
+  std::vector<std::string> above;
+  for (const std::string& each :
+       caveat_sentences(only_those(answer.caveats, std::mem_fn(&Caveat::decides)))) {
+    above.push_back("Not sure: " + each + ".");
+    // Other formats go to a file or a program, where nobody may see it.
+    if (!for_people) rendered.warnings.push_back("not sure: " + each);
+  }
+  std::vector<std::string> notes =
+      caveat_sentences(only_those(answer.caveats, std::not_fn(&Caveat::decides)));
   std::string& out = rendered.out;
   if (answer.file) {
-    out = std::move(*answer.file);
+    for (const std::string& each : above) out += answer.file_has_comments ? comment_of(each) : "";
+    out += *answer.file;
+    rendered.notes = std::move(notes);
   } else if (!answer.document.is_null()) {
     out = document_text(qualified_document(answer), style.format);
+  } else if (style.format == OutputFormat::kHtml) {
+    out = page_html(answer, above, notes);
   } else if (style.format == OutputFormat::kSvg) {
     const Figure& figure = std::get<Figure>(answer.blocks.front());
-    out = svg_charts(figure.charts, figure.heading, sentence);
+    out = svg_charts(figure.charts, figure.heading, above, notes);
   } else {
-    if (!sentence.empty() && for_people) out = wrapped("", sentence, style.width);
-    if (!sentence.empty() && style.format == OutputFormat::kHtml) {
-      // The first block of a page is what stands before its heading.
-      answer.blocks.insert(
-          answer.blocks.begin() + 1,
-          Lines{"<p role=alert><strong>" + xml_text(sentence) + "</strong></p>\n"});
-    }
+    for (const std::string& each : above) out += for_people ? wrapped("", each, style.width) : "";
     for (const Block& block : answer.blocks) {
       if (style.format == OutputFormat::kCsv && !std::holds_alternative<Table>(block)) continue;
       out += std::visit(BlockText{style}, block);
     }
+    if (!for_people) rendered.notes.swap(notes);
+    if (!notes.empty() && !out.empty()) out += '\n';
+    for (const std::string& each : notes) out += wrapped("note: ", each, style.width);
   }
   return rendered;
 }

@@ -11,6 +11,8 @@
 #include <variant>
 #include <vector>
 
+#include "explain/caveat.hpp"
+#include "kube/objects/input_record.hpp"
 #include "report/render/chart.hpp"
 #include "report/render/document_text.hpp"
 #include "report/render/table.hpp"
@@ -26,9 +28,13 @@ enum class ExitCode : std::uint8_t {
   kInvalidConfig = 4,
 };
 
+// How a page shows a paragraph. Its first one that is no aside is the headline.
+enum class Tone : std::uint8_t { kPlain, kRisk, kAside };
+
 // Sentences, which are wrapped.
 struct Paragraph {
   std::string text;
+  Tone tone = Tone::kPlain;
   std::string mark{};  // stands before the first line: "- "
   bool hangs = false;  // later lines are indented further than the first
 };
@@ -48,7 +54,12 @@ struct Figure {
   std::string heading{};  // in SVG
 };
 
-using Block = std::variant<Paragraph, Heading, Lines, Table, Figure>;
+// A part of a page that no other format has. Whoever makes it escapes its texts.
+struct Markup {
+  std::string html;
+};
+
+using Block = std::variant<Paragraph, Heading, Lines, Table, Figure, Markup>;
 
 struct Answer {
   static Answer of(Block block);
@@ -65,21 +76,31 @@ struct Answer {
   // Adds a line of -o name.
   void name(const std::string& name);
 
-  std::string notice;  // why the answer is not sure; "" if it is
-  Json input;          // the same for documents
+  Caveats caveats;
+  InputRecord input;  // with a version only if its rules are not known
+  std::string title;  // of a page
   std::vector<Block> blocks;
+  // If it has the members certain and notConsidered, render() sets them by the caveats.
   Json document;
   // Instead of blocks and document: a file for other programs, such as a snapshot or SARIF.
   std::optional<std::string> file;
+  bool file_has_comments = false;  // so that caveats can stand at its top
   ExitCode status = ExitCode::kFine;
+  Effects gate = 0;  // of a status that scripts act on: the effects that could change it
 };
+
+// The caveats as sentences without a capital and a full stop, each once. Things that are not
+// considered share a sentence.
+std::vector<std::string> caveat_sentences(const Caveats& caveats);
 
 struct Rendered {
   std::string out;
-  std::vector<std::string> warnings;  // for stderr
+  std::vector<std::string> warnings;  // for stderr, as are the notes
+  std::vector<std::string> notes;
 };
 
 // Prints the answer in the style's format. CSV has only its tables, and SVG its figure.
+// Caveats that decide stand above it, and the others below; docs/cli.md has the rules.
 // Thread-safe.
 Rendered render(Answer answer, const OutputStyle& style);
 

@@ -54,10 +54,11 @@ Chart time_chart(std::string title, std::vector<std::int64_t> times);
 std::string terminal_charts(const std::vector<Chart>& charts, const OutputStyle& style,
                             std::size_t height = 12);
 
-// The same as an SVG document, in light or dark colors as the viewer prefers. `notice` stands
-// above all.
+// The same as an SVG document, in light or dark colors as the viewer prefers. The sentences of
+// `warnings` stand above all, and `notes` below.
 std::string svg_charts(const std::vector<Chart>& charts, const std::string& heading = "",
-                       const std::string& notice = "");
+                       const std::vector<std::string>& warnings = {},
+                       const std::vector<std::string>& notes = {});
 
 // The rest is for both drawings.
 

@@ -1,6 +1,4 @@
 // SPDX-License-Identifier: Apache-2.0
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <cmath>
 
@@ -20,6 +18,8 @@ constexpr double kRight = 24;
 constexpr double kTop = 48;
 constexpr double kFoot = 250;       // where the horizontal axis is
 constexpr double kCharacter = 6.6;  // approximate width
+constexpr double kBoldCharacter = 7.5;
+constexpr double kLine = 18;
 constexpr std::size_t kMostIntervals = 5;
 constexpr std::size_t kMostTimes = 9;
 
@@ -156,44 +156,44 @@ class Panel {
 }  // namespace
 
 std::string svg_charts(const std::vector<Chart>& charts, const std::string& heading,
-                       const std::string& notice) {
+                       const std::vector<std::string>& warnings,
+                       const std::vector<std::string>& notes) {
   // Charts over time have the whole width; of the others there are two in a row.
   const bool halves = !charts.empty() && !charts.front().time;
   const std::size_t columns = halves && charts.size() > 1 ? 2 : 1;
   const double panel = halves ? kWidth / 2 : kWidth;
-  const double top = heading.empty() ? 0 : kHeading;
   const std::size_t rows = (charts.size() + columns - 1) / columns;
-  const std::string width = decimal_text(panel * static_cast<double>(columns), 0);
-  const std::string height = decimal_text(top + kPanel * static_cast<double>(rows), 0);
+  const double wide = panel * static_cast<double>(columns);
+  std::string body;
+  double y = 0;
+  const auto write = [&](const std::string& sentence, const char* attributes) {
+    for (const std::string& line :
+         folded(sentence, static_cast<std::size_t>((wide - kLeft) / kBoldCharacter), " ")) {
+      y += kLine;
+      body += text_at(kLeft, y, attributes, line);
+    }
+  };
+  for (const std::string& each : warnings) write(each, "font-weight=\"600\"");
+  if (!heading.empty()) body += text_at(kLeft, y + 26, "class=\"title\"", heading);
+  y += heading.empty() ? 0 : kHeading;
+  for (std::size_t i = 0; i < charts.size(); ++i) {
+    const std::size_t row = i / columns;
+    body += "<g transform=\"translate(" +
+            decimal_text(panel * static_cast<double>(i % columns), 0) + ' ' +
+            decimal_text(y + kPanel * static_cast<double>(row), 0) + ")\">\n" +
+            Panel(charts[i], panel).svg() + "</g>\n";
+  }
+  y += kPanel * static_cast<double>(rows);
+  for (const std::string& each : notes) write("note: " + each, "class=\"faint\"");
+  const std::string width = decimal_text(wide, 0);
+  const std::string height = decimal_text(notes.empty() ? y : y + kLine, 0);
   std::string out = "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"" + width + "\" height=\"" +
                     height + "\" viewBox=\"0 0 " + width + ' ' + height + "\" role=\"img\">\n";
-  if (!heading.empty() || !charts.empty()) {
-    out += "<title>" + xml_text(heading.empty() ? charts.front().title : heading) + "</title>\n";
-  }
-  out += "<style>" + std::string(kStyle) + "</style>\n<rect class=\"page\" width=\"" + width +
-         "\" height=\"" + height + "\"/>\n";
-  if (!heading.empty()) out += text_at(kLeft, 26, "class=\"title\"", heading);
-  for (std::size_t i = 0; i < charts.size(); ++i) {
-    out += "<g transform=\"translate(" + decimal_text(panel * static_cast<double>(i % columns), 0) +
-           ' ' + decimal_text(top + kPanel * static_cast<double>(i / columns), 0) + ")\">\n" +
-           Panel(charts[i], panel).svg() + "</g>\n";
-  }
-  out += "</svg>\n";
-  if (notice.empty()) return out;
-  std::string lines;
-  int above = 0;
-  for (const std::string& line :
-       folded(notice, static_cast<std::size_t>(panel) * columns / 8, " ")) {
-    above += 18;
-    lines += fmt::format("<text x=\"12\" y=\"{}\">{}</text>\n", above, xml_text(line));
-  }
-  above += 9;
-  return fmt::format(
-      "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{0}\" height=\"{1}\" "
-      "viewBox=\"0 0 {0} {1}\" role=\"img\">\n<title>{2}</title>\n"
-      "<rect class=\"page\" width=\"{0}\" height=\"{1}\"/>\n{3}"
-      "<g transform=\"translate(0 {4})\">\n{5}</g>\n</svg>\n",
-      width, above + top + kPanel * static_cast<double>(rows), xml_text(notice), lines, above, out);
+  std::string title = heading.empty() && !charts.empty() ? charts.front().title : heading;
+  if (!warnings.empty()) title = warnings.front();
+  if (!title.empty()) out += "<title>" + xml_text(title) + "</title>\n";
+  return out + "<style>" + std::string(kStyle) + "</style>\n<rect class=\"page\" width=\"" + width +
+         "\" height=\"" + height + "\"/>\n" + body + "</svg>\n";
 }
 
 }  // namespace tightfit

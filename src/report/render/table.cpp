@@ -44,6 +44,14 @@ std::string wrapped(const std::string& mark, const std::string& raw, int width, 
   return out + "\n";
 }
 
+std::string listed_names(const std::vector<std::string>& names) {
+  const std::size_t shown = std::min<std::size_t>(4, names.size());
+  std::string text;
+  for (std::size_t i = 0; i < shown; ++i) text += (i == 0 ? "" : ", ") + names[i];
+  return shown == names.size() ? text
+                               : text + " and " + std::to_string(names.size() - shown) + " more";
+}
+
 namespace {
 
 // Splits the text into unbreakable pieces, each with the character after which a line may break.
@@ -185,6 +193,12 @@ Table::Table(std::vector<TableColumn> columns) : columns_(std::move(columns)) {
 void Table::add(std::vector<Cell> row) {
   for (Cell& cell : row) cell.text = visible_text(cell.text);
   rows_.push_back(std::move(row));
+}
+
+std::size_t Table::keep_first(std::size_t most) {
+  const std::size_t dropped = most == 0 ? 0 : rows_.size() - std::min(most, rows_.size());
+  rows_.resize(rows_.size() - dropped);
+  return dropped;
 }
 
 bool Table::shown(std::size_t column, OutputFormat format) const {

@@ -51,6 +51,9 @@ struct OutputStyle {
 std::string wrapped(const std::string& mark, const std::string& text, int width,
                     bool hangs = false);
 
+// "cpu, memory, a.com/b, a.com/c and 5 more".
+std::string listed_names(const std::vector<std::string>& names);
+
 // `text` in lines of at most `width` characters if possible. Lines end after a character of
 // `breaks`; a space there is dropped. Returns at least one line.
 std::vector<std::string> folded(const std::string& text, std::size_t width,
@@ -82,6 +85,10 @@ class Table {
   // The row must have one cell for each column.
   void add(std::vector<Cell> row);
   bool empty() const { return rows_.empty(); }
+  // Drops the rows after the first `most` (0: none), and returns how many these were.
+  std::size_t keep_first(std::size_t most);
+  const std::vector<TableColumn>& columns() const { return columns_; }
+  const std::vector<std::vector<Cell>>& rows() const { return rows_; }
 
   // For kTable, kWide or kCsv. On a narrow terminal the gaps between columns shrink first. If that
   // is not enough, headings and cells are folded, long names last, unless the lines would still be

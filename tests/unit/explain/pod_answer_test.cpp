@@ -6,7 +6,9 @@
 #include <string>
 
 #include "config/scheduler_config.hpp"
+#include "report/cause_words.hpp"
 #include "report/explain_words.hpp"
+#include "report/render/answer.hpp"
 #include "support/snapshot_text.hpp"
 
 namespace tightfit {
@@ -59,7 +61,14 @@ class PodAnswerTest : public ::testing::Test {
                           cluster_->scheduled().find_node(rival));
     return answer_;
   }
-  std::string headline() const { return tightfit::headline(*cluster_, answer_); }
+  // With the caveats that stand above it.
+  std::string headline() const {
+    Caveats caveats = pod_caveats(*cluster_, answer_.placement, answer_.doubts);
+    std::erase_if(caveats, [](const Caveat& caveat) { return !caveat.decides(); });
+    std::string text;
+    for (const std::string& each : caveat_sentences(caveats)) text += "Not sure: " + each + ". ";
+    return text + tightfit::headline(*cluster_, answer_);
+  }
   std::string name(schedule::NodeId node) const { return cluster_->node(node).name; }
   std::string remedy() const {
     return answer_.remedy ? remedy_text(*cluster_, *answer_.remedy) : "";
@@ -187,13 +196,14 @@ TEST_F(PodAnswerTest, LooksAtNodesThatWouldBePassedOver) {
   ASSERT_TRUE(answer.rival);
   EXPECT_EQ(name(answer.placement.node(*answer.rival)), "n140");
   EXPECT_LT(*answer.placement.total(0), *answer.placement.total(*answer.rival));
-  EXPECT_NE(headline().find(" fewer than n140. Not sure: "), std::string::npos) << headline();
+  EXPECT_TRUE(headline().starts_with("Not sure: kube-scheduler compares only some")) << headline();
+  EXPECT_TRUE(headline().ends_with(" fewer than n140.")) << headline();
 }
 
 TEST_F(PodAnswerTest, SaysWhatItDoesNotConsider) {
   ask("{containers: [{name: c}], volumes: [{name: v, persistentVolumeClaim: {claimName: data}}]}");
   EXPECT_NE(headline().find(" may go to "), std::string::npos) << headline();
-  EXPECT_NE(headline().find("Not considered: persistentVolumeClaim data"), std::string::npos)
+  EXPECT_NE(headline().find("this does not consider persistentVolumeClaim data"), std::string::npos)
       << headline();
 }
 
@@ -218,7 +228,7 @@ TEST_F(PodAnswerTest, AsksAnExtenderOnlyAboutWhatItManages) {
       "a.io/mem}]}]";
   EXPECT_TRUE(ask("{containers: [{name: c}]}").doubts.empty());
   ask("{containers: [{name: c, resources: {limits: {a.io/mem: 0}}}]}");
-  EXPECT_NE(headline().find("Not considered: extender http://share."), std::string::npos)
+  EXPECT_NE(headline().find("this does not consider extender http://share."), std::string::npos)
       << headline();
 }
 
@@ -228,26 +238,25 @@ TEST_F(PodAnswerTest, IsNotSureThatAPodFitsNowhere) {
       "disk, labelSelector: {}, namespaceSelector: {matchLabels: {team: a}}}]}}, containers: "
       "[{name: c}]}");
   EXPECT_EQ(headline(),
+            "Not sure: the input has no labels of Namespaces. "
             "default/new fits nowhere, as far as the input tells: 0/3 nodes are available: 1 "
-            "node(s) had untolerated taint(s), 2 node(s) didn't match pod affinity rules. Not "
-            "considered: labels of Namespaces, which are not in the input.");
+            "node(s) had untolerated taint(s), 2 node(s) didn't match pod affinity rules.");
   const std::string device = "{containers: [{name: c, resources: {limits: {a.io/fpga: 1}}}]}";
   EXPECT_TRUE(ask(device).doubts.empty());
   ask(device, "new", "",
       "- {kind: DeviceClass, apiVersion: resource.k8s.io/v1, metadata: {name: fpga}, spec: "
       "{extendedResourceName: a.io/fpga}}\n");
   EXPECT_EQ(headline(),
-            "Not sure: devices may decide otherwise. "
+            "Not sure: this does not consider a.io/fpga by a DeviceClass. "
             "default/new fits nowhere, as far as the input tells: 0/3 nodes are available: 1 "
-            "node(s) had untolerated taint(s), 2 Insufficient a.io/fpga. Not considered: a.io/fpga "
-            "by a DeviceClass.");
+            "node(s) had untolerated taint(s), 2 Insufficient a.io/fpga.");
 }
 
 TEST_F(PodAnswerTest, MissesTheRuntimeClassOfANewPod) {
   const std::string spec = "{runtimeClassName: kata, containers: [{name: c}]}";
   ask(spec);
   const std::string missing =
-      "Not considered: overhead of RuntimeClass kata, which is not in the input";
+      "this does not consider overhead of RuntimeClass kata, which is not in the input";
   // Those of a List are there already, and have their overhead.
   EXPECT_EQ(headline().find(missing), std::string::npos) << headline();
   ask("", "job", "",
@@ -310,7 +319,7 @@ TEST_F(PodAnswerTest, MissesNoReplicaSetOfANewDeployment) {
       std::string(pod).replace(pod.find("name: web-7c9f,"), 14, "name: web-api");
   EXPECT_TRUE(ask("", "web", "", deployment + other).doubts.empty()) << headline();
   ask("", "web", "", deployment + pod);
-  EXPECT_NE(headline().find("Not considered: ReplicaSets"), std::string::npos) << headline();
+  EXPECT_NE(headline().find("the input has no ReplicaSets"), std::string::npos) << headline();
 }
 
 }  // namespace
