@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "cli/command.hpp"
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include <algorithm>
 #include <charconv>
 #include <cstddef>
@@ -38,15 +41,6 @@ std::vector<std::unique_ptr<Command>> make_commands() {
 }
 
 namespace {
-
-std::string joined(const std::vector<std::string>& words, const char* separator) {
-  std::string text;
-  for (const std::string& word : words) {
-    if (!text.empty()) text += separator;
-    text += word;
-  }
-  return text;
-}
 
 std::vector<std::string> split(const std::string& text, char separator) {
   std::vector<std::string> words;
@@ -101,12 +95,13 @@ std::vector<std::string> choices_of(const CLI::Option& option) {
 
 CLI::Option* only(CLI::Option* option, std::vector<std::string> choices,
                   bool (*also)(std::string_view)) {
-  const std::string description = joined(choices, "|");
+  const std::string description = fmt::to_string(fmt::join(choices, "|"));
   return option->check(CLI::Validator(
       [choices = std::move(choices), also](std::string& value) {
         if (also != nullptr && also(value)) return std::string();
         if (std::find(choices.begin(), choices.end(), value) != choices.end()) return std::string();
-        return "must be one of " + joined(choices, ", ") + ", got \"" + value + "\"";
+        return "must be one of " + fmt::to_string(fmt::join(choices, ", ")) + ", got \"" + value +
+               "\"";
       },
       description));
 }

@@ -257,7 +257,7 @@ class CompletionCommand final : public Command {
          {"bash", "zsh", "fish", "kubectl"});
   }
 
-  Outcome run(Invocation&) override { return Answer::of_file(completion_script(shell_)); }
+  Outcome run(Invocation&) override { return Answer{.file = completion_script(shell_)}; }
 
  private:
   std::string shell_;

@@ -17,9 +17,16 @@ namespace {
 
 constexpr std::size_t kMaxRecordBytes = std::size_t{1} << 30;
 
-// Logs what the reading of a record has to say, or returns why it ended.
-std::string report(const std::string& path, const hpa::RecordSummary& summary) {
-  if (!summary.problem.empty()) return path + ": " + summary.problem;
+// Decides the record's syncs again, and logs what is odd about it.
+template <typename Visit>
+std::optional<Failure> read_record(const std::string& path, const HpaInputs& inputs,
+                                   Semantics semantics, const Visit& visit) {
+  const FileText file = read_file(path, kMaxRecordBytes);
+  if (!file.problem.empty()) return Failure{ExitCode::kUnreadable, {file.problem}};
+  const hpa::RecordSummary summary =
+      hpa::replay_record(file.text, inputs.config(semantics), semantics, visit);
+  if (!summary.problem.empty())
+    return Failure{ExitCode::kUnreadable, {path + ": " + summary.problem}};
   if (summary.skipped > 0) {
     log_warning(path + ": " + std::to_string(summary.skipped) +
                 " lines are left out: their autoscaler's object is not in the file, or they are "
@@ -31,7 +38,7 @@ std::string report(const std::string& path, const hpa::RecordSummary& summary) {
                 " decisions differ from the recorded ones: other flags, another release, or lines "
                 "are missing");
   }
-  return "";
+  return std::nullopt;
 }
 
 }  // namespace
@@ -45,8 +52,7 @@ void HpaRecord::define(CLI::App& app) {
 
 Outcome HpaRecord::replay(Invocation& invocation, const HpaInputs& inputs) const {
   const OutputStyle& style = invocation.style;
-  const FileText file = read_file(path_, kMaxRecordBytes);
-  if (!file.problem.empty()) return Failure{ExitCode::kUnreadable, {file.problem}};
+
   Table table({{.heading = "TIME", .whole = true},
                {.heading = "AUTOSCALER"},
                {.heading = "FROM", .right = true},
@@ -71,18 +77,13 @@ Outcome HpaRecord::replay(Invocation& invocation, const HpaInputs& inputs) const
                {std::string(hpa::cause_name(decision.cause))},
                {by_metric ? decision.metrics[decision.winner].shown() : ""}});
   };
-  const std::string problem =
-      report(path_, hpa::replay_record(file.text, inputs.config(invocation.semantics),
-                                       invocation.semantics, visit));
-  if (!problem.empty()) return Failure{ExitCode::kUnreadable, {problem}};
-  return style.format == OutputFormat::kJson ? Answer::of_file(std::move(lines))
+  RETURN_IF_FAILED(read_record(path_, inputs, invocation.semantics, visit));
+  return style.format == OutputFormat::kJson ? Answer{.file = std::move(lines)}
                                              : Answer::of(std::move(table));
 }
 
 Outcome HpaRecord::explain(Invocation& invocation, const HpaInputs& inputs,
                            const std::string& at) const {
-  const FileText file = read_file(path_, kMaxRecordBytes);
-  if (!file.problem.empty()) return Failure{ExitCode::kUnreadable, {file.problem}};
   const auto until = at.empty() ? std::optional<hpa::Millis>() : parse_time(at);
   std::map<std::string, hpa::Explanation> last;
   hpa::Millis now = 0;
@@ -97,10 +98,7 @@ Outcome HpaRecord::explain(Invocation& invocation, const HpaInputs& inputs,
     explanation.decision = decision;
     explanation.conditions = autoscaler.status.conditions;
   };
-  const std::string problem =
-      report(path_, hpa::replay_record(file.text, inputs.config(invocation.semantics),
-                                       invocation.semantics, visit));
-  if (!problem.empty()) return Failure{ExitCode::kUnreadable, {problem}};
+  RETURN_IF_FAILED(read_record(path_, inputs, invocation.semantics, visit));
   if (last.empty()) {
     return Failure{ExitCode::kUnreadable, {path_ + ": has no decision on such an autoscaler"}};
   }

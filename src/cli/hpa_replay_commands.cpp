@@ -43,7 +43,7 @@ class HpaPlotCommand final : public Command {
     warn_of_failures(input, result.value().totals);
     const auto& steps = result.value().steps;
     if (invocation.style.format == OutputFormat::kCsv)
-      return Answer::of_file(replay_steps_csv(steps));
+      return Answer{.file = replay_steps_csv(steps)};
     return Answer::of(Figure{replay_charts(input.name, *input.spec,
                                            hpa::tolerances_of(*input.spec, scene.config), steps)});
   }

@@ -213,7 +213,7 @@ class VersionCommand final : public Command {
 
   void define(CLI::App&) override {}
 
-  Outcome run(Invocation&) override { return Answer::of_file(version_text()); }
+  Outcome run(Invocation&) override { return Answer{.file = version_text()}; }
 };
 
 const Registered<VersionCommand> kVersionCommand;

@@ -41,7 +41,7 @@ class SnapshotCommand final : public Command {
     InputRecord record = snapshot.record;
     record.gaps = invocation.input.gaps;  // without those that --assume-complete has dismissed
     invocation.input.version.clear();     // a snapshot follows the rules of no release
-    return Answer::of_file(snapshot_text(std::move(parts), record, redact_));
+    return Answer{.file = snapshot_text(std::move(parts), record, redact_)};
   }
 
  private:

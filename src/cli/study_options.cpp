@@ -182,7 +182,7 @@ class StudyAnswer {
   }
 
   Answer write_shard(const Comparison& comparison, const ScenarioKey& key) const {
-    return Answer::of_file(shard_text(measurer_, configurations_, comparison, key));
+    return Answer{.file = shard_text(measurer_, configurations_, comparison, key)};
   }
 
   // Logs the conditions that fail, and those that pass only on the median.

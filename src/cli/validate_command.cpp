@@ -155,9 +155,7 @@ class ValidateCommand final : public Command {
     if (scene.asked_count() > 0 && made.value().best == 0) {
       log_note("no policy does better, so this is kube-scheduler's default");
     }
-    Answer answer = Answer::of_file(suggestion_report(measurer, made.value()));
-    answer.file_has_comments = true;
-    return answer;
+    return suggestion_report(measurer, made.value());
   }
 
   // Reads the file, or the files of a folder that have a configuration.
@@ -256,7 +254,7 @@ class MigrateCommand final : public Command {
     if (const auto refusal = refused(migrations)) return *refusal;
     std::string out;
     for (const auto& [name, migration] : migrations) {
-      if (is_open_file(name)) return Answer::of_file(migration.text);
+      if (is_open_file(name)) return Answer{.file = migration.text};
       const std::string problem = migration.changed ? replace_file(name, migration.text) : "";
       if (!problem.empty()) return Failure{ExitCode::kUnreadable, {problem}};
       out += lint_as_text({{name, migration.text, migration.report}}, invocation.style.color,

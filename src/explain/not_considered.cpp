@@ -8,21 +8,13 @@
 namespace tightfit {
 namespace {
 
-// Doubts of one kind, which many pods may have, as one caveat.
-struct SharedDoubt {
-  std::string what;
-  std::size_t pods = 0;
-  Effects effect = 0;
-
-  void add(Effects of_pod) {
-    pods += of_pod != 0 ? 1 : 0;
-    effect |= of_pod;
-  }
-  Caveat caveat() const {
-    return {CaveatKind::kNotSimulated,
-            what + " of " + std::to_string(pods) + (pods == 1 ? " pod" : " pods"), effect};
-  }
-};
+// Doubts of one kind that several pods have become one caveat. `effects`: for each of these pods.
+void add_shared(const std::string& what, const std::vector<Effects>& effects, Caveats& caveats) {
+  const std::string subject =
+      what + " of " + std::to_string(effects.size()) + (effects.size() == 1 ? " pod" : " pods");
+  for (const Effects effect : effects)
+    add_caveats(caveats, {{CaveatKind::kNotSimulated, subject, effect}});
+}
 
 }  // namespace
 
@@ -36,9 +28,9 @@ Caveats not_considered(const Scene& scene, const Configuration& configuration) {
 
 Caveats not_considered(const SnapshotCluster& cluster, const std::vector<const SnapshotPod*>& pods,
                        const Configuration& configuration) {
-  Caveats caveats;
-  SharedDoubt devices{"the devices"};
-  SharedDoubt volumes{"the volumes"};
+  Caveats others;
+  std::vector<Effects> devices;
+  std::vector<Effects> volumes;
   std::unordered_set<std::string> asked;  // one pod of each controller
   Placement placement;
   for (const SnapshotPod* pod : pods) {
@@ -63,14 +55,16 @@ Caveats not_considered(const SnapshotCluster& cluster, const std::vector<const S
       } else if (doubt.kind == DoubtKind::kVolumes || doubt.kind == DoubtKind::kClaim) {
         by_volumes |= doubt.caveat().effect;
       } else {
-        add_caveats(caveats, {doubt.caveat()});
+        add_caveats(others, {doubt.caveat()});
       }
     }
-    devices.add(by_devices);
-    volumes.add(by_volumes);
+    if (by_devices != 0) devices.push_back(by_devices);
+    if (by_volumes != 0) volumes.push_back(by_volumes);
   }
-  if (volumes.pods > 0) caveats.insert(caveats.begin(), volumes.caveat());
-  if (devices.pods > 0) caveats.insert(caveats.begin(), devices.caveat());
+  Caveats caveats;
+  add_shared("the devices", devices, caveats);
+  add_shared("the volumes", volumes, caveats);
+  add_caveats(caveats, others);
   return caveats;
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -65,6 +66,26 @@ Answer simulation_report(const Measurer& measurer, const Comparison& comparison,
 // would be used, 7 are now."
 std::string simulation_headline(const Measurer& measurer, const Comparison& comparison);
 
+// "worker-1 (2), worker-3", for the nodes of some pods. With `most`: that many, the fullest first.
+std::string nodes_text(const Scene& scene, const std::vector<schedule::NodeId>& nodes,
+                       const NodeNames& names, std::optional<std::size_t> most = {});
+
+// Where a pod of a run is. Nodes and the reason are "" if there are none.
+struct PodRow {
+  std::string title;
+  std::string name;
+  std::string node_now;
+  std::string node;
+  std::string reason;
+};
+// The rows as CSV, or the names of the pods that have a node.
+Answer pod_rows_report(const std::vector<PodRow>& rows, OutputFormat format);
+Json pod_rows_json(const std::vector<PodRow>& rows);
+
+// The members with which the documents of simulate and compare begin.
+Json study_document(std::string_view kind, const StudyListing& listing,
+                    std::string_view caveat = {});
+
 // Which pods would wait, and why.
 Table refused_table(const Scene& scene, const std::vector<Refused>& refused);
 
@@ -113,7 +134,7 @@ Table fill_table(const std::vector<NodeFill>& now, const std::vector<NodeFill>& 
 std::string ties_text(const TieWidth& width);
 
 // The members "fill" and "ties" of a placement.
-void add_spread(Json& json, const Measurer& measurer, const SimulationRun& run);
+void add_spread(Json& json, const std::vector<NodeFill>& fill, const TieWidth& ties);
 Json fill_json(const std::vector<NodeFill>& nodes);
 
 // A column with one or more placements.

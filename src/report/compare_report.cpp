@@ -111,10 +111,9 @@ Json fill_json(const std::vector<NodeFill>& nodes) {
   return json;
 }
 
-void add_spread(Json& json, const Measurer& measurer, const SimulationRun& run) {
-  json["fill"] = fill_json(measurer.fill(run.nodes));
-  const TieWidth width = tie_width(run);
-  json["ties"] = {{"pods", width.pods}, {"median", width.median}, {"most", width.most}};
+void add_spread(Json& json, const std::vector<NodeFill>& fill, const TieWidth& ties) {
+  json["fill"] = fill_json(fill);
+  json["ties"] = {{"pods", ties.pods}, {"median", ties.median}, {"most", ties.most}};
 }
 
 void add_measures(const std::vector<Measure>& measures, const std::vector<MeasureColumn>& columns,
@@ -149,10 +148,7 @@ namespace {
 Answer comparison_document(const Measurer& measurer, const Comparison& comparison,
                            const StudyListing& listing) {
   const std::vector<Measure>& measures = measurer.measures();
-  Json document = make_document("Comparison");
-  document["caveat"] = kNotAForecast;
-  document["semantics"] = semantics_name(listing.semantics);
-  document["notConsidered"] = Json::array();
+  Json document = study_document("Comparison", listing, kNotAForecast);
   document["nodes"] = measurer.scene().node_count();
   document["pods"] = measurer.scene().asked_count();
   document["now"] = measures_json(measures, comparison.now);
@@ -164,10 +160,10 @@ Answer comparison_document(const Measurer& measurer, const Comparison& compariso
     item["name"] = compared.name;
     item["runs"] = Json::array();
     for (const auto& run : compared.runs) item["runs"].push_back(measures_json(measures, run));
-    add_spread(item, measurer, compared.first);
+    add_spread(item, measurer.fill(compared.first.nodes), tie_width(compared.first));
     document["configurations"].push_back(std::move(item));
   }
-  return Answer::of_document(std::move(document));
+  return Answer{.document = std::move(document)};
 }
 
 MeasureColumn column_of(const ComparedConfiguration& compared, std::size_t measures) {

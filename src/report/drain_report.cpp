@@ -10,6 +10,7 @@
 
 #include "base/names.hpp"
 #include "cluster/protection.hpp"
+#include "report/cluster_report.hpp"
 #include "report/explain_words.hpp"
 #include "report/render/document_text.hpp"
 #include "report/render/table.hpp"
@@ -103,21 +104,9 @@ std::string holds_text(const std::vector<Hold>& holds) {
 }
 
 std::string places_text(const Scene& scene, const DrainedNode& drained, const NodeNames& names) {
-  std::vector<std::pair<schedule::NodeId, std::size_t>> nodes;
-  for (const MovedPod& moved : drained.moved) {
-    const auto known = std::find_if(nodes.begin(), nodes.end(),
-                                    [&](const auto& one) { return one.first == moved.to; });
-    if (known == nodes.end()) {
-      nodes.emplace_back(moved.to, 1);
-    } else {
-      ++known->second;
-    }
-  }
-  std::string text;
-  for (const auto& [node, pods] : nodes) {
-    text += (text.empty() ? "" : ", ") + names.shown(scene.node(node).name);
-    if (pods > 1) text += " (" + std::to_string(pods) + ")";
-  }
+  std::vector<schedule::NodeId> nodes(drained.moved.size());
+  std::ranges::transform(drained.moved, nodes.begin(), &MovedPod::to);
+  std::string text = nodes_text(scene, nodes, names);
   if (drained.deleted.empty()) return text;
   return fmt::format("{}{}deleted for good ({})", text, text.empty() ? "" : ", ",
                      drained.deleted.size());
@@ -227,7 +216,7 @@ Answer drain_document(const Scene& scene, const DrainPlan& plan, const DrainList
   if (listing.scale_down) {
     document["nodeAutoscaling"] = scale_down_json(*listing.scale_down, listing.prices);
   }
-  return Answer::of_document(std::move(document));
+  return Answer{.document = std::move(document)};
 }
 
 Table drain_csv(const Scene& scene, const DrainPlan& plan) {

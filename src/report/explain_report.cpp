@@ -477,7 +477,7 @@ void add_causes(const SnapshotCluster& cluster, const PodAnswer& answer, Json& d
         {{"node", cluster.node(node).name},
          {"plugin", schedule::plugin_name(obstacle.refusal.plugin)},
          {"message", detail.empty() ? reasons_text(obstacle.refusal) : detail},
-         {"change", obstacle.change.empty() ? Json() : Json(obstacle.change)}});
+         {"change", text_or_null(obstacle.change)}});
   };
   for (const Obstacle& obstacle : answer.obstacles) add(obstacle, *answer.refused_rival);
   for (const RefusedNodes& group : answer.refused) {
@@ -516,9 +516,9 @@ Json explain_document(const SnapshotCluster& cluster, const PodAnswer& answer,
   document["notConsidered"] = Json::array();
   std::string message = placement.kubelet ? answer.rejection : failure_message(cluster, placement);
   if (answer.creation) message = answer.creation->message;
-  document["message"] = message.empty() ? Json() : Json(message);
+  document["message"] = text_or_null(message);
   const std::string_view status = schedule_message(*placement.pod);
-  document["statusMessage"] = status.empty() ? Json() : Json(status);
+  document["statusMessage"] = text_or_null(status);
   document["nodes"] = Json::array();
   const std::vector<Standing> all = standings(placement);
   for (std::size_t rank = 0; rank < all.size(); ++rank) {

@@ -270,7 +270,7 @@ Json curves_document(const std::vector<Curve>& curves, bool scored) {
 Answer curves_report(const std::vector<Curve>& curves, const schedule::Profile& profile,
                      const OutputStyle& style) {
   const bool scored = score_weight(profile, schedule::Plugin::kNodeResourcesFit).has_value();
-  if (style.is_document()) return Answer::of_document(curves_document(curves, scored));
+  if (style.is_document()) return Answer{.document = curves_document(curves, scored)};
   const bool ruled = std::any_of(curves.begin(), curves.end(),
                                  [](const Curve& curve) { return curve.rule != nullptr; });
   Figure figure;

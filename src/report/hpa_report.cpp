@@ -69,8 +69,7 @@ Answer hpa_explanation_report(const std::vector<hpa::Explanation>& explanations,
                                        .calendar = true})));
     Json& entry = document["autoscalers"].back();
     for (const hpa::ForeignPod& pod : each.foreign) {
-      entry["foreignPods"].push_back(
-          {{"name", pod.name}, {"owner", pod.owner.empty() ? Json() : Json(pod.owner)}});
+      entry["foreignPods"].push_back({{"name", pod.name}, {"owner", text_or_null(pod.owner)}});
     }
     for (const auto& [resource, share] : each.foreign_usage)
       entry["foreignUsageShare"][resource] = share;
@@ -80,7 +79,7 @@ Answer hpa_explanation_report(const std::vector<hpa::Explanation>& explanations,
                      {"decides", each.keda->decides}};
     if (!each.keda->message.empty()) entry["keda"]["message"] = each.keda->message;
   }
-  return Answer::of_document(std::move(document));
+  return Answer{.document = std::move(document)};
 }
 
 namespace {
@@ -236,7 +235,7 @@ Answer replay_report(const std::vector<NamedReplay>& replays, const OutputStyle&
     document["autoscalers"] = Json::array();
     for (const NamedReplay& replay : replays)
       document["autoscalers"].push_back(replay_json(replay));
-    return Answer::of_document(std::move(document));
+    return Answer{.document = std::move(document)};
   }
   Answer out;
   if (style.format == OutputFormat::kName) {
@@ -333,7 +332,7 @@ Answer document(const std::string& autoscaler, const hpa::MetricSpec& metric,
     row["current"] = rows[i].current;
     json["settings"].push_back(std::move(row));
   }
-  return Answer::of_document(std::move(json));
+  return Answer{.document = std::move(json)};
 }
 
 // In tables as in the spec; in CSV a number.
@@ -413,7 +412,7 @@ Answer autoscaler_findings(const std::vector<LintedFile>& files,
                                     {"field", each.field},
                                     {"message", each.message}});
     }
-    return Answer::of_document(std::move(report));
+    return Answer{.document = std::move(report)};
   }
   std::set<std::string> names;
   Table table({{"PLACE"}, {"AUTOSCALER"}, {"RULE"}, {"FIELD"}, {"MESSAGE"}});

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "report/lint_report.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <utility>
 
@@ -11,24 +13,22 @@ namespace tightfit {
 
 namespace {
 
-std::string escaped(std::string_view text, std::string_view special) {
-  static constexpr char kHex[] = "0123456789ABCDEF";
+// Writes each byte for which `is_special` holds as %XX.
+template <typename Predicate>
+std::string escaped(std::string_view text, Predicate is_special) {
   std::string out;
-  for (const char c : text) {
-    const auto byte = static_cast<unsigned char>(c);
-    if (special.find(c) == std::string_view::npos) {
-      out += c;
-    } else {
-      out += '%';
-      out += kHex[byte >> 4];
-      out += kHex[byte & 15];
-    }
-  }
+  for (const char c : text)
+    out +=
+        is_special(c) ? fmt::format("%{:02X}", static_cast<unsigned char>(c)) : std::string(1, c);
   return out;
 }
 
-std::string message_text(std::string_view text) { return escaped(visible_text(text), "%"); }
-std::string property_text(std::string_view text) { return escaped(visible_text(text), "%:,"); }
+std::string message_text(std::string_view text) {
+  return escaped(visible_text(text), [](char c) { return c == '%'; });
+}
+std::string property_text(std::string_view text) {
+  return escaped(visible_text(text), [](char c) { return c == '%' || c == ':' || c == ','; });
+}
 
 std::string prefix(const std::string& name) { return name.empty() ? "" : name + ": "; }
 
@@ -159,30 +159,16 @@ namespace {
 
 // Characters in text[begin, end).
 std::size_t characters(std::string_view text, std::size_t begin, std::size_t end) {
-  const std::string_view part = text.substr(begin, end - begin);
-  return static_cast<std::size_t>(std::count_if(part.begin(), part.end(), [](char c) {
-    return (static_cast<unsigned char>(c) & 0xC0) != 0x80;
-  }));
+  return display_width(std::string(text.substr(begin, end - begin)));
 }
 
 // A path as a URI reference: other characters are written as %XX.
 std::string as_uri(std::string_view path) {
-  static constexpr char kHex[] = "0123456789ABCDEF";
-  static constexpr std::string_view kPlain = "-._~/!$&'()*+,;=@";
-  std::string uri;
-  for (const char c : path) {
-    const auto byte = static_cast<unsigned char>(c);
-    const bool letter = (byte | 0x20) >= 'a' && (byte | 0x20) <= 'z';
-    const bool digit = byte >= '0' && byte <= '9';
-    if (letter || digit || kPlain.find(c) != std::string_view::npos) {
-      uri += c;
-    } else {
-      uri += '%';
-      uri += kHex[byte >> 4];
-      uri += kHex[byte & 15];
-    }
-  }
-  return uri;
+  return escaped(path, [](char c) {
+    const bool letter = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
+    return !letter &&
+           std::string_view("0123456789-._~/!$&'()*+,;=@").find(c) == std::string_view::npos;
+  });
 }
 
 Json rules_json(const Linter& linter) {

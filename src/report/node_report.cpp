@@ -178,11 +178,11 @@ Answer node_report(const Snapshot& snapshot, std::vector<NodeUse> uses,
   if (listing.style.is_document()) {
     Json document = make_document("NodeUseList");
     document["semantics"] = semantics_name(listing.semantics);
-    document["label"] = listing.pool_label.empty() ? Json() : Json(listing.pool_label);
+    document["label"] = text_or_null(listing.pool_label);
     document["items"] = Json::array();
     for (const NodeUse& use : uses) document["items"].push_back(node_json(use));
     document["total"] = node_json(total);
-    return Answer::of_document(std::move(document));
+    return Answer{.document = std::move(document)};
   }
   Answer out;
   const bool pools = !listing.pool_label.empty();
@@ -292,12 +292,12 @@ Answer capacity_document(const Capacity& capacity, const CapacityListing& listin
   document["pods"] = capacity.pods;
   document["complete"] = capacity.complete;
   document["stopper"] = capacity.complete ? Json(listing.shapes[capacity.stopper]) : Json();
-  document["shortOf"] = capacity.short_of.empty() ? Json() : Json(capacity.short_of);
+  document["shortOf"] = text_or_null(capacity.short_of);
   document["message"] = capacity.complete ? Json(capacity.message) : Json();
   if (capacity.creation) document["notCreated"] = creation_json(*capacity.creation);
   document["notConsidered"] = Json::array();
 
-  document["label"] = listing.pool_label.empty() ? Json() : Json(listing.pool_label);
+  document["label"] = text_or_null(listing.pool_label);
   document["items"] = Json::array();
   for (const Row& row : rows) {
     Json item;
@@ -310,7 +310,7 @@ Answer capacity_document(const Capacity& capacity, const CapacityListing& listin
     }
     document["items"].push_back(std::move(item));
   }
-  return Answer::of_document(std::move(document));
+  return Answer{.document = std::move(document)};
 }
 
 }  // namespace

@@ -19,30 +19,22 @@ Json list_json(const ResourceList& list) {
   return json;
 }
 
-std::string_view role_name(ContainerRole role) {
-  switch (role) {
-    case ContainerRole::kContainer:
-      return "Container";
-    case ContainerRole::kSidecar:
-      return "Sidecar";
-    case ContainerRole::kInit:
-      return "InitContainer";
-  }
-  return "";
+struct Words {
+  const char* name;  // in documents
+  const char* text;  // in tables
+};
+
+Words words_of(ContainerRole role) {
+  if (role == ContainerRole::kSidecar) return {"Sidecar", "sidecar"};
+  if (role == ContainerRole::kInit) return {"InitContainer", "init container"};
+  return {"Container", "container"};
 }
 
-std::string_view source_name(RequestSource source) {
-  switch (source) {
-    case RequestSource::kSpec:
-      return "Spec";
-    case RequestSource::kActuated:
-      return "Actuated";
-    case RequestSource::kAllocated:
-      return "Allocated";
-    case RequestSource::kLargest:
-      return "Largest";
-  }
-  return "";
+Words words_of(RequestSource source) {
+  if (source == RequestSource::kActuated) return {"Actuated", "applied on the node"};
+  if (source == RequestSource::kAllocated) return {"Allocated", "allocated by the node"};
+  if (source == RequestSource::kLargest) return {"Largest", "largest of spec and status"};
+  return {"Spec", "spec"};
 }
 
 Json sum_json(const ContainerSum& sum) {
@@ -51,7 +43,7 @@ Json sum_json(const ContainerSum& sum) {
   for (const ContainerPart& part : sum.parts) {
     Json entry;
     entry["name"] = part.name;
-    entry["role"] = role_name(part.role);
+    entry["role"] = words_of(part.role).name;
     entry["requests"] = list_json(part.needed);
     entry["defaults"] = list_json(part.defaults);
     entry["fromLimits"] = part.from_limits;
@@ -70,7 +62,7 @@ Json breakdown_json(const RequestBreakdown& breakdown) {
   json["candidates"] = Json::array();
   for (const RequestCandidate& candidate : breakdown.candidates) {
     Json entry = sum_json(candidate.sum);
-    entry["source"] = source_name(candidate.source);
+    entry["source"] = words_of(candidate.source).name;
     json["candidates"].push_back(std::move(entry));
   }
   json["podLevel"] = list_json(breakdown.pod_level);
@@ -131,7 +123,7 @@ Answer requests_list(std::vector<PodRequests> pods, Semantics semantics, const s
     document["semantics"] = semantics_name(semantics);
     document["items"] = Json::array();
     for (const PodRequests& pod : pods) document["items"].push_back(requests_json(pod));
-    return Answer::of_document(std::move(document));
+    return Answer{.document = std::move(document)};
   }
   Answer out;
   if (style.format == OutputFormat::kName) {
@@ -167,32 +159,6 @@ Answer requests_list(std::vector<PodRequests> pods, Semantics semantics, const s
 namespace {
 
 using Names = std::vector<std::string>;
-
-std::string_view role_text(ContainerRole role) {
-  switch (role) {
-    case ContainerRole::kContainer:
-      return "container";
-    case ContainerRole::kSidecar:
-      return "sidecar";
-    case ContainerRole::kInit:
-      return "init container";
-  }
-  return "";
-}
-
-std::string_view source_text(RequestSource source) {
-  switch (source) {
-    case RequestSource::kSpec:
-      return "spec";
-    case RequestSource::kActuated:
-      return "applied on the node";
-    case RequestSource::kAllocated:
-      return "allocated by the node";
-    case RequestSource::kLargest:
-      return "largest of spec and status";
-  }
-  return "";
-}
 
 class Rows {
  public:
@@ -247,11 +213,11 @@ std::string part_text(const Rows& rows, const ContainerPart& part, const std::st
 void add_candidate(const RequestBreakdown& breakdown, const RequestCandidate& candidate,
                    Rows& rows) {
   const std::string source = breakdown.candidates.size() > 1
-                                 ? " (" + std::string(source_text(candidate.source)) + ")"
+                                 ? " (" + std::string(words_of(candidate.source).text) + ")"
                                  : "";
   bool starts = false;
   for (const ContainerPart& part : candidate.sum.parts) {
-    rows.add(part.name, std::string(role_text(part.role)) + source,
+    rows.add(part.name, std::string(words_of(part.role).text) + source,
              [&](const std::string& name) { return part_text(rows, part, name); });
     starts = starts || part.role != ContainerRole::kContainer;
   }
@@ -275,7 +241,7 @@ void add_candidate(const RequestBreakdown& breakdown, const RequestCandidate& ca
     rows.add("starting", "the peak", mark(candidate.sum.starting, true));
   }
   if (breakdown.candidates.size() > 1) {
-    rows.add("sum", std::string(source_text(candidate.source)), [&](const std::string& name) {
+    rows.add("sum", std::string(words_of(candidate.source).text), [&](const std::string& name) {
       const std::string amount = rows.amount(candidate.sum.total, name);
       return rows.marked(amount, winner(breakdown, name) == &candidate);
     });

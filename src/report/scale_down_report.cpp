@@ -34,7 +34,7 @@ Json blocker_json(const Blocker& blocker) {
   return {{"rule", blocker.rule},
           {"pod", blocker.pod == nullptr ? Json() : Json(pod_title(*blocker.pod))},
           {"message", blocker_text(blocker)},
-          {"change", blocker.remedy.empty() ? Json() : Json(blocker.remedy)}};
+          {"change", text_or_null(blocker.remedy)}};
 }
 
 // Replicas that block for the same reason.
@@ -213,7 +213,7 @@ void add_workloads(std::vector<BlockingWorkload> workloads, const Prices& prices
 Answer node_answer_report(const NodeAnswer& answer, const NodeAutoscaling& autoscaling,
                           const OutputStyle& style) {
   if (style.is_text()) return node_answer_text(answer, autoscaling, style);
-  if (style.is_document()) return Answer::of_document(node_answer_json(answer, autoscaling));
+  if (style.is_document()) return Answer{.document = node_answer_json(answer, autoscaling)};
   if (style.format == OutputFormat::kCsv) {
     Table table({{"NODE"}, {"RULE"}, {"POD"}, {"MESSAGE"}, {"CHANGE"}});
     for (const Blocker& blocker : answer.blockers) {

@@ -43,7 +43,7 @@ Json pod_json(const SnapshotPod& pod) {
   json["namespace"] = pod.namespace_name;
   json["name"] = pod.name;
   if (!pod.workload_kind.empty()) json["workload"] = pod.workload_kind;
-  json["node"] = pod.node_name.empty() ? Json() : Json(pod.node_name);
+  json["node"] = text_or_null(pod.node_name);
   json["requests"] = amounts_json(pod.filter_request);
   json["scored"] = amounts_json(pod.score_request);
   return json;
@@ -346,7 +346,7 @@ Answer ScoreReport::answer() {
     Json document = make_document("ScoreList");
     document["semantics"] = semantics_name(listing_.semantics);
     document["items"] = std::move(items_);
-    return Answer::of_document(std::move(document));
+    return Answer{.document = std::move(document)};
   }
   if (listing_.style.format == OutputFormat::kName) return std::move(out_);
   if (!table_.empty() || listing_.style.format == OutputFormat::kCsv) {

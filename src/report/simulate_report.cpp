@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <algorithm>
+#include <functional>
 #include <map>
+#include <span>
 #include <string>
 #include <unordered_map>
 #include <utility>
@@ -34,8 +36,7 @@ bool is_asked(const Scene& scene, const SimulationRun& run, std::size_t place) {
 // Pods of one controller, or the copies of one template.
 struct Group {
   const SnapshotPod* first = nullptr;
-  std::size_t pods = 0;
-  std::vector<std::pair<schedule::NodeId, std::size_t>> nodes;  // and how many are there
+  std::vector<schedule::NodeId> nodes;  // of each pod
 };
 
 std::vector<Group> placed_groups(const Scene& scene, const SimulationRun& run) {
@@ -48,50 +49,31 @@ std::vector<Group> placed_groups(const Scene& scene, const SimulationRun& run) {
     owner += pod.controller ? pod.controller->kind + "/" + pod.controller->name
                             : pod.workload_kind + "/" + pod.name;
     const auto [place, is_new] = places.emplace(std::move(owner), groups.size());
-    if (is_new) groups.push_back({&pod, 0, {}});
-    Group& group = groups[place->second];
-    ++group.pods;
-    const auto known = std::find_if(group.nodes.begin(), group.nodes.end(),
-                                    [&](const auto& one) { return one.first == run.nodes[i]; });
-    if (known == group.nodes.end()) {
-      group.nodes.emplace_back(run.nodes[i], 1);
-    } else {
-      ++known->second;
-    }
-  }
-  for (Group& group : groups) {
-    std::stable_sort(group.nodes.begin(), group.nodes.end(),
-                     [](const auto& a, const auto& b) { return a.second > b.second; });
+    if (is_new) groups.push_back({&pod, {}});
+    groups[place->second].nodes.push_back(run.nodes[i]);
   }
   std::stable_sort(groups.begin(), groups.end(),
-                   [](const Group& a, const Group& b) { return a.pods > b.pods; });
+                   [](const Group& a, const Group& b) { return a.nodes.size() > b.nodes.size(); });
   return groups;
-}
-
-// "worker-1 (2), worker-3".
-std::string nodes_text(const Scene& scene, const Group& group, const NodeNames& names, bool all) {
-  std::string text;
-  const std::size_t shown = all ? group.nodes.size() : std::min(kNodesShown, group.nodes.size());
-  for (std::size_t i = 0; i < shown; ++i) {
-    const auto& [node, pods] = group.nodes[i];
-    text += (i == 0 ? "" : ", ") + names.shown(scene.node(node).name);
-    if (pods > 1) text += " (" + std::to_string(pods) + ")";
-  }
-  const std::size_t more = group.nodes.size() - shown;
-  return text + (more > 0 ? " and " + std::to_string(more) + " more" : "");
 }
 
 std::string title_of(const Scene& scene, std::size_t place) {
   return pod_title(*scene.pods()[place].source);
 }
 
-// Why each pod has no node; "" for those that have one.
-std::vector<std::string> reasons_by_pod(const SimulationRun& run) {
+std::vector<PodRow> pod_rows(const Scene& scene, const SimulationRun& run) {
   std::vector<std::string> reasons(run.nodes.size());
   for (const Refused& refused : run.refused) {
     for (const std::size_t place : refused.pods) reasons[place] = refused.message;
   }
-  return reasons;
+  std::vector<PodRow> rows;
+  for (std::size_t i = 0; i < run.nodes.size(); ++i) {
+    if (!is_asked(scene, run, i)) continue;
+    const ScenePod& pod = scene.pods()[i];
+    rows.push_back({title_of(scene, i), pod.source->name, node_name(scene, pod.before),
+                    node_name(scene, run.nodes[i]), std::move(reasons[i])});
+  }
+  return rows;
 }
 
 Answer simulation_document(const Measurer& measurer, const Comparison& comparison,
@@ -99,51 +81,21 @@ Answer simulation_document(const Measurer& measurer, const Comparison& compariso
   const ComparedConfiguration& compared = comparison.configurations.front();
   const SimulationRun& run = compared.first;
   const Scene& scene = measurer.scene();
-  Json document = make_document("Simulation");
-  document["semantics"] = semantics_name(listing.semantics);
-  document["configuration"] = listing.configuration.empty() ? Json() : Json(listing.configuration);
-  document["notConsidered"] = Json::array();
+  Json document = study_document("Simulation", listing);
   document["nodes"] = scene.node_count();
   document["now"] = measures_json(measurer.measures(), comparison.now);
   document["then"] = measures_json(measurer.measures(), compared.runs.front());
   add_price_note(document, measurer, comparison);
   document["fillNow"] = fill_json(measurer.fill(nodes_now(scene)));
-  add_spread(document, measurer, run);
-  document["pods"] = Json::array();
-  const std::vector<std::string> reasons = reasons_by_pod(run);
-  for (std::size_t i = 0; i < run.nodes.size(); ++i) {
-    if (!is_asked(scene, run, i)) continue;
-    const ScenePod& pod = scene.pods()[i];
-    const auto name = [&](schedule::NodeId node) {
-      return node == schedule::kNoNode ? Json() : Json(scene.node(node).name);
-    };
-    Json item;
-    item["pod"] = title_of(scene, i);
-    item["nodeNow"] = name(pod.before);
-    item["node"] = name(run.nodes[i]);
-    item["reason"] = reasons[i].empty() ? Json() : Json(reasons[i]);
-    document["pods"].push_back(std::move(item));
-  }
+  add_spread(document, measurer.fill(run.nodes), tie_width(run));
+  document["pods"] = pod_rows_json(pod_rows(scene, run));
   document["preempted"] = Json::array();
   for (const Preempted& preempted : run.preempted) {
     document["preempted"].push_back({{"pod", title_of(scene, preempted.pod)},
                                      {"node", node_name(scene, preempted.node)},
                                      {"by", title_of(scene, preempted.by)}});
   }
-  return Answer::of_document(std::move(document));
-}
-
-Table pods_csv(const Scene& scene, const SimulationRun& run) {
-  Table table({{"POD"}, {"NODE-NOW"}, {"NODE"}, {"REASON"}});
-  const std::vector<std::string> reasons = reasons_by_pod(run);
-  for (std::size_t i = 0; i < run.nodes.size(); ++i) {
-    if (!is_asked(scene, run, i)) continue;
-    table.add({{title_of(scene, i)},
-               {node_name(scene, scene.pods()[i].before)},
-               {node_name(scene, run.nodes[i])},
-               {reasons[i]}});
-  }
-  return table;
+  return Answer{.document = std::move(document)};
 }
 
 // Adds a table with its first `top` rows (0: all). `legend` stands below it.
@@ -166,6 +118,58 @@ Table preempted_table(const Scene& scene, const SimulationRun& run, const NodeNa
 }
 
 }  // namespace
+
+std::string nodes_text(const Scene& scene, const std::vector<schedule::NodeId>& nodes,
+                       const NodeNames& names, std::optional<std::size_t> most) {
+  std::vector<std::pair<schedule::NodeId, std::size_t>> counts;
+  for (const schedule::NodeId node : nodes) {
+    auto known = std::ranges::find(counts, node, [](const auto& each) { return each.first; });
+    if (known == counts.end()) known = counts.insert(known, {node, 0});
+    ++known->second;
+  }
+  if (most)
+    std::ranges::stable_sort(counts, std::greater(), [](const auto& each) { return each.second; });
+  const std::size_t shown = std::min(most.value_or(SIZE_MAX), counts.size());
+  std::string text;
+  for (const auto& [node, pods] : std::span(counts).first(shown)) {
+    text += (text.empty() ? "" : ", ") + names.shown(scene.node(node).name);
+    if (pods > 1) text += " (" + std::to_string(pods) + ")";
+  }
+  return shown == counts.size() ? text
+                                : text + " and " + std::to_string(counts.size() - shown) + " more";
+}
+
+Answer pod_rows_report(const std::vector<PodRow>& rows, OutputFormat format) {
+  Answer out;
+  Table table({{"POD"}, {"NODE-NOW"}, {"NODE"}, {"REASON"}});
+  for (const PodRow& row : rows) {
+    if (format == OutputFormat::kCsv)
+      table.add({{row.title}, {row.node_now}, {row.node}, {row.reason}});
+    if (format == OutputFormat::kName && !row.node.empty()) out.name("pod/" + row.name);
+  }
+  if (format == OutputFormat::kCsv) out.add(std::move(table));
+  return out;
+}
+
+Json pod_rows_json(const std::vector<PodRow>& rows) {
+  Json list = Json::array();
+  for (const PodRow& row : rows) {
+    list.push_back({{"pod", row.title},
+                    {"nodeNow", text_or_null(row.node_now)},
+                    {"node", text_or_null(row.node)},
+                    {"reason", text_or_null(row.reason)}});
+  }
+  return list;
+}
+
+Json study_document(std::string_view kind, const StudyListing& listing, std::string_view caveat) {
+  Json document = make_document(kind);
+  if (!caveat.empty()) document["caveat"] = caveat;
+  document["semantics"] = semantics_name(listing.semantics);
+  if (!listing.compares) document["configuration"] = text_or_null(listing.configuration);
+  document["notConsidered"] = Json::array();
+  return document;
+}
 
 Table refused_table(const Scene& scene, const std::vector<Refused>& refused) {
   Table table({{"WAITING", true}, {"FOR EXAMPLE"}, {"REASON"}});
@@ -205,22 +209,16 @@ Answer simulation_report(const Measurer& measurer, const Comparison& comparison,
   const OutputStyle& style = listing.style;
   if (style.is_document()) return simulation_document(measurer, comparison, listing);
   if (style.format == OutputFormat::kHtml) return simulation_page(measurer, comparison, listing);
-  if (style.format == OutputFormat::kCsv) return Answer::of(pods_csv(scene, run));
+  if (!style.is_text()) return pod_rows_report(pod_rows(scene, run), style.format);
   Answer out;
-  if (style.format == OutputFormat::kName) {
-    for (std::size_t i = 0; i < run.nodes.size(); ++i) {
-      if (run.nodes[i] == schedule::kNoNode || !is_asked(scene, run, i)) continue;
-      out.name("pod/" + scene.pods()[i].source->name);
-    }
-    return out;
-  }
   out.say(simulation_headline(measurer, comparison));
   const NodeNames names(scene.snapshot(), style);
   Table placed({{"PODS", true}, {"POD"}, {"NODES"}});
   for (const Group& group : placed_groups(scene, run)) {
-    placed.add({{std::to_string(group.pods)},
+    placed.add({{std::to_string(group.nodes.size())},
                 {pod_title(*group.first)},
-                {nodes_text(scene, group, names, style.format == OutputFormat::kWide)}});
+                {nodes_text(scene, group.nodes, names,
+                            style.format == OutputFormat::kWide ? SIZE_MAX : kNodesShown)}});
   }
   add_first_rows(std::move(placed), listing.top, names.legend(), out);
   add_first_rows(preempted_table(scene, run, names), listing.top, "", out);
@@ -343,19 +341,14 @@ Table steps_csv(const Measurer& measurer, const Timeline& timeline) {
 
 Answer timeline_document(const Measurer& measurer, const Timeline& timeline,
                          const StudyListing& listing) {
-  Json document = make_document("Timeline");
-  document["semantics"] = semantics_name(listing.semantics);
-  document["configuration"] = listing.configuration.empty() ? Json() : Json(listing.configuration);
-  document["notConsidered"] = Json::array();
+  Json document = study_document("Timeline", listing);
   document["nodes"] = measurer.scene().node_count();
   add_price_note(document, measurer, {});
   document["preempted"] = timeline.preempted;
   document["steps"] = Json::array();
   for (const TimelineStep& step : timeline.steps) {
-    Json item;
-    item["time"] = time_text(step.time);
-    item["measures"] = measures_json(measurer.measures(), step.values);
-    document["steps"].push_back(std::move(item));
+    document["steps"].push_back({{"time", time_text(step.time)},
+                                 {"measures", measures_json(measurer.measures(), step.values)}});
   }
   document["waits"] = Json::array();
   constexpr std::int64_t kMostListed = 100'000;
@@ -371,7 +364,7 @@ Answer timeline_document(const Measurer& measurer, const Timeline& timeline,
       document["waits"].push_back(item);
     }
   }
-  return Answer::of_document(std::move(document));
+  return Answer{.document = std::move(document)};
 }
 
 Figure timeline_figure(const Measurer& measurer, const Timeline& timeline) {

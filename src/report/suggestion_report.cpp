@@ -7,23 +7,9 @@
 
 #include "report/crowding_text.hpp"
 #include "report/explain_words.hpp"
-#include "report/render/table.hpp"
 
 namespace tightfit {
 namespace {
-
-// Each line of the text as a comment.
-std::string commented(std::string_view lines) {
-  std::string text;
-  while (!lines.empty()) {
-    const std::string_view line = lines.substr(0, lines.find('\n'));
-    text += fmt::format("#{}{}\n", line.empty() ? "" : " ", line);
-    lines.remove_prefix(std::min(line.size() + 1, lines.size()));
-  }
-  return text;
-}
-
-std::string comment_lines(const std::string& text) { return wrapped("", text, 78); }
 
 std::string sets_text(const std::vector<RequiredNodes>& sets) {
   constexpr std::size_t kShown = 3;
@@ -32,10 +18,10 @@ std::string sets_text(const std::vector<RequiredNodes>& sets) {
     text += required_nodes_text(sets[i]) + ". ";
   }
   if (sets.size() > kShown) text += fmt::format("There are {} such sets of nodes.", sets.size());
-  return text.empty() ? "" : "\n" + comment_lines(text);
+  return text;
 }
 
-std::string candidates_table(const Measurer& measurer, const Suggestion& suggestion) {
+Table candidates_table(const Measurer& measurer, const Suggestion& suggestion) {
   Table table({{"CANDIDATE"}, {"NODES USED", true}, {"PENDING", true}, {"LOST", true}, {"RESULT"}});
   for (const TriedCandidate& one : suggestion.tried) {
     const auto range = [&](MeasureId id) -> Cell {
@@ -55,39 +41,39 @@ std::string candidates_table(const Measurer& measurer, const Suggestion& suggest
                 : one.verdict == kNoGain                   ? "no gain"
                                                            : "-"}});
   }
-  OutputStyle style;
-  style.width = 78;  // after "# "
-  return table.text(style);
+  return table;
 }
 
 }  // namespace
 
-std::string suggestion_report(const Measurer& measurer, const Suggestion& suggestion) {
+Answer suggestion_report(const Measurer& measurer, const Suggestion& suggestion) {
   const Scene& scene = measurer.scene();
   const TriedCandidate& chosen = suggestion.tried[suggestion.best];
-
-  std::string headline = chosen.candidate.name() + ": " + suggestion.by_nodes.reason;
-  constexpr std::string_view kForEks =
-      "\nThe last line is EKS's setting. Apply it with:\n"
-      "  aws eks update-cluster-config --name CLUSTER \\\n"
-      "    --kube-scheduler-config \"$(tail -n 1 THIS_FILE)\"\n";
-  const std::string file =
-      commented(suggestion.target == TargetKind::kEks ? kForEks : "") + chosen.candidate.text;
-  if (scene.asked_count() == 0) {
-    return commented(comment_lines("Not simulated: the input has no pods to place.") +
-                     comment_lines(headline)) +
-           file;
+  const bool is_simulated = scene.asked_count() > 0;
+  Answer out{.file = chosen.candidate.text};
+  if (!is_simulated) out.say("Not simulated: the input has no pods to place.");
+  out.say(is_simulated && suggestion.best == 0
+              ? "default: no policy does better on this cluster without losing pods"
+              : chosen.candidate.name() + ": " + suggestion.by_nodes.reason);
+  if (is_simulated) {
+    if (!suggestion.sets.empty()) out.put("\n");
+    out.say(sets_text(suggestion.sets));
+    out.add_section(candidates_table(measurer, suggestion));
+    out.put("\n");
+    out.say(fmt::format(
+        "Not a forecast: {} placed afresh in {} orders of arrival; medians and ranges. LOST pods "
+        "are "
+        "Pending ones that run now. A candidate loses pods if in any order it has more of either "
+        "than the default.",
+        counted(static_cast<std::int64_t>(scene.asked_count()), "pod"), chosen.result.runs.size()));
   }
-  if (suggestion.best == 0)
-    headline = "default: no policy does better on this cluster without losing pods";
-  const std::string method = fmt::format(
-      "Not a forecast: {} placed afresh in {} orders of arrival; medians and ranges. LOST pods are "
-      "Pending ones that run now. A candidate loses pods if in any order it has more of either "
-      "than the default.",
-      counted(static_cast<std::int64_t>(scene.asked_count()), "pod"), chosen.result.runs.size());
-  return commented(comment_lines(headline) + sets_text(suggestion.sets) + "\n" +
-                   candidates_table(measurer, suggestion) + "\n" + comment_lines(method)) +
-         file;
+  if (suggestion.target == TargetKind::kEks) {
+    out.put(
+        "\nThe last line is EKS's setting. Apply it with:\n"
+        "  aws eks update-cluster-config --name CLUSTER \\\n"
+        "    --kube-scheduler-config \"$(tail -n 1 THIS_FILE)\"\n");
+  }
+  return out;
 }
 
 std::vector<ClusterFacts::NeededNodes> find_needed_nodes(const Snapshot& snapshot) {

@@ -10,8 +10,6 @@
 namespace tightfit {
 namespace {
 
-Json text_or_null(const std::string& text) { return text.empty() ? Json() : Json(text); }
-
 Json update_json(const ForecastView& view, std::size_t configuration, std::size_t update) {
   const Forecaster& forecaster = view.forecaster;
   const ComparedConfiguration& compared = view.compared(configuration);
@@ -99,23 +97,12 @@ Json outcome_json(const ForecastView& view, std::size_t configuration) {
 }
 
 void add_outcome(Json& json, const ForecastView& view, std::size_t configuration) {
-  const RunDetails& details = view.details(configuration);
-  json["fill"] = fill_json(details.fill);
-  json["ties"]["pods"] = details.ties.pods;
-  json["ties"]["median"] = details.ties.median;
-  json["ties"]["most"] = details.ties.most;
+  add_spread(json, view.details(configuration).fill, view.details(configuration).ties);
   json["outcome"] = outcome_json(view, configuration);
 }
 
 void add_pod_lists(Json& json, const RunDetails& details) {
-  json["pods"] = Json::array();
-  for (const PodOutcome& pod : details.pods) {
-    Json& item = json["pods"].emplace_back();
-    item["pod"] = pod.in_input ? pod_title(*pod.source) : pod.workload;
-    item["nodeNow"] = text_or_null(pod.node_now);
-    item["node"] = text_or_null(pod.node);
-    item["reason"] = pod.node.empty() ? Json(details.waiting[pod.reason].message) : Json();
-  }
+  json["pods"] = pod_rows_json(pod_rows(details));
   json["preempted"] = Json::array();
   for (const PreemptionOutcome& each : details.preempted) {
     Json& item = json["preempted"].emplace_back();
@@ -144,12 +131,10 @@ Answer forecast_document(const ForecastView& view) {
   const std::vector<Measure>& measures = forecaster.measures();
   const StudyListing& listing = view.listing;
   const loop::ClusterState& state = forecaster.cluster().state;
-  Json document = make_document(listing.compares ? "Comparison" : "Simulation");
   const std::string caveat = forecast_caveat(forecaster);
-  document["caveat"] = caveat.empty() ? "A forecast: see its range and its assumptions." : caveat;
-  document["semantics"] = semantics_name(listing.semantics);
-  if (!listing.compares) document["configuration"] = text_or_null(view.compared(0).name);
-  document["notConsidered"] = Json::array();
+  Json document =
+      study_document(listing.compares ? "Comparison" : "Simulation", listing,
+                     caveat.empty() ? "A forecast: see its range and its assumptions." : caveat);
   document["forecast"] = forecast_json(view);
   document["nodes"] = state.nodes().size();
   document["now"] = measures_json(measures, view.forecast.comparison.now);
@@ -160,7 +145,7 @@ Answer forecast_document(const ForecastView& view) {
     document["then"] = measures_json(measures, view.compared(0).runs[shown]);
     add_outcome(document, view, 0);
     add_pod_lists(document, view.details(0));
-    return Answer::of_document(std::move(document));
+    return Answer{.document = std::move(document)};
   }
   document["pods"] = state.pods().size();
   document["configurations"] = Json::array();
@@ -173,7 +158,7 @@ Answer forecast_document(const ForecastView& view) {
     }
     add_outcome(item, view, i);
   }
-  return Answer::of_document(std::move(document));
+  return Answer{.document = std::move(document)};
 }
 
 }  // namespace tightfit

@@ -28,17 +28,6 @@ bool tells_little(const ForecastView& view, const Measure& measure, std::size_t 
          measure.id == MeasureId::kNodesEmpty || measure.id == MeasureId::kNodesAdded;
 }
 
-Table outcomes_csv(const RunDetails& details) {
-  Table table({{"POD"}, {"NODE-NOW"}, {"NODE"}, {"REASON"}});
-  for (const PodOutcome& pod : details.pods) {
-    table.add({{pod.in_input ? pod_title(*pod.source) : pod.workload},
-               {pod.node_now},
-               {pod.node},
-               {pod.node.empty() ? details.waiting[pod.reason].message : ""}});
-  }
-  return table;
-}
-
 // Workloads that a loss hits, restarts that stall and pods that wait.
 void add_details(const ForecastView& view, std::size_t configuration, Answer& out) {
   const RunDetails& details = view.details(configuration);
@@ -218,6 +207,17 @@ ForecastMeasures forecast_measures(const ForecastView& view, bool all) {
   return numbers;
 }
 
+std::vector<PodRow> pod_rows(const RunDetails& details) {
+  std::vector<PodRow> rows;
+  rows.reserve(details.pods.size());
+  for (const PodOutcome& pod : details.pods) {
+    rows.push_back({pod.in_input ? pod_title(*pod.source) : pod.workload, pod.source->name,
+                    pod.node_now, pod.node,
+                    pod.node.empty() ? details.waiting[pod.reason].message : ""});
+  }
+  return rows;
+}
+
 std::vector<std::string> forecast_warnings(const ForecastView& view) {
   std::vector<std::string> warnings;
   if (view.forecaster.scenario().period) warnings.push_back(forecast_caveat(view.forecaster));
@@ -236,18 +236,10 @@ Answer forecast_report(const ForecastView& view) {
     return Answer::of(
         Figure{.charts = forecast_charts(view), .heading = forecast_caveat(view.forecaster)});
   }
-  if (format == OutputFormat::kCsv) {
-    return Answer::of(listing.compares
-                          ? comparison_csv(view.forecaster.measures(), view.forecast.comparison)
-                          : outcomes_csv(view.details(0)));
-  }
-  if (format != OutputFormat::kName) return forecast_text(view);
-  Answer out;
-  if (listing.compares) return out;
-  for (const PodOutcome& pod : view.details(0).pods) {
-    if (!pod.node.empty()) out.name("pod/" + pod.source->name);
-  }
-  return out;
+  if (listing.style.is_text()) return forecast_text(view);
+  if (!listing.compares) return pod_rows_report(pod_rows(view.details(0)), format);
+  if (format == OutputFormat::kName) return {};
+  return Answer::of(comparison_csv(view.forecaster.measures(), view.forecast.comparison));
 }
 
 }  // namespace tightfit

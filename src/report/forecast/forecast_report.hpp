@@ -73,6 +73,8 @@ struct ForecastMeasures {
 };
 ForecastMeasures forecast_measures(const ForecastView& view, bool all);
 
+std::vector<PodRow> pod_rows(const RunDetails& details);
+
 Answer forecast_document(const ForecastView& view);
 
 }  // namespace tightfit

@@ -74,9 +74,24 @@ Json qualified_document(Answer& answer) {
   return document;
 }
 
-std::string comment_of(const std::string& sentence) {
-  constexpr std::size_t kWidth = 78;
-  return fmt::format("# {}\n", fmt::join(folded(visible_text(sentence), kWidth, " "), "\n# "));
+std::string blocks_text(const std::vector<std::string>& above, const std::vector<Block>& blocks,
+                        const OutputStyle& style) {
+  std::string text;
+  for (const std::string& each : above) text += wrapped("", each, style.width);
+  for (const Block& block : blocks) {
+    if (style.format == OutputFormat::kCsv && !std::holds_alternative<Table>(block)) continue;
+    text += std::visit(BlockText{style}, block);
+  }
+  return text;
+}
+
+std::string as_comments(std::string_view lines) {
+  std::string text;
+  for (const char c : lines) {
+    if (text.empty() || text.back() == '\n') text += c == '\n' ? "#" : "# ";
+    text += c;
+  }
+  return text;
 }
 
 }  // namespace
@@ -84,18 +99,6 @@ std::string comment_of(const std::string& sentence) {
 Answer Answer::of(Block block) {
   Answer answer;
   answer.add(std::move(block));
-  return answer;
-}
-
-Answer Answer::of_document(Json document) {
-  Answer answer;
-  answer.document = std::move(document);
-  return answer;
-}
-
-Answer Answer::of_file(std::string text) {
-  Answer answer;
-  answer.file = std::move(text);
   return answer;
 }
 
@@ -143,7 +146,7 @@ Rendered render(Answer answer, const OutputStyle& style) {
       caveat_sentences(only_those(answer.caveats, std::not_fn(&Caveat::decides)));
   std::string& out = rendered.out;
   if (answer.file) {
-    for (const std::string& each : above) out += answer.file_has_comments ? comment_of(each) : "";
+    if (!answer.blocks.empty()) out = as_comments(blocks_text(above, answer.blocks, {.width = 78}));
     out += *answer.file;
     rendered.notes = std::move(notes);
   } else if (!answer.document.is_null()) {
@@ -154,11 +157,8 @@ Rendered render(Answer answer, const OutputStyle& style) {
     const Figure& figure = std::get<Figure>(answer.blocks.front());
     out = svg_charts(figure.charts, figure.heading, above, notes);
   } else {
-    for (const std::string& each : above) out += for_people ? wrapped("", each, style.width) : "";
-    for (const Block& block : answer.blocks) {
-      if (style.format == OutputFormat::kCsv && !std::holds_alternative<Table>(block)) continue;
-      out += std::visit(BlockText{style}, block);
-    }
+    if (!for_people) above.clear();
+    out = blocks_text(above, answer.blocks, style);
     if (!for_people) rendered.notes.swap(notes);
     if (!notes.empty() && !out.empty()) out += '\n';
     for (const std::string& each : notes) out += wrapped("note: ", each, style.width);

@@ -63,8 +63,6 @@ using Block = std::variant<Paragraph, Heading, Lines, Table, Figure, Markup>;
 
 struct Answer {
   static Answer of(Block block);
-  static Answer of_document(Json document);
-  static Answer of_file(std::string text);
 
   void add(Block block) { blocks.push_back(std::move(block)); }
   // Adds a paragraph, unless the text is empty.
@@ -76,15 +74,16 @@ struct Answer {
   // Adds a line of -o name.
   void name(const std::string& name);
 
-  Caveats caveats;
-  InputRecord input;  // with a version only if its rules are not known
-  std::string title;  // of a page
-  std::vector<Block> blocks;
+  Caveats caveats{};
+  InputRecord input{};  // with a version only if its rules are not known
+  std::string title{};  // of a page
+  std::vector<Block> blocks{};
   // If it has the members certain and notConsidered, render() sets them by the caveats.
-  Json document;
-  // Instead of blocks and document: a file for other programs, such as a snapshot or SARIF.
-  std::optional<std::string> file;
-  bool file_has_comments = false;  // so that caveats can stand at its top
+  Json document{};
+  // A file for other programs, such as a snapshot or SARIF, whatever the format. With blocks it is
+  // YAML, and they are comments at its top.
+  std::optional<std::string> file{};
+
   ExitCode status = ExitCode::kFine;
   Effects gate = 0;  // of a status that scripts act on: the effects that could change it
 };

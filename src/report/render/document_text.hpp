@@ -23,6 +23,8 @@ using Json = nlohmann::ordered_json;
 // Makes a document with our apiVersion and this kind. Members keep the order in which they are set.
 Json make_document(std::string_view kind);
 
+inline Json text_or_null(std::string_view text) { return text.empty() ? Json() : Json(text); }
+
 // As indented JSON or as YAML (kJson, kYaml), ended by a newline. Integers are exact, and control
 // characters are escaped.
 std::string document_text(const Json& document, OutputFormat format);
