@@ -191,6 +191,37 @@ void add_volume_doubts(const schedule::Cluster& cluster, const Placement& placem
   }
 }
 
+// From 1.38 on kube-scheduler preempts for a deferred resize, which is not simulated. Its victims
+// may leave more room than the resize takes.
+void add_resize_doubts(const SnapshotCluster& cluster, const Placement& placement,
+                       std::vector<Doubt>& doubts) {
+  const schedule::Profile& profile = *placement.profile;
+  if (profile.semantics < Semantics::k138 || placement.placed()) return;
+  const schedule::Cluster& scheduled = cluster.scheduled();
+  const schedule::Account& account = placement.account;
+  for (const SnapshotPod& pod : cluster.snapshot().pods) {
+    if (pending_resize(pod) == nullptr || resize_is_infeasible(pod.pod) || pod.never_preempts) {
+      continue;
+    }
+    const auto is_on_its_node = [&](const schedule::RefusedNode& refused) {
+      return scheduled.node_name(refused.node) == pod.node_name &&
+             account.refusals[refused.refusal].verdict.code == schedule::Code::kUnschedulable;
+    };
+    const auto refused = std::ranges::find_if(account.refused, is_on_its_node);
+    const bool is_asked =
+        pod.namespace_name == placement.asked.namespace_name && pod.name == placement.asked.name;
+    if (refused == account.refused.end() || is_asked) continue;
+    if (std::ranges::any_of(scheduled.node(refused->node).pods, [&](schedule::PodId other) {
+          return scheduled.pods()[other].priority < pod.priority;
+        })) {
+      doubts.push_back({DoubtKind::kPlugin,
+                        "preemption for the resize of " + pod.namespace_name + "/" + pod.name,
+                        false, true});
+      return;
+    }
+  }
+}
+
 }  // namespace
 
 Caveat Doubt::caveat() const {
@@ -229,6 +260,7 @@ std::vector<Doubt> find_doubts(const SnapshotCluster& cluster, const Placement& 
     doubts.push_back({DoubtKind::kPlugin, name, true});
   }
   add_extenders(placement, doubts);
+  add_resize_doubts(cluster, placement, doubts);
   if (profile.semantics < Semantics::k137 && enables(profile, Plugin::kInterPodAffinity) &&
       (only_excludes_namespaces(placement.asked.pod_affinity) ||
        only_excludes_namespaces(placement.asked.pod_anti_affinity))) {

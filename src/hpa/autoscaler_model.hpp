@@ -216,7 +216,7 @@ struct AutoscaledPod {
   std::optional<Millis> start{};
   ReadyStatus ready = ReadyStatus::kAbsent;
   Millis ready_since = kZeroTime;  // the Ready condition's last transition
-  Pod spec{};                      // its requests and limits; the status is empty
+  Pod spec{};                      // its requests and limits; of the status only `extra`
   ResourceList
       node_allocatable{};  // of the node that it runs on; only for LimitElseNodeAllocatable
 };

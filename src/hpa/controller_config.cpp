@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <limits>
+#include <map>
 #include <optional>
 #include <string_view>
 #include <vector>
@@ -85,13 +86,67 @@ BaseAmount without_amount(const AutoscaledPod& pod, const BaseQuery& query,
   return lacking(MetricErrorKind::kMissingAllocatable, pod, query, container.name);
 }
 
+// What devices add to the requests of a pod, for one resource. Refers to both arguments.
+// Source: extraNodeAllocatableRequest of the replica calculator, and the helpers that it calls.
+class DeviceAmounts {
+ public:
+  DeviceAmounts(const AutoscaledPod& pod, const BaseQuery& query, const ReleaseRules& rules)
+      : pod_(pod), resource_(query.resource) {
+    if (!rules.extra_resources || query.basis != UtilizationBasis::kRequest) return;
+    for (const ExtraResources& entry : pod.spec.status.extra) {
+      entries_.try_emplace(entry.container, &entry);
+    }
+  }
+
+  // All that the container can use, with what it shares with others; null if that is nothing.
+  const Quantity* accessible(std::string_view container) const {
+    const auto entry = entries_.find(container);
+    return entry != entries_.end() ? entry->second->limits.find(resource_) : nullptr;
+  }
+
+  // What is each container's own, and what they share, once, as far as they can use it.
+  Quantity of_whole_pod() const {
+    if (entries_.empty()) return {};
+    Quantity own;
+    Quantity reachable;
+    for (const Container* container : lasting_containers(pod_, /*sidecars_first=*/true)) {
+      const Quantity request = requested(container->name);
+      own.add(request);
+      const Quantity* const limit = accessible(container->name);
+      Quantity beyond = limit != nullptr ? *limit : Quantity();
+      beyond.reduce_by(request);
+      reachable.add(beyond);
+    }
+    Quantity shared = requested("");
+    shared.reduce_by(own);
+    own.add(std::is_lt(shared.compare(reachable)) ? shared : reachable);
+    return own;
+  }
+
+ private:
+  Quantity requested(std::string_view container) const {
+    const auto entry = entries_.find(container);
+    const Quantity* const found =
+        entry != entries_.end() ? entry->second->requests.find(resource_) : nullptr;
+    return found != nullptr ? *found : Quantity();
+  }
+
+  const AutoscaledPod& pod_;
+  std::string_view resource_;
+  std::map<std::string_view, const ExtraResources*> entries_;  // by container; "": of the pod
+};
+
 BaseAmount walk(const AutoscaledPod& pod, const BaseQuery& query, const ReleaseRules& rules) {
+  const DeviceAmounts devices(pod, query, rules);
   std::int64_t sum = 0;
   for (const Container* container : lasting_containers(pod, rules.sidecars_first)) {
     if (!query.container.empty() && query.container != container->name) continue;
-    const Quantity* const amount = container_amount(*container, query);
-    if (amount == nullptr) return without_amount(pod, query, *container);
-    const BaseAmount own = in_thousandths(*amount, pod, query, container->name);
+    const Quantity* const written = container_amount(*container, query);
+    const Quantity* const extra = devices.accessible(container->name);
+    if (written == nullptr && extra == nullptr) return without_amount(pod, query, *container);
+    Quantity amount = written != nullptr ? *written : Quantity();
+    if (extra != nullptr && !query.container.empty()) amount.add(*extra);
+    const BaseAmount own = in_thousandths(amount, pod, query, container->name);
     if (std::holds_alternative<MetricError>(own)) return own;
     sum = wrapping_add(sum, std::get<std::int64_t>(own));
     if (!query.container.empty()) return sum;
@@ -99,7 +154,9 @@ BaseAmount walk(const AutoscaledPod& pod, const BaseQuery& query, const ReleaseR
   if (!query.container.empty() && rules.absent_container_fails) {
     return lacking(MetricErrorKind::kContainerNotFound, pod, query, query.container);
   }
-  return sum;
+  const BaseAmount extra = in_thousandths(devices.of_whole_pod(), pod, query);
+  if (std::holds_alternative<MetricError>(extra)) return extra;
+  return wrapping_add(sum, std::get<std::int64_t>(extra));
 }
 
 }  // namespace
@@ -137,7 +194,11 @@ BaseAmount utilization_base(const AutoscaledPod& pod, const BaseQuery& query,
   }
   const bool requests_as_a_whole = has_pod_level_resource(pod.spec.requests);
   if (query.basis == UtilizationBasis::kRequest && whole_pod && requests_as_a_whole) {
-    const auto request = whole_request(pod, query, rules.overhead_in_pod_level);
+    if (rules.pod_level_as_written) {
+      const Quantity* const own = pod.spec.requests.find(query.resource);
+      return own != nullptr ? in_thousandths(*own, pod, query) : walk(pod, query, rules);
+    }
+    const auto request = whole_request(pod, query, /*with_overhead=*/true);
     if (request) return *request;
     return lacking(MetricErrorKind::kMissingPodRequest, pod, query, "");
   }

@@ -20,8 +20,11 @@ struct ReleaseRules {
   bool succeeded_ignored;
   // Sums and percentages over pods are exact and saturate (before: int64 and int32 that wrap).
   bool exact_sums;
-  // spec.overhead counts where pod-level requests are used.
-  bool overhead_in_pod_level;
+  // A pod-level request counts as it is written, and for other resources the containers do (before:
+  // any pod-level request makes it the total that the scheduler computes, with spec.overhead).
+  bool pod_level_as_written;
+  // status.extraNodeAllocatableResources adds to the requests of containers, or stands in for them.
+  bool extra_resources;
   // Sidecars are checked before containers, which decides which missing request is reported.
   bool sidecars_first;
   // A metric fails if a pod lacks the named container (before: that pod requests 0).
@@ -50,7 +53,8 @@ constexpr ReleaseRules release_rules(Semantics semantics) noexcept {
   const bool from_138 = semantics >= Semantics::k138;
   return {.succeeded_ignored = from_138,
           .exact_sums = from_138,
-          .overhead_in_pod_level = !from_138,
+          .pod_level_as_written = from_138,
+          .extra_resources = from_138,
           .sidecars_first = from_138,
           .absent_container_fails = from_135,
           .external_sum_saturates = from_135,
@@ -84,10 +88,9 @@ struct BaseQuery {
 // The amount that is 100 % of a pod's utilization, in milli-units, or what is missing.
 using BaseAmount = std::variant<std::int64_t, MetricError>;
 
-// Request works as in the controller: the sum of containers and sidecars or, with pod-level
-// requests, the total for the pod (the pod-level value, or the larger one of the running sum and
-// the peak of the init containers). The limit bases use the pod-level limit or, without one, the
-// same sum over limits.
+// Request works as in the controller: the pod-level request, or the sum of containers and sidecars;
+// see ReleaseRules. The limit bases use the pod-level limit or, without one, the same sum over the
+// limits in the spec.
 BaseAmount utilization_base(const AutoscaledPod& pod, const BaseQuery& query,
                             const ReleaseRules& rules);
 

@@ -59,14 +59,17 @@ Caveats pod_caveats(const SnapshotCluster& cluster, const Placement& placement,
   return caveats;
 }
 
-std::string resize_text(const SnapshotPod& pod) {
+std::string resize_text(const SnapshotPod& pod, Semantics semantics) {
   if (pending_resize(pod) == nullptr) return "";
   const std::string changes = listed_names(resized_requests(pod.pod));
+  const std::string deferred = fmt::format(
+      "deferred until that node has room. {} the new requests already count against other pods",
+      semantics < Semantics::k138 ? "Nothing is evicted for a resize, but"
+                                  : "Pods of lower priority there may be preempted for it, and");
   return fmt::format("Its resize{} is {}.", changes.empty() ? "" : " from " + changes,
                      resize_is_infeasible(pod.pod)
                          ? "infeasible on that node: request less, or create the pod again"
-                         : "deferred until that node has room. Nothing is evicted for a resize, "
-                           "but the new requests already count against other pods");
+                         : deferred);
 }
 
 std::vector<std::string> missing_key_texts(const PodAnswer& answer) {

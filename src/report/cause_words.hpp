@@ -15,7 +15,7 @@ Caveats pod_caveats(const SnapshotCluster& cluster, const Placement& placement,
                     const std::vector<Doubt>& doubts);
 
 // "Its resize from cpu 1 to 3 is deferred ..."; "" if none is pending.
-std::string resize_text(const SnapshotPod& pod);
+std::string resize_text(const SnapshotPod& pod, Semantics semantics);
 
 // A sentence for each kind of rule that has no effect because no node has its topology key.
 std::vector<std::string> missing_key_texts(const PodAnswer& answer);

@@ -202,7 +202,8 @@ std::string headline(const SnapshotCluster& cluster, const PodAnswer& answer) {
            " would not be created: " + answer.creation->message + ". Otherwise it " + would +
            outcome;
   }
-  if (const std::string resize = resize_text(pod); !resize.empty()) {
+  if (const std::string resize = resize_text(pod, answer.placement.profile->semantics);
+      !resize.empty()) {
     return title + " is on " + pod.node_name + ". " + resize + " As a new pod of that size it " +
            would + outcome;
   }

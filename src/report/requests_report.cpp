@@ -52,6 +52,7 @@ Json sum_json(const ContainerSum& sum) {
   }
   json["running"] = list_json(sum.running);
   json["starting"] = list_json(sum.starting);
+  if (!sum.extra.empty()) json["extraNodeAllocatableResources"] = list_json(sum.extra);
   json["total"] = list_json(sum.total);
   return json;
 }
@@ -240,6 +241,7 @@ void add_candidate(const RequestBreakdown& breakdown, const RequestCandidate& ca
     rows.add("while it runs", "containers and sidecars", mark(candidate.sum.running, false));
     rows.add("starting", "the peak", mark(candidate.sum.starting, true));
   }
+  if (!candidate.sum.extra.empty()) rows.add("devices", "added" + source, candidate.sum.extra);
   if (breakdown.candidates.size() > 1) {
     rows.add("sum", std::string(words_of(candidate.source).text), [&](const std::string& name) {
       const std::string amount = rows.amount(candidate.sum.total, name);

@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "api/model.hpp"
+#include "core/semantics.hpp"
 
 namespace tightfit::schedule {
 
@@ -159,8 +160,9 @@ struct RunningDevices {
 
 // Any number of threads may use it.
 struct Devices {
-  std::vector<ResourceSlice> slices;  // sorted by driver, pool and name
-  std::vector<Device> devices;        // in the order of the slices
+  Semantics semantics = kDefaultSemantics;  // of the allocator
+  std::vector<ResourceSlice> slices;        // sorted by driver, pool and name
+  std::vector<Device> devices;              // in the order of the slices
   // Places in `slices`, ascending: of those with a nodeName, and of all others.
   std::map<std::string, std::vector<std::uint32_t>, std::less<>> slices_of_node;
   std::vector<std::uint32_t> network_slices;

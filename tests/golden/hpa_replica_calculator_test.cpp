@@ -84,16 +84,15 @@ void saturate_recorded(json& expect) {
 }
 
 json expectation(const json& row, Semantics semantics) {
-  static constexpr const char* kReleases[] = {"v1.34.3", "v1.35.4", "v1.36.2", "",
-                                              "v1.38.0-beta.0"};
+  static constexpr const char* kReleases[] = {"v1.34.3", "v1.35.4", "v1.36.2", "", "v1.38.0-rc.0"};
   const json others = row.value("expectOther", json::object());
   const char* release = kReleases[static_cast<std::size_t>(semantics)];
   json expect = others.contains(release) ? others[release] : row.at("expect");
   if (semantics == Semantics::k134) saturate_recorded(expect);
   // Where a line is marked the CPU decided, and 1.38's answer is the one that all releases get;
   // but not its exact sums, so that a usage stays what the release makes of it.
-  if (row.value("platformDependent", false) && others.contains("v1.38.0-beta.0")) {
-    const json& saturated = others["v1.38.0-beta.0"];
+  if (row.value("platformDependent", false) && others.contains("v1.38.0-rc.0")) {
+    const json& saturated = others["v1.38.0-rc.0"];
     const bool over_pods = row["targetType"] == "Utilization" || row["kind"] == "Resource" ||
                            row["kind"] == "ContainerResource" || row["kind"] == "Pods";
     if (!over_pods || semantics == Semantics::k138) return saturated;

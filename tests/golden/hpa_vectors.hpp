@@ -69,6 +69,10 @@ inline hpa::AutoscaledPod pod_of(const json& object) {
                .init_containers = containers_of(list_at(object, "initContainers")),
                .overhead = amounts_at(object, "overhead"),
                .requests = amounts_at(object, "podRequests")}};
+  for (const json& each : list_at(object, "extra")) {
+    pod.spec.status.extra.push_back(
+        {each.at("name"), amounts_at(each, "requests"), amounts_at(each, "limits")});
+  }
   if (object.contains("ready")) {
     pod.ready = ready_of(object["ready"].at("status"));
     pod.ready_since = object["ready"].value("sinceMs", hpa::kZeroTime);

@@ -23,6 +23,7 @@ std::vector<std::pair<std::string, PodResourcesOptions>> option_sets(Semantics s
   const auto next = [&](const char* name) -> PodResourcesOptions& {
     sets.emplace_back(name, PodResourcesOptions());
     sets.back().second.semantics = semantics;
+    sets.back().second.use_extra = true;
     return sets.back().second;
   };
   next("plain");
@@ -69,7 +70,7 @@ TEST(PodRequestsGolden, SumsAsUpstream) {
     }
   }
   EXPECT_EQ(compared, 396 * 2 * (8 + 5));
-  EXPECT_EQ(different_in_138, 148);
+  EXPECT_EQ(different_in_138, 156);
 }
 
 TEST(PodRequestsGolden, LeavesThePodAsItWas) {
@@ -82,6 +83,7 @@ TEST(PodRequestsGolden, LeavesThePodAsItWas) {
 
 Json on_node(const Json& text, Semantics semantics) {
   schedule::Pod pod;
+  pod.node_name = text.value(Json::json_pointer("/spec/nodeName"), "");
   set_requests(testing::to_pod(text, semantics), semantics, pod);
   Json result = {{"cpu", pod.node_request.milli_cpu},
                  {"memory", pod.node_request.memory},

@@ -4,17 +4,22 @@ set -euo pipefail
 
 usage() {
   cat <<'TEXT'
-usage: generate.sh FOLDER [SEED COUNT]
+usage: generate.sh [--kubernetes MINOR] FOLDER [SEED COUNT]
 
 Writes the vectors of tests/golden/data into FOLDER, which must be new or empty,
-with the results of the Kubernetes in go.mod: for the recorded inputs, or for
-COUNT random inputs in each file. Needs Go and jq.
+with the results of the Kubernetes in go.mod, or of a newer MINOR such as 1.38:
+for the recorded inputs, or for COUNT random inputs in each file. Needs Go and jq.
 TEXT
 }
 
 if [[ "${1:-}" == -h || "${1:-}" == --help ]]; then
   usage
   exit 0
+fi
+minor=""
+if [[ "${1:-}" == --kubernetes && "$#" -gt 2 ]]; then
+  minor="$2"
+  shift 2
 fi
 if [[ "${1:--}" == -* ]] || [[ "$#" -gt 1 && ! "${*:2}" =~ ^[0-9]+\ [1-9][0-9]*$ ]]; then
   usage >&2
@@ -34,7 +39,11 @@ source tests/support/setup.sh
 # The flags of the tests, so that Kubernetes is not compiled again.
 GOFLAGS="$(setup_go_environment && echo "$GOFLAGS")"
 export GOFLAGS
-work=build/vectors
+if [[ -n "$minor" ]]; then
+  settings="$(plugins/kubernetes-env.sh "$minor")"
+  eval "$settings"
+fi
+work="build/vectors$minor"
 mkdir -p "$work"
 
 # Go's overlay adds upstream's sources to the folders of testdata/, whose files call unexported functions.
@@ -42,7 +51,7 @@ kubernetes="$(go mod download -json k8s.io/kubernetes | jq -er .Dir)"
 old_helpers="$(go mod download -modfile=plugins/kubernetes-1.36.mod -json k8s.io/component-helpers | jq -er .Dir)"
 # One field of the API is gone since 1.36. The option sets of these vectors never read it.
 mkdir -p "$work/resource"
-sed 's/claimStatus\.Resources/func(any) v1.ResourceList { panic("gone") }(claimStatus)/' \
+sed '/if opts\.UseDRANodeAllocatableResourceClaimStatus/,/^\t}/d' \
   "$old_helpers/resource/helpers.go" >"$work/resource/helpers.go"
 jq -n --arg to "$here/testdata/" '{Replace: [$ARGS.positional[] | select(endswith("_test.go") | not)
   | {($to + (split("/")[-2:] | join("/"))): .}] | add}' --args \

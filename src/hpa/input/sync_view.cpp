@@ -196,6 +196,7 @@ AutoscaledPod autoscaled(const SnapshotPod& pod) {
   result.spec.overhead = pod.pod.overhead;
   result.spec.requests = pod.pod.requests;
   result.spec.limits = pod.pod.limits;
+  result.spec.status.extra = pod.pod.status.extra;
   return result;
 }
 

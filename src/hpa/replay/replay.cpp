@@ -43,6 +43,8 @@ AutoscaledPod pod_like(const Workload* target, const SyncView& view) {
   AutoscaledPod pod;
   if (target != nullptr) pod = template_of(*target);
   if (pod.spec.containers.empty() && !view.pods.empty()) pod = view.pods.front();
+  // A template does not say what its devices add to the requests.
+  if (!view.pods.empty()) pod.spec.status.extra = view.pods.front().spec.status.extra;
   // It is not known where its pods will run, so the node of the first one is used for all.
   if (!view.pods.empty()) pod.node_allocatable = view.pods.front().node_allocatable;
   return pod;

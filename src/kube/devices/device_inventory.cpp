@@ -52,9 +52,34 @@ bool has_invalid_counters(const std::vector<const SliceObject*>& generation) {
   return false;
 }
 
-bool has_capacity(const DeviceProperties& device, const DeviceCapacity& wanted) {
-  return std::any_of(device.capacity.begin(), device.capacity.end(), [&](const auto& capacity) {
-    return capacity.name == wanted.name && std::is_gteq(capacity.value.compare(wanted.value));
+// From 1.38 on NAME and DRIVER/NAME are the same. Of a device that has both, the second counts.
+const DeviceCapacity* find_capacity(const DeviceProperties& device, const std::string& name,
+                                    Semantics semantics) {
+  const auto written_as = [&](std::string_view text) -> const DeviceCapacity* {
+    const auto found = std::ranges::find(device.capacity, text, &DeviceCapacity::name);
+    return found != device.capacity.end() ? &*found : nullptr;
+  };
+  if (semantics < Semantics::k138) return written_as(name);
+  const std::string domain = device.driver + "/";
+  const std::string id = name.starts_with(domain) ? name.substr(domain.size()) : name;
+  if (id.find('/') != std::string::npos) return written_as(name);
+  const DeviceCapacity* const qualified = written_as(domain + id);
+  return qualified != nullptr ? qualified : written_as(id);
+}
+
+bool has_capacity(const DeviceProperties& device, const DeviceCapacity& wanted,
+                  Semantics semantics) {
+  const DeviceCapacity* const own = find_capacity(device, wanted.name, semantics);
+  return own != nullptr && std::is_gteq(own->value.compare(wanted.value));
+}
+
+// Whether a request has both NAME and DOMAIN/NAME, which is an error for devices of that driver.
+bool names_capacity_twice(const std::vector<DeviceCapacity>& wanted) {
+  std::set<std::string_view> names;
+  for (const DeviceCapacity& each : wanted) names.insert(each.name);
+  return std::ranges::any_of(names, [&](std::string_view name) {
+    const std::size_t slash = name.find('/');
+    return slash != std::string_view::npos && names.contains(name.substr(slash + 1));
   });
 }
 
@@ -69,7 +94,7 @@ std::string_view doubt_about(const schedule::Device& device, DeviceMatch match) 
     case schedule::DeviceForm::kPartition:
       return "partitions of devices";
     case schedule::DeviceForm::kOther:
-      return "alpha features of devices";
+      return "node resources or other new features of devices";
   }
   return "";
 }
@@ -125,6 +150,7 @@ void DeviceInventory::add_pool(const std::vector<SliceObject>& slices, std::uint
           by_name_.try_emplace({object.slice.driver, object.slice.pool, each.device.name}, id)
               .first->second;
       device.attributes = constraint_values(each.properties);
+      note_lists(each.properties, device);
       device.counts = complete && slice.generation == newest && !device.nodes.name.empty() &&
                       counted.insert(device.first).second;
       properties_.push_back(&each.properties);
@@ -132,6 +158,18 @@ void DeviceInventory::add_pool(const std::vector<SliceObject>& slices, std::uint
     slice.end = static_cast<DeviceId>(devices_.devices.size());
     (slice.nodes.name.empty() ? devices_.network_slices : devices_.slices_of_node[slice.nodes.name])
         .push_back(place);
+  }
+}
+
+// From 1.38 on a list changes nothing unless a selector or a constraint looks at it. Before, it
+// shows that the scheduler has another allocator.
+void DeviceInventory::note_lists(const DeviceProperties& properties, schedule::Device& device) {
+  for (const DeviceAttribute& attribute : properties.attributes) {
+    if (attribute.type != DeviceAttribute::Type::kList) continue;
+    list_attributes_.insert(attribute.domain + "/" + attribute.id);
+    if (devices_.semantics < Semantics::k138 && device.form == schedule::DeviceForm::kWhole) {
+      device.form = schedule::DeviceForm::kOther;
+    }
   }
 }
 
@@ -190,6 +228,9 @@ std::vector<schedule::DeviceRequest> DeviceInventory::requests_of(const ClaimSpe
       choice.matches = matches_of(each);
       if (choice.matches != schedule::DeviceChoice::kNoClass) note(doubts_[choice.matches]);
       if (each.has_derived_attributes) note("derived attributes");
+      if (devices_.semantics >= Semantics::k138 && names_capacity_twice(each.capacity)) {
+        note("a capacity under two names");
+      }
       for (std::size_t i = 0; i < spec.constraints.size(); ++i) {
         const auto& [names, attribute, distinct] = spec.constraints[i];
         const auto is_own = [&](const std::string& name) {
@@ -197,6 +238,7 @@ std::vector<schedule::DeviceRequest> DeviceInventory::requests_of(const ClaimSpe
         };
         if (names.empty() || std::any_of(names.begin(), names.end(), is_own)) {
           choice.constraints.push_back({i, attribute, distinct});
+          if (list_attributes_.contains(attribute)) note("a constraint on a list attribute");
         }
       }
     }
@@ -245,7 +287,8 @@ std::uint32_t DeviceInventory::narrow(std::optional<std::uint32_t> from,
   }
   for (const DeviceCapacity& wanted : capacity) {
     for (DeviceId id = 0; id < matches.size(); ++id) {
-      if (matches[id] == DeviceMatch::kYes && !has_capacity(*properties_[id], wanted)) {
+      if (matches[id] == DeviceMatch::kYes &&
+          !has_capacity(*properties_[id], wanted, devices_.semantics)) {
         matches[id] = DeviceMatch::kNo;
       }
     }

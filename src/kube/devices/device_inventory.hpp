@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -17,6 +18,7 @@ namespace tightfit {
 class DeviceInventory {
  public:
   // Both must outlive this. It reorders the slices of `objects`, none of which may be repeated.
+  // REQUIRES: devices.semantics is set.
   DeviceInventory(DeviceObjects& objects, schedule::Devices& devices);
 
   // The requests with the devices that match them. Sets `doubt`, if it is empty, to the reason why
@@ -30,6 +32,7 @@ class DeviceInventory {
  private:
   void add_slices(std::vector<SliceObject>& slices);
   void add_pool(const std::vector<SliceObject>& slices, std::uint32_t begin, std::uint32_t end);
+  void note_lists(const DeviceProperties& properties, schedule::Device& device);
   void apply(const TaintRuleObject& rule);
   void add_classes(const std::vector<DeviceClassObject>& classes);
   std::uint32_t matches_of(const ClaimSpec::Choice& choice);
@@ -43,7 +46,8 @@ class DeviceInventory {
   std::map<std::array<std::string_view, 3>, schedule::DeviceId> by_name_;  // driver, pool, device
   std::map<std::string, std::string, std::less<>> providers_;              // by resource
   std::map<std::vector<std::string>, std::uint32_t> known_matches_;
-  std::vector<std::string_view> doubts_;  // by the place in Devices::matches
+  std::vector<std::string_view> doubts_;   // by the place in Devices::matches
+  std::set<std::string> list_attributes_;  // the full names of those that any device has
   std::optional<std::uint32_t> all_unsure_;
   bool has_invalid_counters_ = false;
   std::int64_t work_ = 0;  // bytes of selectors, times devices

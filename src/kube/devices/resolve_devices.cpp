@@ -51,10 +51,8 @@ bool limits_claims(const ResourceQuota& quota) {
 // Connects pods with claims.
 class ClaimResolver {
  public:
-  ClaimResolver(DeviceObjects& objects, Semantics semantics, Snapshot& snapshot,
-                schedule::Devices& devices)
-      : semantics_(semantics),
-        snapshot_(snapshot),
+  ClaimResolver(DeviceObjects& objects, Snapshot& snapshot, schedule::Devices& devices)
+      : snapshot_(snapshot),
         devices_(devices),
         inventory_(objects, devices),
         listed_(snapshot.record.listed_devices.value_or(false)) {
@@ -66,6 +64,9 @@ class ClaimResolver {
     }
     for (const ClaimObject& object : objects.templates) {
       templates_[{object.namespace_name, object.name}] = &object;
+    }
+    for (const DeviceClassObject& each : objects.classes) {
+      if (each.maps_resource) mapping_classes_.insert(each.name);
     }
     for (const SnapshotNode& node : snapshot.nodes) nodes_[node.name] = &node;
     for (const ResourceQuota& quota : snapshot.quotas) {
@@ -135,8 +136,9 @@ class ClaimResolver {
 
   // Null if no class provides it to the pod.
   const std::string* provider(const schedule::ScalarAmount& request) const {
-    return semantics_ >= Semantics::k136 && request.amount > 0 ? inventory_.provider(request.name)
-                                                               : nullptr;
+    return devices_.semantics >= Semantics::k136 && request.amount > 0
+               ? inventory_.provider(request.name)
+               : nullptr;
   }
 
   // Whether a class provides a resource of the pod that its node has none of.
@@ -293,7 +295,7 @@ class ClaimResolver {
       choice.name = request.name;
       choice.device_class = *device_class;
       choice.count = request.amount;
-      std::string doubt;
+      std::string doubt = mapping_classes_.contains(*device_class) ? "extendedResourceRequest" : "";
       needs.extended.push_back({request.name, inventory_.requests_of(spec, doubt).front()});
       add_doubt(request.name + " by a DeviceClass", std::move(doubt), needs);
     }
@@ -311,7 +313,6 @@ class ClaimResolver {
     if (needs.refusal.empty()) needs.refusal = std::move(message);
   }
 
-  Semantics semantics_;
   Snapshot& snapshot_;
   schedule::Devices& devices_;
   DeviceInventory inventory_;
@@ -321,7 +322,8 @@ class ClaimResolver {
   std::map<ObjectName, Claim> claims_;
   std::map<ObjectName, const ClaimObject*> templates_;
   std::map<std::string_view, const SnapshotNode*> nodes_;
-  std::set<std::string_view> limited_;  // namespaces with a quota for claims
+  std::set<std::string_view> mapping_classes_;  // see DeviceClassObject::maps_resource
+  std::set<std::string_view> limited_;          // namespaces with a quota for claims
   std::map<std::string, std::vector<std::uint32_t>> known_needs_;  // by key_of()
 };
 
@@ -353,7 +355,8 @@ void resolve_devices(DeviceObjects objects, Semantics semantics, Snapshot& snaps
                                   (has_extended_claims || !objects.slices.empty());
   if (snapshot.lacks_devices) return;
   const auto devices = std::make_shared<schedule::Devices>();
-  ClaimResolver(objects, semantics, snapshot, *devices).resolve();
+  devices->semantics = semantics;
+  ClaimResolver(objects, snapshot, *devices).resolve();
   snapshot.surroundings.devices = devices;
 }
 

@@ -65,6 +65,7 @@ struct DeviceClassObject {
   std::string name;
   std::string resource;            // extendedResourceName
   std::int64_t creation_time = 0;  // seconds since 1970
+  bool maps_resource = false;      // it has extendedResourceRequest
   std::vector<std::string> selectors;
 };
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "kube/objects/pod.hpp"
 
+#include <utility>
+
 #include "kube/objects/pod_request.hpp"
 
 namespace tightfit {
@@ -12,12 +14,25 @@ bool resize_is_infeasible(const Pod& pod) {
   return false;
 }
 
-StatusesByName::StatusesByName(const Pod& pod) : pod_(pod) {
+const ExtraResources& extra_resources(const Pod& pod, std::string_view container) {
+  static const ExtraResources kNone;
+  for (const ExtraResources& entry : pod.status.extra) {
+    if (entry.container == container) return entry;
+  }
+  return kNone;
+}
+
+bool is_limit_only(std::string_view name, Semantics semantics) {
+  return semantics >= Semantics::k138 && (name == "swap" || name == "pids");
+}
+
+StatusesByName::StatusesByName(std::span<const ContainerStatus> first,
+                               std::span<const ContainerStatus> second)
+    : first_(first), second_(second) {
   constexpr std::size_t kFew = 16;
-  const PodStatus& status = pod.status;
-  if (status.containers.size() + status.init_containers.size() <= kFew) return;
-  for (const auto* statuses : {&status.containers, &status.init_containers}) {
-    for (const ContainerStatus& each : *statuses) many_.try_emplace(each.name, &each);
+  if (first.size() + second.size() <= kFew) return;
+  for (const auto statuses : {first, second}) {
+    for (const ContainerStatus& each : statuses) many_.try_emplace(each.name, &each);
   }
 }
 
@@ -26,8 +41,8 @@ const ContainerStatus* StatusesByName::find(std::string_view container) const {
     const auto found = many_.find(container);
     return found == many_.end() ? nullptr : found->second;
   }
-  for (const auto* statuses : {&pod_.status.containers, &pod_.status.init_containers}) {
-    for (const ContainerStatus& status : *statuses) {
+  for (const auto statuses : {first_, second_}) {
+    for (const ContainerStatus& status : statuses) {
       if (status.name == container) return &status;
     }
   }
@@ -66,15 +81,20 @@ void set_default_pod_requests(Pod& pod, Semantics semantics) {
   pod.requests.fill_in(defaults);
 }
 
-void request_limits(Container& container) {
+void request_limits(Container& container, Semantics semantics) {
+  std::vector<ResourceList::Entry> missing;
   for (const auto& [name, quantity] : container.limits) {
-    if (container.requests.find(name) == nullptr) container.requests_from_limits.push_back(name);
+    if (container.requests.find(name) != nullptr || is_limit_only(name, semantics)) continue;
+    container.requests_from_limits.push_back(name);
+    missing.emplace_back(name, quantity);
   }
-  container.requests.fill_in(container.limits);
+  if (!missing.empty()) container.requests.fill_in(ResourceList(std::move(missing)));
 }
 
 void set_defaults_of_the_whole(Pod& pod, Semantics semantics) {
   if (pod.requests.empty() && pod.limits.empty()) return;
+  const bool has_own = has_pod_level_resource(pod.requests) || has_pod_level_resource(pod.limits);
+  if (semantics >= Semantics::k138 && !has_own) return;
   set_default_huge_page_limits(pod, semantics);
   // Releases before 1.37 do not change a pod that has requests but no limits.
   if (semantics >= Semantics::k137 || !pod.limits.empty()) set_default_pod_requests(pod, semantics);
@@ -85,7 +105,7 @@ void set_defaults_of_the_whole(Pod& pod, Semantics semantics) {
 void set_default_requests(Pod& pod, Semantics semantics, const ResourceList& requests,
                           const ResourceList& limits) {
   for (auto* containers : {&pod.containers, &pod.init_containers}) {
-    for (Container& container : *containers) request_limits(container);
+    for (Container& container : *containers) request_limits(container, semantics);
   }
   // Since 1.37 the pod-level defaults are set after LimitRanges have been applied.
   if (semantics < Semantics::k137) set_defaults_of_the_whole(pod, semantics);

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -38,6 +39,14 @@ struct ContainerStatus {
   std::optional<ResourceList> allocated_resources;
   std::optional<ResourceStatus> resources;
   std::int32_t restarts = 0;  // restartCount
+  bool removed = false;       // the container still runs, but the spec no longer has it
+};
+
+// An entry of status.extraNodeAllocatableResources: what devices add to the spec's amounts.
+struct ExtraResources {
+  std::string container;  // empty: the totals of the pod
+  ResourceList requests;
+  ResourceList limits;
 };
 
 struct PodCondition {
@@ -60,6 +69,7 @@ struct PodStatus {
   std::vector<PodCondition> conditions{};
   std::optional<ResourceList> allocated_resources{};
   std::optional<ResourceStatus> resources{};
+  std::vector<ExtraResources> extra{};
 };
 
 struct Pod {
@@ -89,16 +99,25 @@ inline constexpr std::string_view kDisruptionTarget = "DisruptionTarget";
 // count.
 bool resize_is_infeasible(const Pod& pod);
 
+// The entry of the container, or with "" that of the pod. It is empty if the status has none.
+const ExtraResources& extra_resources(const Pod& pod, std::string_view container);
+
+// Whether the resource has limits but no requests, and is in no sum: swap and pids, from 1.38 on.
+bool is_limit_only(std::string_view name, Semantics semantics);
+
 // The statuses of the containers of a pod, which must outlive this. Containers come before init
 // containers.
 class StatusesByName {
  public:
-  explicit StatusesByName(const Pod& pod);
+  explicit StatusesByName(const Pod& pod)
+      : StatusesByName(pod.status.containers, pod.status.init_containers) {}
+  StatusesByName(std::span<const ContainerStatus> first, std::span<const ContainerStatus> second);
   // Null where there is none.
   const ContainerStatus* find(std::string_view container) const;
 
  private:
-  const Pod& pod_;
+  std::span<const ContainerStatus> first_;
+  std::span<const ContainerStatus> second_;
   std::map<std::string_view, const ContainerStatus*> many_;  // empty where they are few
 };
 

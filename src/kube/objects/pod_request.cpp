@@ -28,6 +28,32 @@ ResourceList join_lists(std::span<const Container> containers,
   return list;
 }
 
+// Finds the status of a container as the release does. The pod must outlive this.
+class ContainerStatuses {
+ public:
+  ContainerStatuses(const Pod& pod, const PodResourcesOptions& options)
+      : of_containers_(index(pod, options, /*init=*/false)),
+        of_init_(index(pod, options, /*init=*/true)),
+        heeds_init_(options.semantics >= Semantics::k137) {}
+
+  // Null if there is none, or if it does not count.
+  const ContainerStatus* find(const Container& container, ContainerRole role) const {
+    if (role == ContainerRole::kInit && !heeds_init_) return nullptr;
+    return (role == ContainerRole::kContainer ? of_containers_ : of_init_).find(container.name);
+  }
+
+ private:
+  static StatusesByName index(const Pod& pod, const PodResourcesOptions& options, bool init) {
+    if (!options.use_status) return {{}, {}};
+    if (options.semantics < Semantics::k138) return StatusesByName(pod);
+    return {init ? pod.status.init_containers : pod.status.containers, {}};
+  }
+
+  StatusesByName of_containers_;
+  StatusesByName of_init_;
+  bool heeds_init_;  // the status of init containers that are not sidecars
+};
+
 // What a pod's containers need together. list_of(container, status, infeasible) is what one of them
 // needs; `defaults` has the amounts of resources that this list lacks. For each resource the larger
 // of two amounts counts: what runs in the end (containers and sidecars), and the peak while the pod
@@ -40,13 +66,9 @@ ResourceList container_sum(const Pod& pod, const PodResourcesOptions& options,
                            const ResourceList& defaults, ListOf list_of,
                            ContainerSum* record = nullptr) {
   const bool infeasible = options.use_status && resize_is_infeasible(pod);
-  const StatusesByName statuses(pod);
+  const ContainerStatuses statuses(pod, options);
   const auto needed_by = [&](const Container& container, ContainerRole role) {
-    // Releases before 1.37 ignore the status of init containers that are not sidecars.
-    const bool heed = options.use_status &&
-                      (role != ContainerRole::kInit || options.semantics >= Semantics::k137);
-    const ContainerStatus* status = heed ? statuses.find(container.name) : nullptr;
-    ResourceList list = list_of(container, status, infeasible);
+    ResourceList list = list_of(container, statuses.find(container, role), infeasible);
     if (record != nullptr) {
       ContainerPart& part = record->parts.emplace_back();
       part.name = container.name;
@@ -93,6 +115,24 @@ ResourceList container_sum(const Pod& pod, const PodResourcesOptions& options,
       std::vector<ResourceList::Entry>(sidecars.begin(), sidecars.end()));
   peak.raise_to(all_sidecars);
   sum.add(all_sidecars);
+  // A container that was removed from the spec holds what its status says until it stops.
+  const auto held_by = [&](const ContainerStatus& status, ContainerRole role) {
+    ResourceList held = list_of(Container(), &status, infeasible);
+    if (record != nullptr) record->parts.push_back({status.name, role, held, {}, {}, {}});
+    return held;
+  };
+  if (options.use_status && options.semantics >= Semantics::k138) {
+    for (const ContainerStatus& status : pod.status.containers) {
+      if (status.removed) sum.add(held_by(status, ContainerRole::kContainer));
+    }
+    for (const ContainerStatus& status : pod.status.init_containers) {
+      if (!status.removed) continue;
+      ResourceList starting = held_by(status, ContainerRole::kInit);
+      starting.add(all_sidecars);
+      if (record != nullptr) record->parts.back().starting = starting;
+      peak.raise_to(starting);
+    }
+  }
   if (record != nullptr) {
     record->running = sum;
     record->starting = peak;
@@ -108,6 +148,27 @@ void apply_pod_level(const Pod& pod, const PodResourcesOptions& options, const R
                      const std::vector<ResourceList>& reported, ResourceList& result);
 
 namespace {
+
+// Kubelets include the overhead in the amounts of a pod's status. Releases before 1.38 overlook
+// that, and count it twice.
+ResourceList without_overhead(ResourceList reported, const Pod& pod, Semantics semantics) {
+  if (semantics >= Semantics::k138) reported.reduce_by(pod.overhead);
+  return reported;
+}
+
+const ExtraResources& counted_extra(const Pod& pod, const PodResourcesOptions& options) {
+  static const ExtraResources kNone;
+  const bool counts = options.use_extra && options.semantics >= Semantics::k138;
+  return counts ? extra_resources(pod, "") : kNone;
+}
+
+void drop_limit_only(ResourceList& list, Semantics semantics) {
+  std::vector<std::string> names;
+  for (const auto& [name, quantity] : list) {
+    if (is_limit_only(name, semantics)) names.push_back(name);
+  }
+  for (const std::string& name : names) list.erase(name);
+}
 
 // What the container's spec requests.
 ResourceList of_spec(const Container& container, const ContainerStatus* /*status*/,
@@ -147,8 +208,8 @@ bool is_same(const ResourceList& a, const ResourceList& b) {
   });
 }
 
-// Whether the node has allocated and applied what the containers request. This is the normal case,
-// and then the three are the same.
+// Whether the node has allocated and applied what the containers request, and nothing else. This is
+// the normal case, and then the three are the same.
 bool is_settled(const Pod& pod) {
   const StatusesByName statuses(pod);
   const auto settled = [&](const Container& container) {
@@ -160,6 +221,9 @@ bool is_settled(const Pod& pod) {
            (!actual || !actual->requests || is_same(*actual->requests, container.requests));
   };
   return !pod.status.allocated_resources && !resize_is_infeasible(pod) &&
+         pod.status.extra.empty() &&
+         std::ranges::none_of(pod.status.containers, &ContainerStatus::removed) &&
+         std::ranges::none_of(pod.status.init_containers, &ContainerStatus::removed) &&
          std::all_of(pod.containers.begin(), pod.containers.end(), settled) &&
          std::all_of(pod.init_containers.begin(), pod.init_containers.end(), settled);
 }
@@ -182,12 +246,23 @@ ResourceList requests_of_containers(const Pod& pod, const PodResourcesOptions& o
                              : &record->candidates.emplace_back(RequestCandidate{source, {}}).sum;
   };
   const auto sum = [&](Source source, auto list_of) {
-    return container_sum(pod, options, options.non_missing_container_requests, list_of,
-                         candidate(source));
+    ContainerSum* const kept = candidate(source);
+    ResourceList total =
+        container_sum(pod, options, options.non_missing_container_requests, list_of, kept);
+    // What is in force in the containers has these amounts already.
+    const ResourceList& extra = counted_extra(pod, options).requests;
+    if (source == Source::kActuated || extra.empty()) return total;
+    total.add(extra);
+    if (kept != nullptr) {
+      kept->extra = extra;
+      kept->total = total;
+    }
+    return total;
   };
-  const auto reported = [&](Source source, const ResourceList& list) -> const ResourceList& {
-    if (ContainerSum* const kept = candidate(source)) kept->total = list;
-    return list;
+  const auto reported = [&](Source source, const ResourceList& list) {
+    ResourceList total = without_overhead(list, pod, options.semantics);
+    if (ContainerSum* const kept = candidate(source)) kept->total = total;
+    return total;
   };
   if (!options.use_status) return sum(Source::kSpec, of_spec);
   if (options.semantics < Semantics::k137) return sum(Source::kLargest, largest_of);
@@ -214,9 +289,11 @@ ResourceList sum_requests(const Pod& pod, const PodResourcesOptions& options,
   if (record != nullptr) record->containers = result;
   if (!options.skip_pod_level && has_pod_level_resource(pod.requests)) {
     std::vector<ResourceList> reported;
-    if (pod.status.resources) {
-      reported.push_back(pod.status.resources->requests.value_or(ResourceList()));
-      reported.push_back(pod.status.allocated_resources.value_or(ResourceList()));
+    const PodStatus& status = pod.status;
+    if (status.resources || (status.allocated_resources && options.semantics >= Semantics::k138)) {
+      reported.push_back(status.resources ? status.resources->requests.value_or(ResourceList())
+                                          : ResourceList());
+      reported.push_back(status.allocated_resources.value_or(ResourceList()));
     }
     ResourceList whole;
     apply_pod_level(pod, options, pod.requests, reported, whole);
@@ -225,6 +302,7 @@ ResourceList sum_requests(const Pod& pod, const PodResourcesOptions& options,
   }
   if (!options.exclude_overhead) result.add(pod.overhead);
   if (record != nullptr && !options.exclude_overhead) record->overhead = pod.overhead;
+  drop_limit_only(result, options.semantics);
   return result;
 }
 
@@ -240,6 +318,7 @@ PodResourcesOptions request_options(RequestUse use, Semantics semantics) {
   }
   options.use_status = use == RequestUse::kOnNode || (use == RequestUse::kScore && !spec_alone);
   options.use_pod_level_status = options.use_status && semantics >= Semantics::k136;
+  options.use_extra = use == RequestUse::kOnNode;
   options.skip_pod_level = use == RequestUse::kContainers || spec_alone;
   options.exclude_overhead = use == RequestUse::kContainers;
   return options;
@@ -248,7 +327,7 @@ PodResourcesOptions request_options(RequestUse use, Semantics semantics) {
 PodResourcesOptions node_scored_options(const Pod& pod, const ResourceList& requests,
                                         Semantics semantics) {
   PodResourcesOptions options = request_options(RequestUse::kOnNode, semantics);
-  const bool whole = has_pod_level_resource(pod.requests);
+  const bool whole = has_pod_level_resource(pod.requests) && semantics < Semantics::k138;
   for (const auto& [name, quantity] : default_container_requests()) {
     if (!whole || requests.find(name) == nullptr) {
       options.non_missing_container_requests.set(name, quantity);
@@ -272,9 +351,14 @@ void set_requests(const Pod& pod, Semantics semantics, schedule::Pod& scheduled)
     scheduled.non_zero_memory = scheduled.score_request.memory;
     return;
   }
-  const ResourceList on_node = pod_requests(pod, request_options(RequestUse::kOnNode, semantics));
+  const auto sum_on_node = [&](PodResourcesOptions options) {
+    // Without a node the entries are left over from a binding that failed.
+    options.use_extra = !scheduled.node_name.empty();
+    return pod_requests(pod, options);
+  };
+  const ResourceList on_node = sum_on_node(request_options(RequestUse::kOnNode, semantics));
   const schedule::Resources scored =
-      to_resources(pod_requests(pod, node_scored_options(pod, on_node, semantics)));
+      to_resources(sum_on_node(node_scored_options(pod, on_node, semantics)));
   scheduled.node_request = to_resources(on_node);
   scheduled.non_zero_milli_cpu = scored.milli_cpu;
   scheduled.non_zero_memory = scored.memory;
@@ -358,14 +442,29 @@ void drop_partial_limits(const Pod& pod, ResourceList& limits) {
   }
 }
 
+// Devices raise a limit on ephemeral storage, but do not create one.
+void drop_storage_limit_of_devices(const Pod& pod, ResourceList& limits) {
+  const auto is_limited = [](const Container& container) {
+    return container.limits.find(kEphemeralStorage) != nullptr;
+  };
+  if (std::ranges::none_of(pod.init_containers, is_limited) &&
+      std::ranges::none_of(pod.containers, is_limited)) {
+    limits.erase(kEphemeralStorage);
+  }
+}
+
 ResourceList limits_of_containers(const Pod& pod, const PodResourcesOptions& options) {
   const auto sum = [&](auto list_of) { return container_sum(pod, options, {}, list_of); };
-  if (!options.use_status) return sum(limits_of_spec);
-  if (options.semantics < Semantics::k137) return sum(largest_limits);
-  ResourceList largest = resize_is_infeasible(pod) ? ResourceList() : sum(limits_of_spec);
+  if (options.use_status && options.semantics < Semantics::k137) return sum(largest_limits);
+  ResourceList largest;
+  if (!options.use_status || !resize_is_infeasible(pod)) {
+    largest = sum(limits_of_spec);
+    largest.add(counted_extra(pod, options).limits);
+  }
+  if (!options.use_status) return largest;
   const std::optional<ResourceStatus>& reported = pod.status.resources;
   if (options.use_pod_level_status && reported && reported->limits) {
-    largest.raise_to(*reported->limits);
+    largest.raise_to(without_overhead(*reported->limits, pod, options.semantics));
   } else {
     largest.raise_to(sum(actuated_limits));
   }
@@ -377,6 +476,8 @@ ResourceList limits_of_containers(const Pod& pod, const PodResourcesOptions& opt
 ResourceList pod_limits(const Pod& pod, const PodResourcesOptions& options) {
   ResourceList result = limits_of_containers(pod, options);
   if (options.semantics >= Semantics::k138) drop_partial_limits(pod, result);
+  if (!counted_extra(pod, options).limits.empty()) drop_storage_limit_of_devices(pod, result);
+  drop_limit_only(result, options.semantics);
   if (!options.skip_pod_level &&
       (has_pod_level_resource(pod.requests) || has_pod_level_resource(pod.limits))) {
     std::vector<ResourceList> reported;
@@ -411,7 +512,9 @@ void apply_pod_level(const Pod& pod, const PodResourcesOptions& options, const R
   ResourceList largest = spec;
   if (by_status) {
     if (resize_is_infeasible(pod)) largest = {};
-    for (const ResourceList& list : reported) largest.raise_to(list);
+    for (const ResourceList& list : reported) {
+      largest.raise_to(without_overhead(list, pod, options.semantics));
+    }
   }
   // Before 1.37 only resources in the spec count. One that no remaining list has counts as 0.
   const bool names_of_spec = options.semantics < Semantics::k137;

@@ -18,6 +18,8 @@ struct PodResourcesOptions {
   bool use_status = false;
   // Also the status of the pod as a whole (gate InPlacePodLevelResourcesVerticalScaling).
   bool use_pod_level_status = false;
+  // Also status.extraNodeAllocatableResources, which releases before 1.38 do not have.
+  bool use_extra = false;
   bool exclude_overhead = false;
   bool skip_pod_level = false;
   bool skip_containers = false;
@@ -36,13 +38,13 @@ enum class RequestUse : std::uint8_t {
 
 PodResourcesOptions request_options(RequestUse use, Semantics semantics);
 // The options for counting a pod on its node for scoring: as kOnNode, with defaults. `requests` is
-// what the pod requests without defaults: a pod with pod-level requests gets a default only for a
-// resource that is not requested at all.
+// what the pod requests without defaults: before 1.38 a pod with pod-level requests gets a default
+// only for a resource that is not requested at all.
 // Source: PodInfo.CalculateResource of the scheduler framework.
 PodResourcesOptions node_scored_options(const Pod& pod, const ResourceList& requests,
                                         Semantics semantics);
 
-// Fills in the requests of `scheduled`.
+// Fills in the requests of `scheduled`. What devices add counts only if it has a node_name.
 void set_requests(const Pod& pod, Semantics semantics, schedule::Pod& scheduled);
 
 // cpu 100m and memory 200Mi: what scoring counts for a container that requests none.
@@ -55,9 +57,9 @@ bool has_pod_level_resource(const ResourceList& list);
 
 // What a pod requests: the sum of its containers, replaced by the pod's own requests where it has
 // them, plus overhead.
-// Source: PodRequests of component-helpers/resource, by the rules of options.semantics. Claims of
-// dynamic resource allocation are not counted. The pod does not change. (Upstream up to 1.37 adds
-// the overhead to the pod's own request if that does not fit in int64.)
+// Source: PodRequests of component-helpers/resource, by the rules of options.semantics. The pod
+// does not change. (Upstream up to 1.37 adds the overhead to the pod's own request if that does not
+// fit in int64.)
 ResourceList pod_requests(const Pod& pod, const PodResourcesOptions& options);
 
 // The limits of a pod. Overhead is added only to a limit that is not 0. From 1.38 on a cpu or
@@ -91,7 +93,8 @@ struct ContainerSum {
   std::vector<ContainerPart> parts;  // init containers last
   ResourceList running;              // containers and sidecars
   ResourceList starting;             // the peak while the pod starts
-  ResourceList total;                // the larger of the two, resource by resource
+  ResourceList extra;                // what the pod's devices add
+  ResourceList total;                // the larger of the first two, resource by resource, and that
 };
 
 // Whether the peak at the start of the pod decides the amount, not what runs in the end. If both
@@ -108,7 +111,8 @@ enum class RequestSource : std::uint8_t {
 // One of the sums that are compared. For each resource the largest amount counts.
 struct RequestCandidate {
   RequestSource source = RequestSource::kSpec;
-  ContainerSum sum;  // without parts if the pod's status has the sum itself
+  // Without parts if the pod's status has the sum itself; from 1.38 on less the overhead.
+  ContainerSum sum;
 };
 
 struct RequestBreakdown {

@@ -107,7 +107,8 @@ class Redactor {
     if (json.contains("message") && json.value("type", Json()) != "PodScheduled") {
       result.erase("message");
     }
-    if (is_among(field, {"containers", "containerStatuses"}) &&
+    if (is_among(field,
+                 {"containers", "containerStatuses", "initContainers", "initContainerStatuses"}) &&
         json.value("name", Json()).is_string()) {
       result["name"] = program(json["name"].get_ref<const std::string&>());
     }
@@ -124,6 +125,7 @@ class Redactor {
     if (has_labels(field)) return names_.label(text);
     if (is_among(field, {"image", "names", "reference"})) return image(text);
     if (is_among(field, {"command", "args"})) return autoscaler_argument(text);
+    if (field == "containerName") return program(text);
     if (field == "message") return message(text);
     if (field == "kubeletVersion" && !minor_release(text).empty()) return "v" + minor_release(text);
     if (field != "apiVersion") return names_.name(text);

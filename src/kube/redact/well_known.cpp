@@ -45,7 +45,8 @@ bool is_well_known(std::string_view text) {
     ContainersReady PodReadyToStartContainers PodScheduled PodResizePending PodResizeInProgress
     DisruptionTarget Unschedulable SchedulingGated SchedulerError PreemptionByScheduler Infeasible
     Deferred RestartAllContainersOnContainerExits UserNamespacesHostNetworkSupport
-    VolumeBindMountOptions PodCertificateMLDSA SecurityProfileOCI
+    VolumeBindMountOptions PodCertificateMLDSA SecurityProfileOCI CgroupNamespacesSupport
+    CgroupOptions NetworkIsolatedPods PerPodPIDLimit MLDSA44 MLDSA65 MLDSA87 OCI Isolated
 
     kube-system system-cluster-critical system-node-critical default-scheduler tightfit-scheduler
     tightfit.dev/strategy metadata.name 0.0.0.0 127.0.0.1 pod-template-hash
@@ -92,7 +93,7 @@ bool is_well_known(std::string_view text) {
 bool is_well_known_resource(std::string_view name) {
   static const WordList kWords = word_list(R"(
     cpu memory ephemeral-storage storage pods count count/pods persistentvolumeclaims services
-    secrets configmaps count/resourceclaims.resource.k8s.io)");
+    swap pids secrets configmaps count/resourceclaims.resource.k8s.io)");
   return kWords.contains(name);
 }
 

@@ -57,6 +57,7 @@ class DeviceSchema {
   DeviceClassObject device_class(const Node& spec, const FieldPath& path) {
     DeviceClassObject made;
     made.resource = name(spec, path, "extendedResourceName");
+    made.maps_resource = has_any(spec, path, {"extendedResourceRequest"});
     made.selectors = selectors(spec, path);
     return made;
   }
@@ -286,13 +287,7 @@ class DeviceSchema {
     device.taints = scheduling_.taints(member(node, path, "taints"), path.child("taints"));
     device.binds_to_node = flag(node, path, "bindsToNode");
     device.has_binding_conditions = has_items(node, path, "bindingConditions");
-    const auto& attributes = made.properties.attributes;
-    if (has_any(node, path, {"nodeAllocatableResources"}) ||
-        std::any_of(attributes.begin(), attributes.end(), [](const DeviceAttribute& each) {
-          return each.type == DeviceAttribute::Type::kList;
-        })) {
-      device.form = DeviceForm::kOther;
-    }
+    if (has_any(node, path, {"nodeAllocatableResources"})) device.form = DeviceForm::kOther;
     if (!made.consumes.empty()) device.form = DeviceForm::kPartition;
     if (made.properties.allows_multiple_allocations) device.form = DeviceForm::kShareable;
     return made;

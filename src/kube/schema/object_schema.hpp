@@ -270,7 +270,7 @@ class ObjectSchema {
     pod.controller = object.owner;
     pods_.read_spec(spec, spec_path, pod, object.admission);
     if (pod.controller && pod.controller->kind == "Node") pod.controller->name = pod.node_name;
-    const auto [nominated, start] = pods_.read_status(status, status_path, pod.pod.status);
+    const auto [nominated, start] = pods_.read_status(status, status_path, pod.pod);
     pods_.read_claim_statuses(status, status_path, pod);
     for (const PodCondition& condition : pod.pod.status.conditions) {
       pod.preempted = pod.preempted || condition.type == kDisruptionTarget;

@@ -35,34 +35,37 @@ class PodSchema {
     const auto [containers, init_containers, overhead, resources, node_name, scheduler, priority,
                 priority_class, preemption, gates, tolerations, node_selector, affinity, spreading,
                 host_network, host_users, volumes, runtime_class, claims, group, workload, deadline,
-                grace] = fields_.template members<23>(node, path,
-                                                      {"containers",
-                                                       "initContainers",
-                                                       "overhead",
-                                                       "resources",
-                                                       "nodeName",
-                                                       "schedulerName",
-                                                       "priority",
-                                                       "priorityClassName",
-                                                       "preemptionPolicy",
-                                                       "schedulingGates",
-                                                       "tolerations",
-                                                       "nodeSelector",
-                                                       "affinity",
-                                                       "topologySpreadConstraints",
-                                                       "hostNetwork",
-                                                       "hostUsers",
-                                                       "volumes",
-                                                       "runtimeClassName",
-                                                       "resourceClaims",
-                                                       "schedulingGroup",
-                                                       "workloadRef",
-                                                       "activeDeadlineSeconds",
-                                                       "terminationGracePeriodSeconds"},
-                                                      [&](std::string_view other) {
-                                                        if (is_other_field(other)) return;
-                                                        fields_.refuse(path.child(other));
-                                                      });
+                grace, network, security] =
+        fields_.template members<25>(node, path,
+                                     {"containers",
+                                      "initContainers",
+                                      "overhead",
+                                      "resources",
+                                      "nodeName",
+                                      "schedulerName",
+                                      "priority",
+                                      "priorityClassName",
+                                      "preemptionPolicy",
+                                      "schedulingGates",
+                                      "tolerations",
+                                      "nodeSelector",
+                                      "affinity",
+                                      "topologySpreadConstraints",
+                                      "hostNetwork",
+                                      "hostUsers",
+                                      "volumes",
+                                      "runtimeClassName",
+                                      "resourceClaims",
+                                      "schedulingGroup",
+                                      "workloadRef",
+                                      "activeDeadlineSeconds",
+                                      "terminationGracePeriodSeconds",
+                                      "podNetwork",
+                                      "securityContext"},
+                                     [&](std::string_view other) {
+                                       if (is_other_field(other)) return;
+                                       fields_.refuse(path.child(other));
+                                     });
     const bool on_host = fields_.flag(host_network, path.child("hostNetwork"));
     read_containers(init_containers, path.child("initContainers"), on_host, true,
                     pod.pod.init_containers, pod);
@@ -101,6 +104,9 @@ class PodSchema {
     admission.host_network = on_host;
     const bool own_users = host_users.kind() == ValueKind::kBool && !host_users.boolean();
     if (on_host && own_users) require(pod, "UserNamespacesHostNetworkSupport");
+    if (disruption_.word(network) == "Isolated") require(pod, "NetworkIsolatedPods");
+    if (pod.pod.limits.find("pids") != nullptr) require(pod, "PerPodPIDLimit");
+    read_security_features(security, path.child("securityContext"), pod);
     read_volumes(volumes, path.child("volumes"), pod);
     admission.runtime_class = fields_.text(runtime_class, path.child("runtimeClassName"));
     fields_.items(claims, path.child("resourceClaims"), [&](const Node& item, const FieldPath& at) {
@@ -122,17 +128,20 @@ class PodSchema {
     pod.pod.refused_fields = fields_.take_refused();
   }
 
-  // Returns the nodes of nominatedNodeName and startTime for the caller to read.
-  std::array<Node, 2> read_status(const Node& node, const FieldPath& path, PodStatus& status) {
+  // Returns the nodes of nominatedNodeName and startTime for the caller to read. Call it after
+  // read_spec().
+  std::array<Node, 2> read_status(const Node& node, const FieldPath& path, Pod& pod) {
+    PodStatus& status = pod.status;
     const auto [phase, nominated, start, containers, init_containers, conditions, allocated,
-                resources] =
-        fields_.template members<8>(
-            node, path,
-            {"phase", "nominatedNodeName", "startTime", "containerStatuses",
-             "initContainerStatuses", "conditions", "allocatedResources", "resources"});
+                resources, extra] =
+        fields_.template members<9>(node, path,
+                                    {"phase", "nominatedNodeName", "startTime", "containerStatuses",
+                                     "initContainerStatuses", "conditions", "allocatedResources",
+                                     "resources", "extraNodeAllocatableResources"});
     status.phase = phase_of(fields_.text(phase, path.child("phase")));
-    status.containers = read_statuses(containers, path.child("containerStatuses"));
-    status.init_containers = read_statuses(init_containers, path.child("initContainerStatuses"));
+    status.containers = read_statuses(containers, path.child("containerStatuses"), pod.containers);
+    status.init_containers =
+        read_statuses(init_containers, path.child("initContainerStatuses"), pod.init_containers);
     fields_.items(conditions, path.child("conditions"), [&](const Node& item, const FieldPath& at) {
       const auto [type, value, since, reason, message] = fields_.template members<5>(
           item, at, {"type", "status", "lastTransitionTime", "reason", "message"});
@@ -154,6 +163,7 @@ class PodSchema {
     });
     status.allocated_resources = fields_.amounts(allocated, path.child("allocatedResources"));
     status.resources = read_resource_status(resources, path.child("resources"));
+    status.extra = read_extra_resources(extra, path.child("extraNodeAllocatableResources"));
     return {nominated, start};
   }
 
@@ -207,7 +217,6 @@ class PodSchema {
                                             "dnsPolicy",
                                             "serviceAccountName",
                                             "serviceAccount",
-                                            "securityContext",
                                             "enableServiceLinks",
                                             "automountServiceAccountToken",
                                             "imagePullSecrets",
@@ -234,7 +243,6 @@ class PodSchema {
                                             "command",
                                             "args",
                                             "imagePullPolicy",
-                                            "securityContext",
                                             "livenessProbe",
                                             "readinessProbe",
                                             "startupProbe",
@@ -268,15 +276,16 @@ class PodSchema {
   void read_containers(const Node& list, const FieldPath& path, bool host_network, bool init,
                        std::vector<Container>& containers, SnapshotPod& pod) {
     fields_.items(list, path, [&](const Node& item, const FieldPath& at) {
-      const auto [name, restart, resources, image, ports, rules, mounts] =
-          fields_.template members<7>(item, at,
-                                      {"name", "restartPolicy", "resources", "image", "ports",
-                                       "restartPolicyRules", "volumeMounts"},
-                                      [&](std::string_view other) {
-                                        if (!is_container_field(other)) {
-                                          fields_.refuse(at.child(other));
-                                        }
-                                      });
+      const auto [name, restart, resources, image, ports, rules, mounts, security, cgroups] =
+          fields_.template members<9>(
+              item, at,
+              {"name", "restartPolicy", "resources", "image", "ports", "restartPolicyRules",
+               "volumeMounts", "securityContext", "hostCgroupNamespace"},
+              [&](std::string_view other) {
+                if (!is_container_field(other)) {
+                  fields_.refuse(at.child(other));
+                }
+              });
       const FieldPath within = at.child("resources");
       Container& container = containers.emplace_back();
       const auto [requests, limits] = read_resources(resources, within, container.unknown_fields);
@@ -291,6 +300,8 @@ class PodSchema {
         read_ports(ports, at.child("ports"), host_network, pod.host_ports);
       }
       read_features(rules, mounts, at, pod);
+      read_security_features(security, at.child("securityContext"), pod);
+      if (cgroups.kind() == ValueKind::kBool) require(pod, "CgroupNamespacesSupport");
     });
   }
 
@@ -330,6 +341,40 @@ class PodSchema {
     });
   }
 
+  // The same for the securityContext of a pod or a container.
+  void read_security_features(const Node& node, const FieldPath& path, schedule::Pod& pod) {
+    fields_.if_it_matters(node, [&](const Node& context) {
+      const auto word = [&](std::string_view outer, std::string_view inner) {
+        const Node within = disruption_.member(context, path, outer);
+        return disruption_.word(disruption_.member(within, path.child(outer), inner));
+      };
+      const bool from_image = word("seccompProfile", "type") == "OCI";
+      const bool mounts_cgroups = !word("cgroupOptions", "mountMode").empty();
+      if (from_image) require(pod, "SecurityProfileOCI");
+      if (mounts_cgroups) require(pod, "CgroupOptions");
+      return from_image || mounts_cgroups;
+    });
+  }
+
+  // The same for a projected volume.
+  void read_certificate_features(const Node& node, const FieldPath& path, schedule::Pod& pod) {
+    fields_.if_it_matters(node, [&](const Node& projected) {
+      bool found = false;
+      const auto read = [&](const Node& source, const FieldPath& at) {
+        const Node certificate = disruption_.member(source, at, "podCertificate");
+        const std::string_view type = disruption_.word(
+            disruption_.member(certificate, at.child("podCertificate"), "keyType"));
+        const bool is_mldsa = type == "MLDSA44" || type == "MLDSA65" || type == "MLDSA87";
+        found = found || is_mldsa;
+        return is_mldsa;
+      };
+      fields_.some_items(disruption_.member(projected, path, "sources"), path.child("sources"),
+                         read);
+      if (found) require(pod, "PodCertificateMLDSA");
+      return found;
+    });
+  }
+
   void read_affinity(const Node& node, const FieldPath& path, schedule::Pod& pod) {
     const auto [to_nodes, to_pods, away] = fields_.template only_members<3>(
         node, path, {"nodeAffinity", "podAffinity", "podAntiAffinity"});
@@ -355,11 +400,13 @@ class PodSchema {
   void read_volumes(const Node& list, const FieldPath& path, SnapshotPod& pod) {
     fields_.items(list, path, [&](const Node& item, const FieldPath& at) {
       std::string_view other;
-      const auto [name, claim, ephemeral, image, empty, host] = fields_.template members<6>(
-          item, at, {"name", "persistentVolumeClaim", "ephemeral", "image", "emptyDir", "hostPath"},
-          [&](std::string_view field) {
-            if (!volume_plugin(field).empty()) other = field;
-          });
+      const auto [name, claim, ephemeral, image, empty, host, projected] =
+          fields_.template members<7>(item, at,
+                                      {"name", "persistentVolumeClaim", "ephemeral", "image",
+                                       "emptyDir", "hostPath", "projected"},
+                                      [&](std::string_view field) {
+                                        if (!volume_plugin(field).empty()) other = field;
+                                      });
       const std::string_view own_name = fields_.name(name, at.child("name"));
       if (image.kind() == ValueKind::kMap) {
         const FieldPath within = at.child("image");
@@ -371,6 +418,7 @@ class PodSchema {
         pod.memory_dirs.emplace_back(own_name);
       }
       if (host.kind() == ValueKind::kMap) pod.host_paths.emplace_back(own_name);
+      read_certificate_features(projected, at.child("projected"), pod);
       if (claim.kind() == ValueKind::kMap) {
         const FieldPath within = at.child("persistentVolumeClaim");
         const auto [claim_name] = fields_.template members<1>(claim, within, {"claimName"});
@@ -392,17 +440,37 @@ class PodSchema {
                           fields_.amounts(limits, path.child("limits"))};
   }
 
-  std::vector<ContainerStatus> read_statuses(const Node& list, const FieldPath& path) {
-    std::vector<ContainerStatus> statuses;
+  std::vector<ExtraResources> read_extra_resources(const Node& list, const FieldPath& path) {
+    std::vector<ExtraResources> entries;
     fields_.items(list, path, [&](const Node& item, const FieldPath& at) {
-      const auto [name, allocated, resources, restarts] = fields_.template members<4>(
-          item, at, {"name", "allocatedResources", "resources", "restartCount"});
+      const auto [name, requests, limits] =
+          fields_.template members<3>(item, at, {"containerName", "requests", "limits"});
+      entries.push_back({std::string(fields_.name(name, at.child("containerName"))),
+                         amounts(requests, at.child("requests")),
+                         amounts(limits, at.child("limits"))});
+    });
+    return entries;
+  }
+
+  std::vector<ContainerStatus> read_statuses(const Node& list, const FieldPath& path,
+                                             const std::vector<Container>& containers) {
+    std::vector<ContainerStatus> statuses;
+    std::vector<std::string_view> names;
+    names.reserve(containers.size());
+    for (const Container& container : containers) names.emplace_back(container.name);
+    std::sort(names.begin(), names.end());
+    fields_.items(list, path, [&](const Node& item, const FieldPath& at) {
+      const auto [name, allocated, resources, restarts, state] = fields_.template members<5>(
+          item, at, {"name", "allocatedResources", "resources", "restartCount", "state"});
       statuses.push_back({std::string(fields_.name(name, at.child("name"))),
                           fields_.amounts(allocated, at.child("allocatedResources")),
                           read_resource_status(resources, at.child("resources"))});
       if (restarts.kind() == ValueKind::kNumber) {
         statuses.back().restarts = static_cast<std::int32_t>(restarts.integer().value_or(0));
       }
+      statuses.back().removed =
+          !std::binary_search(names.begin(), names.end(), statuses.back().name) &&
+          disruption_.member(state, at.child("state"), "running").kind() == ValueKind::kMap;
     });
     return statuses;
   }

@@ -48,6 +48,13 @@ class SeenNode {
       if (f(SeenNode(item, of_item))) seen_->merge(of_item);
     });
   }
+  template <typename F>
+  bool if_it_matters(F f) const {
+    Seen own;
+    const bool matters = f(SeenNode(node_, own));
+    if (matters) seen_->merge(own);
+    return matters;
+  }
   std::string_view string() const { return node_.string(); }
   bool boolean() const { return node_.boolean(); }
   std::optional<std::int64_t> integer() const { return node_.integer(); }

@@ -102,6 +102,16 @@ class ObjectFields {
     }
   }
 
+  // The same for one value: returns f(node), and a snapshot keeps the value only if that is true.
+  template <typename F>
+  bool if_it_matters(const Node& node, F f) {
+    if constexpr (requires { node.if_it_matters(f); }) {
+      return node.if_it_matters(f);
+    } else {
+      return f(node);
+    }
+  }
+
   std::string_view text(const Node& node, const FieldPath& path) {
     return is(node, ValueKind::kString, path, "a string") ? node.string() : std::string_view();
   }

@@ -539,6 +539,12 @@ void Quantity::add(const Quantity& other) {
   text_.clear();
 }
 
+void Quantity::reduce_by(const Quantity& other) {
+  const Decimal& amount = other.value_;
+  add({Decimal(amount.sign() > 0, amount.magnitude(), amount.exponent()), other.format_});
+  if (sign() < 0) value_ = {};
+}
+
 std::string Quantity::canonical_text(Semantics semantics) const {
   if (is_zero()) return "0";
   if (format_ != QuantityFormat::kBinarySI) return decimal_text(value_, format_, semantics);

@@ -190,6 +190,8 @@ class Quantity {
   // The sum is exact within the bound of Decimal. Its format is that of the first operand that is
   // not 0.
   void add(const Quantity& other);
+  // The same for the difference, which is 0 if `other` is larger.
+  void reduce_by(const Quantity& other);
   std::strong_ordering compare(const Quantity& other) const { return value_ <=> other.value_; }
 
   // The shortest text. Releases up to 1.37 leave out an exponent for which the format has no

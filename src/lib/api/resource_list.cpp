@@ -81,6 +81,12 @@ void ResourceList::add(const ResourceList& other) {
   merge(other, [](Quantity& own, const Quantity& others) { own.add(others); });
 }
 
+void ResourceList::reduce_by(const ResourceList& other) {
+  for (auto& [name, quantity] : entries_) {
+    if (const Quantity* const less = other.find(name)) quantity.reduce_by(*less);
+  }
+}
+
 void ResourceList::raise_to(const ResourceList& other) {
   merge(other, [](Quantity& own, const Quantity& others) {
     if (others.compare(own) > 0) own = others;

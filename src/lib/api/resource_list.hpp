@@ -39,6 +39,8 @@ class ResourceList {
 
   // Adds name by name.
   void add(const ResourceList& other);
+  // Subtracts from the amounts that it has, down to 0.
+  void reduce_by(const ResourceList& other);
   // Raises each amount to the other's where that is larger or the name is absent.
   void raise_to(const ResourceList& other);
   // Adds the entries of `defaults` whose names are absent.

@@ -12,7 +12,10 @@ namespace {
 class VictimSearch {
  public:
   VictimSearch(const Cycle& cycle, NodeFilters& filters)
-      : cluster_(cycle.cluster), priority_(cycle.pod.priority), filters_(filters) {}
+      : cluster_(cycle.cluster),
+        priority_(cycle.pod.priority),
+        skips_empty_(cycle.profile.semantics < Semantics::k138),
+        filters_(filters) {}
 
   // Returns no pods if the node cannot be used.
   Victims look(NodeId node) {
@@ -85,7 +88,9 @@ class VictimSearch {
     for (Lower& lower : lower_) {
       const PodState& pod = lower.state;
       if (pod.disrupted) continue;
+      if (skips_empty_ && cluster_.facts().labels(pod.labels).labels.empty()) continue;
       for (const std::uint32_t budget : cluster_.budgets_of(pod.labels)) {
+        if (skips_empty_ && budgets[budget].selector.is_empty()) continue;
         disruptions_.push_back(budget);
         lower.violates = std::count(disruptions_.begin(), disruptions_.end(), budget) >
                          budgets[budget].budget.disruptions_allowed;
@@ -113,6 +118,7 @@ class VictimSearch {
 
   Cluster& cluster_;
   std::int32_t priority_;
+  bool skips_empty_;  // budgets with an empty selector, and pods without labels
   NodeFilters& filters_;
   // These are of one node.
   SpareRoom* room_ = nullptr;

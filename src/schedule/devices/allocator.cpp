@@ -15,6 +15,12 @@ const std::string* find_attribute(const Device& device, const std::string& name)
   return nullptr;
 }
 
+// Whether a device that one claim of a pod gets with admin access is lost to its later claims. That
+// is a fault, and 1.35.12, 1.36.8 and 1.38 have the fix; 1.34.4 and 1.37.3 do not.
+constexpr bool admin_access_blocks(Semantics semantics) {
+  return semantics == Semantics::k134 || semantics == Semantics::k137;
+}
+
 void add_new(const std::vector<SelectorRequirement>& from, std::vector<SelectorRequirement>& to) {
   for (const SelectorRequirement& requirement : from) {
     if (std::find(to.begin(), to.end(), requirement) == to.end()) to.push_back(requirement);
@@ -29,8 +35,9 @@ SearchResult DeviceAllocator::search(const NodeDevices& node,
   wanted_ = wanted;
   picks_.clear();
   steps_ = 0;
-  if (!check_requests()) return SearchResult::kError;
-  switch (fill_request(0)) {
+  error_.clear();
+  const Step checked = check_requests();
+  switch (checked == Step::kFound ? fill_request(0) : checked) {
     case Step::kFound:
       return SearchResult::kFound;
     case Step::kNone:
@@ -46,44 +53,42 @@ SearchResult DeviceAllocator::search(const NodeDevices& node,
   return SearchResult::kError;
 }
 
-// What upstream refuses before it searches.
-bool DeviceAllocator::check_requests() {
+// What upstream refuses before it searches; kFound if nothing.
+DeviceAllocator::Step DeviceAllocator::check_requests() {
   std::int64_t of_claim = 0;
   for (std::size_t i = 0; i < wanted_.size(); ++i) {
     if (i > 0 && wanted_[i].claim != wanted_[i - 1].claim) of_claim = 0;
     std::int64_t least = std::numeric_limits<std::int64_t>::max();
     for (const DeviceChoice& choice : wanted_[i].request->choices) {
       std::int64_t count = choice.count;
-      if (choice.all && !count_all(choice, count)) return false;
+      const Step step = choice.all ? count_all(choice, count) : Step::kFound;
+      if (step != Step::kFound) return step;
       least = std::min(least, count);
     }
     if (least > kMostDevicesOfClaim - of_claim) {
-      fail(wanted_[i].request->choices.front(),
-           "a claim can have at most " + std::to_string(kMostDevicesOfClaim) + " devices");
-      return false;
+      return fail(wanted_[i].request->choices.front(),
+                  "a claim can have at most " + std::to_string(kMostDevicesOfClaim) + " devices");
     }
     of_claim += least;
   }
-  return true;
+  return Step::kFound;
 }
 
-bool DeviceAllocator::count_all(const DeviceChoice& choice, std::int64_t& count) {
+DeviceAllocator::Step DeviceAllocator::count_all(const DeviceChoice& choice, std::int64_t& count) {
   if (node_->unusable_slice) {
     const ResourceSlice& slice = devices_.slices[*node_->unusable_slice];
     fail(choice, "asks for all devices, but resource pool " + slice.driver + "/" + slice.pool +
                      " is being updated or invalid");
-    return false;
+    // From 1.38 on the other nodes are still tried.
+    return devices_.semantics < Semantics::k138 ? Step::kError : Step::kNone;
   }
   count = 0;
   for (const NodeDevices::Candidate candidate : node_->candidates) {
     const DeviceMatch matched = match(choice, candidate);
-    if (matched == DeviceMatch::kError) {
-      fail_selector(choice, candidate.device);
-      return false;
-    }
+    if (matched == DeviceMatch::kError) return fail_selector(choice, candidate.device);
     count += may_match(matched) ? 1 : 0;
   }
-  return true;
+  return Step::kFound;
 }
 
 // Fills this request and all later ones.
@@ -195,8 +200,10 @@ bool DeviceAllocator::is_taken(Place place, DeviceId device) const {
   const bool admin = choice_at(place).admin_access;
   if (!admin && users_[wanted.first] > 0) return true;
   return std::any_of(picks_.begin(), picks_.end(), [&](const Pick& pick) {
-    return pick.device == device &&
-           (!admin || wanted_[pick.request].claim == wanted_[place.request].claim);
+    if (pick.device != device) return false;
+    if (wanted_[pick.request].claim == wanted_[place.request].claim) return true;
+    return !admin && (!choice_at({pick.request, pick.choice}).admin_access ||
+                      admin_access_blocks(devices_.semantics));
   });
 }
 

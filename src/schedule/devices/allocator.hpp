@@ -49,7 +49,7 @@ class DeviceAllocator {
   // After kFound.
   const std::vector<Pick>& picks() const { return picks_; }
   DeviceAllocation allocation(std::size_t claim) const;
-  // After kError.
+  // After kError. After kNone: the reason if a pool of the node is unusable, else empty.
   const std::string& error() const { return error_; }
 
  private:
@@ -60,8 +60,8 @@ class DeviceAllocator {
     std::size_t choice = 0;
   };
 
-  bool check_requests();
-  bool count_all(const DeviceChoice& choice, std::int64_t& count);
+  Step check_requests();
+  Step count_all(const DeviceChoice& choice, std::int64_t& count);
   Step fill_request(std::size_t request);
   Step fill_all(Place place);
   Step fill_count(Place place, std::int64_t missing, std::size_t from);

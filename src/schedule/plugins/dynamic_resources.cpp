@@ -61,6 +61,7 @@ class DeviceFilter : public NodeFilter {
       case SearchResult::kFound:
         break;
       case SearchResult::kNone:
+        if (!search_.allocator().error().empty()) return {search_.allocator().error()};
         return {cycle_.cluster.node(node).devices->has_invalid_pool
                     ? "invalid resource pools were encountered"
                     : "cannot allocate all claims"};

@@ -226,6 +226,10 @@ constexpr Feature kInferred[] = {
     {"RestartAllContainersOnContainerExits", Semantics::k136},
     {"UserNamespacesHostNetworkSupport", Semantics::k136},
     {"VolumeBindMountOptions", Semantics::k137},
+    {"CgroupNamespacesSupport", Semantics::k138},
+    {"CgroupOptions", Semantics::k138},
+    {"NetworkIsolatedPods", Semantics::k138},
+    {"PerPodPIDLimit", Semantics::k138},
     {"PodCertificateMLDSA", Semantics::k138},
     {"SecurityProfileOCI", Semantics::k138},
 };

@@ -128,8 +128,8 @@ class Cluster {
   // volumes have the same few terms.
   std::shared_ptr<std::vector<NodeMatch>> node_matches(const std::vector<NodeSelectorTerm>& terms);
 
-  // The indexes in Objects::disruption_budgets() of those that preemption applies to pods with this
-  // number of PodLabels. Valid until the next call.
+  // The indexes in Objects::disruption_budgets() of those that select pods with this number of
+  // PodLabels. Valid until the next call.
   const std::vector<std::uint32_t>& budgets_of(std::uint32_t labels);
 
   // The order in which the scheduler tries the nodes. Valid until a node is added or removed.

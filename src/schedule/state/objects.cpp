@@ -55,10 +55,9 @@ std::vector<std::uint32_t> Objects::budgets_of(TextId namespace_name, const Labe
                                                const Texts& texts) const {
   std::vector<std::uint32_t> found;
   const auto places = budget_places_.find(texts[namespace_name]);
-  if (labels.empty() || places == budget_places_.end()) return found;
+  if (places == budget_places_.end()) return found;
   for (const std::uint32_t place : places->second) {
-    const Selector& selector = budgets_[place].selector;
-    if (!selector.is_empty() && selector.matches(labels, texts)) found.push_back(place);
+    if (budgets_[place].selector.matches(labels, texts)) found.push_back(place);
   }
   return found;
 }

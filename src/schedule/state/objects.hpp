@@ -41,7 +41,7 @@ class Objects {
 
   // The budgets with a valid selector.
   const std::vector<BudgetState>& disruption_budgets() const { return budgets_; }
-  // The indexes of those that preemption applies to a pod: an empty selector selects none.
+  // The indexes of those that select a pod.
   std::vector<std::uint32_t> budgets_of(TextId namespace_name, const LabelSet& labels,
                                         const Texts& texts) const;
   // Whether a budget has counted the pod's disruption already.

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <algorithm>
+#include <span>
 
 #include "simulate/loop/controllers.hpp"
 
@@ -31,6 +32,11 @@ class StatefulSetSync {
       if (state_.pod(pod).revision == revision_at(place)) continue;
       state_.delete_pod(std::exchange(pod, kNoIndex));
     }
+    if (recreates() && !delete_outdated()) return;
+    if (strategy_.parallel && state_.semantics() >= Semantics::k138) {
+      delete_condemned();
+      condemned_.clear();
+    }
     if (create_missing() && delete_condemned() && workload_.rolling &&
         strategy_.type == UpdateStrategy::Type::kRollingUpdate) {
       update();
@@ -46,7 +52,24 @@ class StatefulSetSync {
     return std::cmp_less(place, strategy_.partition) ? 0 : workload_.current;
   }
 
-  // These two return whether the sync goes on.
+  // 1.37 has the strategy behind a gate, which is on if the API server has stored such a set.
+  bool recreates() const {
+    constexpr auto kRecreate = UpdateStrategy::Type::kRecreate;
+    if (!workload_.rolling || strategy_.type != kRecreate) return false;
+    if (state_.semantics() != Semantics::k137) return state_.semantics() > Semantics::k137;
+    return std::ranges::any_of(state_.scene().snapshot().updates, [](const UpdateStrategy& each) {
+      return each.created && each.kind == "StatefulSet" && each.type == kRecreate;
+    });
+  }
+
+  // These three return whether the sync goes on.
+
+  bool delete_outdated() {
+    std::vector<PodIndex> old = workload_.pods;
+    std::erase_if(old, [&](PodIndex pod) { return state_.pod(pod).revision == workload_.current; });
+    for (const PodIndex pod : old) state_.delete_pod(pod);
+    return old.empty();
+  }
 
   bool create_missing() {
     for (std::size_t place = 0; place < replicas_.size(); ++place) {
@@ -85,8 +108,11 @@ class StatefulSetSync {
       return;
     }
     const CountOrPercent most = strategy_.max_unavailable.value_or(CountOrPercent{1, false});
-    std::int64_t budget = std::max<std::int64_t>(1, pod_count(most, workload_.replicas, false));
-    budget -= std::ranges::count_if(replicas_, [&](PodIndex pod) { return !is_available(pod); });
+    // From 1.38 on the pods below the partition have no part in maxUnavailable.
+    const auto counted =
+        std::span(replicas_).subspan(state_.semantics() >= Semantics::k138 ? first : 0);
+    std::int64_t budget = std::max<std::int64_t>(1, pod_count(most, std::ssize(counted), false));
+    budget -= std::ranges::count_if(counted, [&](PodIndex pod) { return !is_available(pod); });
     for (std::size_t place = replicas_.size(); place-- > first;) {
       const PodIndex pod = replicas_[place];
       // Only with podManagementPolicy Parallel is any pod unavailable here. Replacing it is free.

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // What kube-scheduler of one release accepts and that of the next refuses, or the other way round.
 // Each case is tested with both releases. Source: the code of 1.34.4, 1.35.4, 1.36.3, 1.37.2 and
-// 1.38.0-beta.0.
+// 1.38.0-rc.0.
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <map>
 #include <optional>
 #include <string>
@@ -134,22 +135,33 @@ TEST(Releases, PluginsGainAndLoseExtensionPoints) {
   struct Change {
     const char* point;
     const char* plugin;
-    Semantics first;
-    bool gained;
+    Semantics first;  // of the releases that accept it
+    Semantics last;
+    Semantics plugin_since = k134;
   };
-  const Change changes[] = {
-      {"score", "DynamicResources", k135, true},      {"preFilter", "NodeName", k137, true},
-      {"preFilter", "NodeUnschedulable", k137, true}, {"preFilter", "TaintToleration", k137, true},
-      {"reserve", "DefaultPreemption", k138, true},   {"permit", "GangScheduling", k138, false},
-      {"reserve", "GangScheduling", k136, false}};
+  const Change changes[] = {{"score", "DynamicResources", k135, k138},
+                            {"preFilter", "NodeName", k137, k138},
+                            {"preFilter", "NodeUnschedulable", k137, k137},
+                            {"preFilter", "TaintToleration", k137, k137},
+                            {"reserve", "DefaultPreemption", k138, k138},
+                            {"permit", "GangScheduling", k135, k137, k135},
+                            {"reserve", "GangScheduling", k135, k135, k135},
+                            {"permit", "DeferredPodScheduling", k137, k137, k137},
+                            {"bind", "DeferredPodScheduling", k138, k138, k137}};
   for (const Change& change : changes) {
     const std::string point = change.point;
     const Lines refused = {"5:" + std::to_string(18 + point.size()) +
                            " plugin-init NotSupported profiles[0].plugins." + point +
                            ".enabled[0]"};
-    expect_change(with_plugins(point + ": {enabled: [{name: " + change.plugin + "}]}"),
-                  change.first, change.gained ? refused : Lines{},
-                  change.gained ? Lines{} : refused);
+    const std::string text = with_plugins(point + ": {enabled: [{name: " + change.plugin + "}]}");
+    for (const Semantics semantics : kReleases) {
+      // A plugin that the release does not know may be somebody's own.
+      const bool accepted = semantics < change.plugin_since ||
+                            (semantics >= change.first && semantics <= change.last);
+      EXPECT_EQ(findings_on(text, semantics), accepted ? Lines{} : refused)
+          << semantics_name(semantics) << '\n'
+          << text;
+    }
   }
 }
 
@@ -262,6 +274,7 @@ TEST(Releases, DefaultPluginsOfEach) {
   Names later = named("NodeName", "NodeUnschedulable");
   later.push_back("NodeDeclaredFeatures");
   EXPECT_EQ(default_names(k137), later);
+  later.insert(std::ranges::find(later, "NodeResourcesFit"), "DeferredPodScheduling");
   EXPECT_EQ(default_names(k138), later);
 }
 

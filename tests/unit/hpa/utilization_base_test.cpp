@@ -53,6 +53,7 @@ TEST(UtilizationBase, PodLevelRequestsGoFirst) {
   EXPECT_EQ(base(pod), "800");
   pod.spec.requests = milli({{"memory", 1000}});
   EXPECT_EQ(base(pod), "50");  // and the container without a request is not an error any more
+  EXPECT_EQ(base(pod, "", UtilizationBasis::kRequest, Semantics::k138), "MissingRequest a");
   pod.spec.requests = milli({{"example.com/gpu", 1000}});
   EXPECT_EQ(base(pod), "MissingRequest a");
   pod.spec.requests = milli({{"hugepages-2Mi", 1000}});

@@ -7,6 +7,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	listers "k8s.io/client-go/listers/core/v1"
+
+	"tightfit.dev/plugins/test/vectors/vector"
 )
 
 type container struct {
@@ -26,6 +28,19 @@ type pod struct {
 	}
 	Containers, InitContainers []container
 	PodRequests, Overhead      amounts
+	Extra                      []struct {
+		Name             string
+		Requests, Limits amounts
+	}
+}
+
+// status goes through JSON, because minors before 1.38 lack extraNodeAllocatableResources.
+func (p pod) status() v1.PodStatus {
+	var extra []vector.Object
+	for _, entry := range p.Extra {
+		extra = append(extra, vector.Object{"containerName": entry.Name, "requests": entry.Requests.list(), "limits": entry.Limits.list()})
+	}
+	return vector.As[v1.PodStatus](vector.Object{"phase": p.Phase, "extraNodeAllocatableResources": extra})
 }
 
 func containers(short []container) (all []v1.Container) {
@@ -39,7 +54,7 @@ func (p pod) object(podLabels labels.Set) *v1.Pod {
 	object := &v1.Pod{
 		ObjectMeta: metav1.ObjectMeta{Name: p.Name, Namespace: Namespace, Labels: podLabels},
 		Spec:       v1.PodSpec{Containers: containers(p.Containers), InitContainers: containers(p.InitContainers), Overhead: p.Overhead.list()},
-		Status:     v1.PodStatus{Phase: p.Phase},
+		Status:     p.status(),
 	}
 	if p.PodRequests != nil {
 		object.Spec.Resources = &v1.ResourceRequirements{Requests: p.PodRequests.list()}

@@ -3,6 +3,8 @@
 package scheduler
 
 import (
+	"encoding/json"
+
 	v1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
 	helpers "k8s.io/component-helpers/resource"
@@ -27,6 +29,12 @@ var optionSets = map[string]helpers.PodResourcesOptions{
 	"statusOld":            {UseStatusResources: true},
 }
 
+// withExtra turns on the option for status.extraNodeAllocatableResources, in the minors that have it.
+func withExtra(options helpers.PodResourcesOptions) helpers.PodResourcesOptions {
+	vector.Check(json.Unmarshal([]byte(`{"UseExtraNodeAllocatableResources": true}`), &options))
+	return options
+}
+
 // freshPod is needed for each call, because upstream sometimes changes the pod that it reads.
 func freshPod(row vector.Object) *v1.Pod { return vector.As[*v1.Pod](row["pod"]) }
 
@@ -44,9 +52,9 @@ func textsAndAmounts(list v1.ResourceList) vector.Object {
 
 // byOptionSet leaves out the sets whose total equals that of "plain".
 func byOptionSet(row vector.Object, total func(*v1.Pod, helpers.PodResourcesOptions) v1.ResourceList, sets ...string) vector.Object {
-	result := vector.Object{"plain": textsAndAmounts(total(freshPod(row), helpers.PodResourcesOptions{}))}
+	result := vector.Object{"plain": textsAndAmounts(total(freshPod(row), withExtra(helpers.PodResourcesOptions{})))}
 	for _, name := range sets {
-		if list := textsAndAmounts(total(freshPod(row), optionSets[name])); !vector.Same(list, result["plain"]) {
+		if list := textsAndAmounts(total(freshPod(row), withExtra(optionSets[name]))); !vector.Same(list, result["plain"]) {
 			result[name] = list
 		}
 	}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/go-logr/logr"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
+	"k8s.io/component-base/version"
 	"k8s.io/klog/v2"
 
 	"tightfit.dev/plugins/test/vectors/autoscaler"
@@ -31,6 +32,10 @@ func TestGenerate(t *testing.T) {
 	utilruntime.ErrorHandlers = nil // they sleep to limit their rate, which would move the virtual clock
 	files := scheduler.Files(noderesources.Vectors{}, resource.WithStatus(resource.PodRequests), resource.WithStatus(resource.PodLimits))
 	for _, file := range append(files, autoscaler.Files(podautoscaler.Vectors{})...) {
+		// With 1.38.0-rc.0 the recorded quantities do not end.
+		if file.Name == "quantity.jsonl" && version.DefaultKubeBinaryVersion >= "1.38" {
+			continue
+		}
 		if *count == 0 {
 			file.Write(t, file.Inputs(t, *in), *out)
 		} else if file.Draw != nil {

@@ -72,7 +72,7 @@ func (Vectors) Filter(args runtime.Object, pod *v1.Pod, node fwk.NodeInfo) vecto
 	vector.Check(status.AsError())
 	code := fit.Filter(ctx, state, pod, node).Code()
 	options := ResourceRequestsOptions{EnablePodLevelResources: features.EnablePodLevelResources, EnableDRAExtendedResource: features.EnableDRAExtendedResource}
-	lacking := fitsRequest(vector.Must(getPreFilterState(state)), node, fit.ignoredResources, fit.ignoredResourceGroups, &testcluster.DRA{}, options, pod)
+	lacking := fit.insufficient(vector.Must(getPreFilterState(state)), node, options, pod)
 	// Scalar resources come last, in the order of a map.
 	if first := slices.IndexFunc(lacking, func(r InsufficientResource) bool { return util.IsScalarResourceName(r.ResourceName) }); first >= 0 {
 		slices.SortFunc(lacking[first:], func(a, b InsufficientResource) int { return cmp.Compare(a.ResourceName, b.ResourceName) })

@@ -12,7 +12,6 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/kubernetes/pkg/controller/podautoscaler/monitor"
-	"k8s.io/kubernetes/pkg/controller/util/consistency"
 	"k8s.io/kubernetes/pkg/controller/util/selectors"
 
 	"tightfit.dev/plugins/test/vectors/autoscaler"
@@ -110,7 +109,7 @@ func (Vectors) Start(config autoscaler.Config, cluster *autoscaler.Cluster) func
 	c := remembering(autoscaler.Memory{}, config.DownscaleStabilizationMs)
 	c.mapper, c.tolerance, c.replicaCalc = mapper, config.Tolerance, calculatorFor(cluster, config.Readiness)
 	c.eventRecorder, c.scaleNamespacer, c.hpaNamespacer, c.podLister = &cluster.Events, &cluster.Target, &cluster.Autoscaler, &cluster.Pods
-	c.monitor, c.consistencyStore, c.selectorTracker = monitor.New(), consistency.NewNoopConsistencyStore(), newHPASelectorStore()
+	c.monitor, c.consistencyStore, c.selectorTracker = monitor.New(), alwaysConsistent(), newHPASelectorStore()
 	c.selectorTracker.PutIfAbsent(autoscaler.Namespace, selectors.Parse(onlyKey), labels.Nothing())
 	return func() error {
 		return c.reconcileAutoscaler(context.Background(), cluster.Autoscaler.Stored.DeepCopy(), onlyKey)
