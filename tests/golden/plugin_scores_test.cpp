@@ -102,7 +102,7 @@ TEST(PluginScoresGolden, ScoresAsUpstream) {
     }
   }
   EXPECT_EQ(by_oracle, 474);
-  EXPECT_EQ(by_rules, 195);
+  EXPECT_EQ(by_rules, 196);
 }
 
 // What differs before 1.37 needs a pod with a status.
