@@ -209,8 +209,11 @@ TEST_F(PodAnswerTest, SaysWhatItDoesNotConsider) {
 
 TEST(DoubtsText, SaysOnceWhatTheInputLacks) {
   const auto missing = [](const std::string& kind) { return Doubt{DoubtKind::kMissingKind, kind}; };
-  EXPECT_EQ(doubts_text({missing("Services"), missing("CSINodes"), {DoubtKind::kPlugin, "Mine"}}),
-            "Services, CSINodes, which are not in the input, Mine");
+  const Doubt plugin{DoubtKind::kPlugin, "Mine"};
+  EXPECT_EQ(caveat_sentences(
+                {missing("Services").caveat(), missing("CSINodes").caveat(), plugin.caveat()}),
+            (std::vector<std::string>{"this does not consider Mine",
+                                      "the input has no Services, CSINodes"}));
 }
 
 TEST_F(PodAnswerTest, IsSureOfTheNominatedNode) {

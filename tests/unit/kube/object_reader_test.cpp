@@ -214,8 +214,8 @@ TEST(ObjectReader, CountsWhatItSkips) {
   EXPECT_EQ(lines(snapshot.errors), "");
   EXPECT_TRUE(snapshot.pods.empty());
   EXPECT_EQ(lines(snapshot.warnings),
-            "in:1:5: skipped 4 objects of kind \"Node\" of \"longhorn.io/v1beta2\", "
-            "\"Secret\", StatefulSet that another object controls, with the same template");
+            "in:1:5: skipped 3 objects of kind \"Node\" of \"longhorn.io/v1beta2\", "
+            "\"Secret\"");
 }
 
 TEST(ObjectReader, TellsWhereAndWhat) {
