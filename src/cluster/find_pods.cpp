@@ -8,6 +8,7 @@
 
 #include "base/names.hpp"
 #include "base/text.hpp"
+#include "kube/objects/workload_name.hpp"
 
 namespace tightfit {
 namespace {
@@ -82,45 +83,19 @@ std::vector<const SnapshotPod*> find_pods(const Snapshot& snapshot, const PodQue
   return found;
 }
 
-bool is_of_workload(const SnapshotPod& pod, std::string_view workload) {
-  const std::size_t slash = workload.find('/');
-  if (pod.namespace_name != workload.substr(0, slash)) return false;
-  std::string_view name = workload.substr(slash + 1);
-  std::string_view kind;
-  if (const std::size_t next = name.find('/'); next != name.npos) {
-    kind = name.substr(0, next);
-    name.remove_prefix(next + 1);
-  }
-  const auto matches = [&](std::string_view other_kind, std::string_view other_name) {
-    return name == other_name && (kind.empty() || equals_but_for_case(kind, other_kind));
-  };
-  if (pod.state == PodState::kTemplate) return matches(pod.workload_kind, pod.name);
-  if (!pod.controller) return false;
-  if (matches(pod.controller->kind, pod.controller->name)) return true;
-  // A Deployment has its pods through a ReplicaSet of its own name and a hash of these characters,
-  // a CronJob through a Job of its name and a time.
-  const std::string_view owner = pod.controller->name;
-  const std::size_t dash = owner.rfind('-');
-  if (dash == owner.npos || dash + 1 == owner.size()) return false;
-  const auto is_through = [&](std::string_view between, std::string_view characters,
-                              std::string_view above) {
-    return pod.controller->kind == between &&
-           owner.find_first_not_of(characters, dash + 1) == owner.npos &&
-           matches(above, owner.substr(0, dash));
-  };
-  return is_through("ReplicaSet", "bcdfghjklmnpqrstvwxz2456789", "Deployment") ||
-         is_through("Job", "0123456789", "CronJob");
-}
-
 std::vector<const SnapshotPod*> find_controlled_pods(const Snapshot& snapshot,
                                                      const PodQuery& query,
                                                      const std::string& name) {
   const NameParts parts = split_name(name);
   std::vector<const SnapshotPod*> found;
   if (parts.kind.empty() || parts.kind == "pod") return found;
+  const auto is_named = [&](const WorkloadName& owner) {
+    return owner.name == parts.name && equals_but_for_case(owner.kind, parts.kind) &&
+           (parts.space.empty() || owner.namespace_name == parts.space);
+  };
   for (const SnapshotPod* pod : find_pods(snapshot, query)) {
-    const std::string& space = parts.space.empty() ? pod->namespace_name : parts.space;
-    if (is_of_workload(*pod, space + "/" + parts.kind + "/" + parts.name)) found.push_back(pod);
+    const bool is_own = pod->state != PodState::kTemplate && is_named(controller_name(*pod));
+    if (is_own || is_named(workload_name(*pod))) found.push_back(pod);
   }
   std::stable_partition(found.begin(), found.end(),
                         [](const SnapshotPod* pod) { return pod->state == PodState::kPending; });

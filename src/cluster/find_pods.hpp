@@ -25,10 +25,6 @@ std::vector<const SnapshotPod*> find_pods(const Snapshot& snapshot, const PodQue
 std::vector<const SnapshotPod*> find_pods(const Snapshot& snapshot, const PodQuery& query,
                                           const std::string& name);
 
-// Whether the pod belongs to the workload, NAMESPACE/NAME or NAMESPACE/KIND/NAME: the pod of its
-// template, or one that it controls, for a Deployment through a ReplicaSet.
-bool is_of_workload(const SnapshotPod& pod, std::string_view workload);
-
 // The pods of the workload that NAME stands for, for a snapshot without the workload itself. Pods
 // that wait for a node come first.
 std::vector<const SnapshotPod*> find_controlled_pods(const Snapshot& snapshot,

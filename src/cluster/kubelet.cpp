@@ -7,7 +7,7 @@
 #include <limits>
 #include <optional>
 
-#include "schedule/cycle/decide.hpp"
+#include "cluster/node_fit.hpp"
 
 namespace tightfit {
 
@@ -40,8 +40,7 @@ std::string kubelet_refusal(schedule::Cluster& cluster, const schedule::Pod& pod
   schedule::Profile profile = kubelet_profile({});
   profile.semantics = semantics;
   const schedule::Pod asked = kubelet_pod(pod, pod.node_name);
-  schedule::PodFacts& facts = cluster.facts();
-  const schedule::Cycle cycle{cluster, profile, asked, facts.labels(facts.labels_of(asked))};
+  const schedule::Cycle cycle = make_cycle(cluster, profile, asked);
   schedule::NodeFilters filters(cycle);
   const std::optional<schedule::Refusal> refusal =
       filters.refused_pod() ? filters.refused_pod() : filters.refuse(*node);

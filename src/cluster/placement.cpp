@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "cluster/kubelet.hpp"
+#include "cluster/node_fit.hpp"
 #include "schedule/cycle/decide.hpp"
 #include "schedule/plugins/device_columns.hpp"
 
@@ -103,8 +104,7 @@ Placement place(SnapshotCluster& cluster, const SnapshotPod& pod, schedule::Pod 
 
 schedule::Cycle make_cycle(SnapshotCluster& cluster, const schedule::Profile& profile,
                            const schedule::Pod& asked) {
-  schedule::PodFacts& facts = cluster.scheduled().facts();
-  return {cluster.scheduled(), profile, asked, facts.labels(facts.labels_of(asked))};
+  return make_cycle(cluster.scheduled(), profile, asked);
 }
 
 void look_at_rest(SnapshotCluster& cluster, Placement& placement) {

@@ -6,13 +6,6 @@
 
 namespace tightfit {
 
-std::string_view value_at(const schedule::Labels& labels, std::string_view key) {
-  for (const schedule::Label& label : labels) {
-    if (label.key == key) return label.value;
-  }
-  return {};
-}
-
 std::string protecting_annotation(const SnapshotNode& node) {
   for (const std::string_view key : {kScaleDownDisabled, kDoNotDisrupt, kDoNotConsolidate}) {
     if (value_at(node.annotations, key) == "true") return std::string(key) + "=true";
@@ -22,11 +15,9 @@ std::string protecting_annotation(const SnapshotNode& node) {
 
 std::string protecting_annotation(const SnapshotPod& pod) {
   if (pod.terminating || pod.state == PodState::kTerminal) return "";
-  const bool stays_with_node =
-      pod.controller && (pod.controller->kind == "DaemonSet" || pod.controller->kind == "Node");
   for (const auto& [key, value] : pod.annotations) {
     const bool protects =
-        (key == kSafeToEvict && !stays_with_node &&
+        (key == kSafeToEvict && !belongs_to_node(pod) &&
          (value == "false" || value == "on-completion")) ||
         (key == kDoNotDisrupt && (value == "true" || parse_duration(value).value_or(0) > 0)) ||
         (key == kDoNotEvict && value == "true");

@@ -6,12 +6,9 @@
 #include <string>
 #include <string_view>
 
-#include "kube/objects/snapshot.hpp"
+#include "cluster/predicates.hpp"
 
 namespace tightfit {
-
-// The value of a label or annotation; "" if it is absent.
-std::string_view value_at(const schedule::Labels& labels, std::string_view key);
 
 // The annotation of either autoscaler that protects the object, as "key=value"; "" if it has none.
 // It tells the owner's wish, whichever autoscaler runs: those of old releases count, and so does a

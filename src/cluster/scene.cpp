@@ -4,16 +4,16 @@
 #include <algorithm>
 #include <limits>
 #include <map>
-#include <memory>
+#include <set>
 #include <string>
 #include <string_view>
 #include <unordered_map>
 #include <utility>
 
-#include "cluster/find_pods.hpp"
-#include "cluster/placement.hpp"
+#include "cluster/node_fit.hpp"
+#include "cluster/replacement.hpp"
 #include "cluster/selector_text.hpp"
-#include "schedule/cycle/decide.hpp"
+#include "kube/objects/workload_name.hpp"
 
 namespace tightfit {
 
@@ -60,18 +60,14 @@ bool replaces_pods(const SnapshotPod& manifest, const SceneOptions& options) {
 
 std::unordered_set<const SnapshotPod*> replaced_pods(const Snapshot& snapshot,
                                                      const SceneOptions& options) {
-  std::unordered_multimap<std::string_view, std::string> workloads;  // by namespace
+  std::set<WorkloadName> workloads;
   for (const SnapshotPod& pod : snapshot.pods) {
-    if (!replaces_pods(pod, options)) continue;
-    workloads.emplace(pod.namespace_name,
-                      pod.namespace_name + "/" + pod.workload_kind + "/" + pod.name);
+    if (replaces_pods(pod, options)) workloads.insert(workload_name(pod));
   }
   std::unordered_set<const SnapshotPod*> replaced;
   for (const SnapshotPod& pod : snapshot.pods) {
     if (pod.state != PodState::kBound && pod.state != PodState::kPending) continue;
-    for (auto [each, end] = workloads.equal_range(pod.namespace_name); each != end; ++each) {
-      if (is_of_workload(pod, each->second)) replaced.insert(&pod);
-    }
+    if (workloads.contains(workload_name(pod))) replaced.insert(&pod);
   }
   return replaced;
 }
@@ -87,16 +83,6 @@ std::int64_t count_pods(const Snapshot& snapshot, const SceneOptions& options) {
     }
   }
   return schedule::saturated(count);
-}
-
-bool is_control_plane(const SnapshotNode& node) {
-  return std::any_of(node.labels.begin(), node.labels.end(), [](const schedule::Label& label) {
-    return label.key == "node-role.kubernetes.io/control-plane" ||
-           label.key == "node-role.kubernetes.io/master" ||
-           // RKE and k3s
-           label.key == "node-role.kubernetes.io/controlplane" ||
-           label.key == "node-role.kubernetes.io/etcd";
-  });
 }
 
 Scene::Scene(const Snapshot& snapshot, const SceneOptions& options)
@@ -142,37 +128,26 @@ Scene::Scene(const Snapshot& snapshot, const SceneOptions& options)
       add({&pod, &asked_.emplace_back(waiting_pod(pod))}, copies);
     }
   }
-  // Pods that have not started come last.
-  const auto started = [](const ScenePod& pod) {
-    return pod.source->start_time == 0 ? std::numeric_limits<std::int64_t>::max()
-                                       : pod.source->start_time;
-  };
-  std::stable_sort(pods_.begin(), pods_.end(),
-                   [&](const ScenePod& a, const ScenePod& b) { return started(a) < started(b); });
+  std::stable_sort(pods_.begin(), pods_.end(), [](const ScenePod& a, const ScenePod& b) {
+    return starts_before(*a.source, *b.source);
+  });
 }
 
 // One for each node that may have it, and for no other.
-// Source: ReplaceDaemonSetPodNodeNameNodeAffinity of pkg/controller/daemon/util.
 void Scene::add_daemons(const SnapshotPod& pod) {
-  for (const schedule::NodeId node : open_nodes(cluster_, pod)) {
+  for (const schedule::NodeId node : NodeRules(cluster_.scheduled(), nullptr, pod).allowed()) {
     if (pod.pinned && cluster_.node(node).name != pod.node_name) continue;
-    schedule::NodeSelectorTerm own;
-    own.match_fields = {{"metadata.name",
-                         schedule::SelectorOperator::kIn,
-                         {std::string(cluster_.scheduled().node_name(node))}}};
     schedule::Pod& asked = asked_.emplace_back(waiting_pod(pod));
-    asked.node_affinity.required = {std::move(own)};
+    pin_to_node(asked, cluster_.node(node).name);
     add({&pod, &asked}, 1);
   }
 }
 
 void Scene::add_running(const SnapshotPod& pod, schedule::NodeId node, bool stays) {
-  schedule::Pod& asked = asked_.emplace_back(waiting_pod(pod));
-  asked.nominated_node_name.clear();
-  ScenePod running{&pod, &asked};
-  running.before = node;
-  running.stays = stays;
-  add(running, 1);
+  schedule::Pod& asked =
+      asked_.emplace_back(stays ? moved_pod(pod) : replacement_pod(pod, cluster().volumes()));
+  asked.start_time = pod.start_time;  // preemption spares the older pods
+  add({&pod, &asked, node, 0, stays}, 1);
 }
 
 void Scene::add(ScenePod pod, std::int64_t copies) {
@@ -190,13 +165,10 @@ struct Controlled {
 
 std::vector<Controlled> controlled_pods(const Snapshot& snapshot) {
   std::vector<Controlled> all;
-  std::unordered_map<std::string, std::size_t> places;
+  std::map<WorkloadName, std::size_t> places;
   for (const SnapshotPod& pod : snapshot.pods) {
-    const bool counts = pod.state == PodState::kBound || pod.state == PodState::kPending;
-    if (!counts || pod.terminating || belongs_to_node(pod)) continue;
-    std::string owner = pod.namespace_name + "/";
-    owner += pod.controller ? pod.controller->kind + "/" + pod.controller->name : pod.name;
-    const auto [place, is_new] = places.emplace(std::move(owner), all.size());
+    if (!is_reschedulable(pod)) continue;
+    const auto [place, is_new] = places.try_emplace(controller_name(pod), all.size());
     if (is_new) all.push_back({&pod, 0});
     ++all[place->second].pods;
   }
@@ -212,26 +184,6 @@ std::string node_rules_key(const schedule::Pod& pod) {
 }
 
 }  // namespace
-
-std::vector<schedule::NodeId> open_nodes(SnapshotCluster& cluster, const schedule::Pod& pod) {
-  using schedule::Plugin;
-  const schedule::Profile profile;
-  const schedule::Cycle cycle = make_cycle(cluster, profile, pod);
-  std::vector<std::unique_ptr<schedule::NodeFilter>> filters;
-  for (const Plugin plugin :
-       {Plugin::kNodeUnschedulable, Plugin::kTaintToleration, Plugin::kNodeAffinity}) {
-    schedule::FilterPlan plan = schedule::prepare_filter(plugin, cycle);
-    if (!plan.verdict.ok()) return {};
-    if (plan.filter != nullptr) filters.push_back(std::move(plan.filter));
-  }
-  std::vector<schedule::NodeId> nodes;
-  for (schedule::NodeId node = 0; node < cluster.scheduled().nodes().size(); ++node) {
-    const bool is_open = std::all_of(filters.begin(), filters.end(),
-                                     [&](const auto& filter) { return filter->filter(node).ok(); });
-    if (is_open) nodes.push_back(node);
-  }
-  return nodes;
-}
 
 PodMix::PodMix(SnapshotCluster& cluster)
     : devices_(cluster), open_(cluster.scheduled().nodes().size()) {
@@ -249,7 +201,7 @@ PodMix::PodMix(SnapshotCluster& cluster)
     if (open == known.end()) {
       open = known.insert(open, {&pod, allowed_.size()});
       std::vector<bool>& allowed = allowed_.emplace_back(open_.size());
-      for (const schedule::NodeId node : open_nodes(cluster, waiting_pod(pod))) {
+      for (const schedule::NodeId node : NodeRules(cluster.scheduled(), nullptr, pod).allowed()) {
         allowed[node] = open_[node] = true;
       }
     }
@@ -274,11 +226,6 @@ std::int64_t PodMix::total(schedule::ResourceId resource) const {
     }
   }
   return schedule::saturated(total);
-}
-
-bool belongs_to_node(const SnapshotPod& pod) {
-  return is_daemon(pod) || is_static(pod) ||
-         (pod.controller && pod.controller->kind == "DaemonSet");
 }
 
 }  // namespace tightfit

@@ -46,12 +46,6 @@ class PodMix {
   std::vector<bool> open_;                  // by node
 };
 
-// The nodes that taints, selectors and affinity allow for the pod.
-std::vector<schedule::NodeId> open_nodes(SnapshotCluster& cluster, const schedule::Pod& pod);
-
-// Whether the pod belongs to its node: a pod of a DaemonSet, or a static pod.
-bool belongs_to_node(const SnapshotPod& pod);
-
 // Which pods are placed on which cluster.
 
 struct SceneOptions {
@@ -122,8 +116,5 @@ class Scene {
 
 // How many pods a scene would have at most, without making it.
 std::int64_t count_pods(const Snapshot& snapshot, const SceneOptions& options);
-
-// By its role label.
-bool is_control_plane(const SnapshotNode& node);
 
 }  // namespace tightfit

@@ -87,10 +87,6 @@ SnapshotCluster::SnapshotCluster(const Snapshot& snapshot,
   }
 }
 
-bool is_daemon(const SnapshotPod& pod) { return pod.workload_kind == "DaemonSet"; }
-
-bool is_static(const SnapshotPod& pod) { return pod.controller && pod.controller->kind == "Node"; }
-
 PodAside::PodAside(SnapshotCluster& cluster, const SnapshotPod& pod) : cluster_(cluster) {
   const auto is_old = [&pod](const SnapshotPod& other) {
     return other.controller == pod.controller && other.namespace_name == pod.namespace_name;
@@ -108,6 +104,16 @@ PodAside::~PodAside() {
   for (auto pod = pods_.rbegin(); pod != pods_.rend(); ++pod) {
     cluster_.cluster_.add_pod(**pod, (*pod)->node_name);
   }
+}
+
+std::int64_t latest_time(const Snapshot& snapshot) {
+  std::int64_t latest = 0;
+  for (const SnapshotNode& node : snapshot.nodes) latest = std::max(latest, node.heartbeat_time);
+  for (const SnapshotPod& pod : snapshot.pods) {
+    latest = std::max(
+        {latest, pod.creation_time, pod.start_time, pod.pod.status.ready_since.value_or(0) / 1000});
+  }
+  return latest;
 }
 
 schedule::Pod waiting_pod(const SnapshotPod& pod) {

@@ -4,7 +4,7 @@
 #include <cstddef>
 #include <vector>
 
-#include "kube/objects/snapshot.hpp"
+#include "cluster/predicates.hpp"
 #include "schedule/state/cluster.hpp"
 
 namespace tightfit {
@@ -37,12 +37,6 @@ class SnapshotCluster {
   std::size_t lost_pods_ = 0;
 };
 
-// Whether this stands for the pods of a DaemonSet. Each of them has a node of its own.
-bool is_daemon(const SnapshotPod& pod);
-
-// Whether this stands for a static pod: the kubelet of a node runs it, without a scheduler.
-bool is_static(const SnapshotPod& pod);
-
 // Takes a pod off its node, and puts it back at the end of its lifetime. For a DaemonSet: all pods
 // that it has, because each of them leaves when a new one comes in its place.
 class PodAside {
@@ -56,6 +50,10 @@ class PodAside {
   SnapshotCluster& cluster_;
   std::vector<const SnapshotPod*> pods_;
 };
+
+// Returns the latest time in the input, in seconds since 1970, or 0. A dump does not say when it
+// was made.
+std::int64_t latest_time(const Snapshot& snapshot);
 
 // The pod as the scheduler gets it: without a node.
 schedule::Pod waiting_pod(const SnapshotPod& pod);

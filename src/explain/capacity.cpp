@@ -9,6 +9,8 @@
 #include <utility>
 
 #include "cluster/kubelet.hpp"
+#include "cluster/node_fit.hpp"
+#include "cluster/replacement.hpp"
 #include "core/arithmetic.hpp"
 #include "kube/devices/device_counts.hpp"
 #include "kube/objects/pod_request.hpp"
@@ -24,10 +26,6 @@ namespace {
 constexpr std::int64_t kMostPods = 200'000;
 // If each copy tries all nodes, the number of tries is limited, too.
 constexpr std::int64_t kMostLooks = 500'000'000;
-
-bool is_hard(const schedule::TopologySpreadConstraint& constraint) {
-  return constraint.do_not_schedule;
-}
 
 // Whether the pod has a claim that a copy could not use as well.
 bool is_unique(const schedule::Cluster& cluster, const schedule::Pod& pod) {
@@ -49,10 +47,8 @@ bool shares_devices(const schedule::Cluster& cluster, const schedule::Pod& pod) 
 
 // Whether it matters to a copy where the other copies are.
 bool looks_around(const schedule::Profile& profile, const schedule::Pod& pod) {
-  const auto& constraints =
-      pod.spread_constraints.empty() ? profile.spread.constraints : pod.spread_constraints;
   return !pod.pod_affinity.required.empty() || !pod.pod_anti_affinity.required.empty() ||
-         std::any_of(constraints.begin(), constraints.end(), is_hard);
+         has_hard_spread(profile, pod);
 }
 
 // Pods that are in the cluster during the lifetime of this object.
@@ -156,8 +152,7 @@ Capacity find_capacity(SnapshotCluster& cluster, const schedule::Profile& profil
                        const std::vector<const SnapshotPod*>& pods) {
   std::vector<schedule::Pod> shapes;
   for (const SnapshotPod* pod : pods) {
-    schedule::Pod& shape = shapes.emplace_back(waiting_pod(*pod));
-    shape.nominated_node_name.clear();
+    schedule::Pod& shape = shapes.emplace_back(moved_pod(*pod));
     if (pod->pinned && !is_static(*pod)) shape.node_name = pod->node_name;
     if (shape.namespace_name.empty()) shape.namespace_name = "default";
   }
@@ -292,7 +287,7 @@ std::vector<NodeUse> node_uses(const Snapshot& snapshot, const LabelQuery& nodes
 std::vector<NodeUse> pool_uses(const Snapshot& snapshot, const LabelQuery& nodes,
                                const std::string& label, Semantics semantics) {
   std::unordered_map<std::string_view, std::string_view> values;  // by the node's name
-  for (const SnapshotNode& node : snapshot.nodes) values[node.name] = label_value(node, label);
+  for (const SnapshotNode& node : snapshot.nodes) values[node.name] = value_at(node.labels, label);
   std::map<std::string_view, NodeUse> pools;
   for (const NodeUse& use : node_uses(snapshot, nodes, semantics)) {
     NodeUse& pool = pools.try_emplace(values[use.name]).first->second;
@@ -304,13 +299,6 @@ std::vector<NodeUse> pool_uses(const Snapshot& snapshot, const LabelQuery& nodes
     uses.push_back(std::move(pool));
   }
   return uses;
-}
-
-std::string_view label_value(const SnapshotNode& node, std::string_view key) {
-  for (const schedule::Label& label : node.labels) {
-    if (label.key == key) return label.value;
-  }
-  return "";
 }
 
 }  // namespace tightfit

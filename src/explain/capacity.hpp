@@ -82,7 +82,4 @@ std::vector<NodeUse> node_uses(const Snapshot& snapshot, const LabelQuery& nodes
 std::vector<NodeUse> pool_uses(const Snapshot& snapshot, const LabelQuery& nodes,
                                const std::string& label, Semantics semantics);
 
-// The value of a label of the node, or "".
-std::string_view label_value(const SnapshotNode& node, std::string_view key);
-
 }  // namespace tightfit

@@ -35,9 +35,8 @@ bool needs_services(const Placement& placement) {
 
 // Whether the cluster has pods of a Deployment.
 bool has_pods(const Snapshot& snapshot, const SnapshotPod& deployment) {
-  const std::string name = deployment.namespace_name + "/Deployment/" + deployment.name;
   return std::any_of(snapshot.pods.begin(), snapshot.pods.end(), [&](const SnapshotPod& pod) {
-    return pod.state == PodState::kBound && is_of_workload(pod, name);
+    return pod.state == PodState::kBound && workload_name(pod) == workload_name(deployment);
   });
 }
 

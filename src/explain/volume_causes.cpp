@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "cluster/replacement.hpp"
 #include "explain/causes.hpp"
 
 namespace tightfit {
@@ -105,8 +106,7 @@ void name_waiting_claim(schedule::Cluster& cluster, const PersistentVolumeClaim&
         "Make room on {}, or remove the annotation volume.kubernetes.io/selected-node from claim "
         "{}.",
         claim.selected_node, claim.name);
-  } else if (storage_class->provisioner.empty() ||
-             storage_class->provisioner == "kubernetes.io/no-provisioner") {
+  } else if (!provisions(*storage_class)) {
     obstacle.cause =
         fmt::format("claim {} finds no free volume of class {} with {}", claim.name, name, size);
     obstacle.change =

@@ -94,7 +94,7 @@ class Page {
     std::vector<NodeId> all;
     for (NodeId node = 0; node < measurer_.scene().node_count(); ++node) {
       const SnapshotNode& object = measurer_.scene().node(node);
-      std::string type(label_value(object, "node.kubernetes.io/instance-type"));
+      std::string type(value_at(object.labels, "node.kubernetes.io/instance-type"));
       pools[std::move(type)].push_back(node);
       all.push_back(node);
     }
@@ -235,7 +235,8 @@ class Page {
       for (const NodeId node : pool.nodes) {
         const SnapshotNode& object = measurer_.scene().node(node);
         std::vector<Cell> row = {
-            {object.name}, {std::string(label_value(object, "node.kubernetes.io/instance-type"))}};
+            {object.name},
+            {std::string(value_at(object.labels, "node.kubernetes.io/instance-type"))}};
         for (const Picture& picture : pictures_) {
           for (const std::int64_t percent : picture.nodes[node].percent)
             row.push_back({std::to_string(percent) + "%"});

@@ -229,7 +229,7 @@ std::vector<Row> rows_of(const SnapshotCluster& cluster, const Capacity& capacit
   for (const FilledNode& filled : capacity.nodes) {
     const SnapshotNode& node = cluster.node(filled.node);
     const std::string_view name =
-        pool_label.empty() ? std::string_view(node.name) : label_value(node, pool_label);
+        pool_label.empty() ? std::string_view(node.name) : value_at(node.labels, pool_label);
     const auto [place, is_new] = places.emplace(name, rows.size());
     if (is_new) rows.emplace_back().name = name;
     Row& row = rows[place->second];

@@ -176,8 +176,7 @@ std::vector<RequiredNodes> group_pods(const Scene& scene, Matcher& matcher) {
     return found->second;
   };
   for (const SnapshotPod& pod : scene.snapshot().pods) {
-    const bool counts = pod.state == PodState::kBound || pod.state == PodState::kPending;
-    if (!counts || pod.terminating || belongs_to_node(pod)) continue;
+    if (!is_reschedulable(pod)) continue;
     const Terms terms = terms_of(pod);
     if (terms.empty()) continue;
     auto& known = by_terms[node_terms_text(terms)];  // the text leaves out some of long lists

@@ -6,7 +6,6 @@
 
 #include "base/time.hpp"
 #include "cluster/protection.hpp"
-#include "cluster/scene.hpp"
 #include "disruption/autoscaler/scale_down_rules.hpp"
 #include "kube/objects/autoscaler_names.hpp"
 
@@ -20,8 +19,7 @@ constexpr int kInclusiveThreshold = 35;
 constexpr int kOnCompletion = 36;
 
 bool is_of_daemon_set(const SnapshotPod& pod) {
-  return (pod.controller && pod.controller->kind == "DaemonSet") ||
-         value_at(pod.annotations, kDaemonSetPod) == "true";
+  return is_owned_by(pod, "DaemonSet") || value_at(pod.annotations, kDaemonSetPod) == "true";
 }
 
 bool is_long_terminating(const SnapshotPod& pod, std::int64_t now) {
@@ -42,7 +40,7 @@ std::optional<Blocker> check_replicas(const ScaleDownFacts& facts, const Snapsho
                          (kind == "StatefulSet" && present.stateful_sets) ||
                          (kind == "ReplicationController" && present.replication_controllers);
   if (!is_listed || (version != "apps/v1" && version != "v1")) return std::nullopt;
-  const Workload* const workload = facts.controller_of(pod);
+  const Workload* const workload = facts.workloads.controller_of(pod);
   if (workload == nullptr) {
     return Blocker{"ControllerNotFound", &pod,
                    fmt::format("belongs to {} {}, which is not in the input", kind, name),
@@ -103,22 +101,6 @@ std::optional<Blocker> check_local_storage(const SnapshotPod& pod) {
                              pod.controller ? " template" : "", kSafeToEvictVolumes, all)};
 }
 
-// cluster-autoscaler lets some pods pass that the API server then refuses to evict.
-std::optional<Blocker> check_eviction(
-    const SnapshotPod& pod, const std::vector<const schedule::DisruptionBudget*>& budgets) {
-  const PodStatus& status = pod.pod.status;
-  if (budgets.empty() || pod.terminating || status.phase == PodPhase::kPending) return std::nullopt;
-  if (budgets.size() > 1) return several_budgets(pod, budgets);
-  const schedule::DisruptionBudget& budget = *budgets.front();
-  const bool spares_unhealthy =
-      budget.always_allow_unhealthy ||
-      (budget.desired_healthy > 0 && budget.current_healthy >= budget.desired_healthy);
-  if (budget.disruptions_allowed > 0 || (status.ready != ReadyStatus::kTrue && spares_unhealthy)) {
-    return std::nullopt;
-  }
-  return used_up_budget(pod, budget);
-}
-
 // The first rule that has an opinion decides, so their order matters.
 std::optional<Blocker> check_pod(const ScaleDownFacts& facts, const SnapshotPod& pod) {
   const NodeAutoscaling& autoscaling = facts.autoscaling;
@@ -126,7 +108,7 @@ std::optional<Blocker> check_pod(const ScaleDownFacts& facts, const SnapshotPod&
   if (is_static(pod) || is_long_terminating(pod, autoscaling.now)) return std::nullopt;
   if (auto blocker = check_replicas(facts, pod)) return blocker;
   if (is_of_daemon_set(pod)) return std::nullopt;
-  const auto budgets = facts.budgets_of(pod);
+  const BudgetList budgets = facts.budgets.matching(pod);
   const std::string_view safe = value_at(pod.annotations, kSafeToEvict);
   if (safe == "true") return check_eviction(pod, budgets);
   if (safe == "on-completion" && autoscaling.minor_version >= kOnCompletion) {
@@ -147,7 +129,7 @@ std::optional<Blocker> check_pod(const ScaleDownFacts& facts, const SnapshotPod&
     if (auto blocker = check_local_storage(pod)) return blocker;
   }
   for (const schedule::DisruptionBudget* budget : budgets) {
-    if (budget->disruptions_allowed < 1) return used_up_budget(pod, *budget);
+    if (budget->disruptions_allowed < 1) return budget_blocker(pod, {budget});
   }
   return check_eviction(pod, budgets);
 }

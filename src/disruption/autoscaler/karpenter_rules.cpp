@@ -6,8 +6,7 @@
 #include <utility>
 
 #include "base/time.hpp"
-#include "cluster/protection.hpp"
-#include "cluster/scene.hpp"
+#include "cluster/predicates.hpp"
 #include "disruption/autoscaler/scale_down_rules.hpp"
 #include "document/scalar_parsers.hpp"
 #include "kube/objects/autoscaler_names.hpp"
@@ -44,14 +43,14 @@ std::optional<Blocker> check_pod(const ScaleDownFacts& facts, const SnapshotPod&
   if (is_static(pod) || schedule::untolerated_taint(disrupted, pod.tolerations) == nullptr) {
     return std::nullopt;
   }
-  const auto budgets = facts.budgets_of(pod);
+  const BudgetList budgets = facts.budgets.matching(pod);
   if (budgets.empty()) return std::nullopt;
-  if (budgets.size() > 1) return several_budgets(pod, budgets);
   const schedule::DisruptionBudget& budget = *budgets.front();
   const bool is_spared =
       budget.always_allow_unhealthy && pod.pod.status.ready == ReadyStatus::kFalse;
-  if (is_spared || budget.disruptions_allowed > 0) return std::nullopt;
-  return used_up_budget(pod, budget);
+  if (budgets.size() > 1 || (!is_spared && budget.disruptions_allowed <= 0))
+    return budget_blocker(pod, budgets);
+  return check_eviction(pod, budgets);
 }
 
 // A percentage is rounded up. What cannot be read allows nothing, as in Karpenter.
@@ -146,9 +145,7 @@ bool has_preferences(const SnapshotPod* pod) {
 
 bool moves(const SnapshotPod& pod) {
   // A StatefulSet replaces its pod only once that is gone.
-  const bool is_replaced =
-      pod.terminating && !(pod.controller && pod.controller->kind == "StatefulSet");
-  return !belongs_to_node(pod) && !is_replaced;
+  return !belongs_to_node(pod) && (!pod.terminating || is_owned_by(pod, "StatefulSet"));
 }
 
 bool is_initialized(const SnapshotNode& node) {

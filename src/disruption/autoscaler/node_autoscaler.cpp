@@ -9,7 +9,7 @@
 #include <utility>
 
 #include "base/text.hpp"
-#include "cluster/protection.hpp"
+#include "cluster/snapshot_cluster.hpp"
 #include "document/scalar_parsers.hpp"
 #include "kube/objects/autoscaler_names.hpp"
 
@@ -125,16 +125,6 @@ const SnapshotPod* autoscaler_pod(const Snapshot& snapshot) {
   return best;
 }
 
-std::int64_t latest_time(const Snapshot& snapshot) {
-  std::int64_t latest = 0;
-  for (const SnapshotNode& node : snapshot.nodes) latest = std::max(latest, node.heartbeat_time);
-  for (const SnapshotPod& pod : snapshot.pods) {
-    latest = std::max(
-        {latest, pod.creation_time, pod.start_time, pod.pod.status.ready_since.value_or(0) / 1000});
-  }
-  return latest;
-}
-
 void doubt(NodeAutoscaling& found, Effects effect, std::string sentence) {
   found.caveats.push_back({CaveatKind::kNodeAutoscaler, std::move(sentence), effect});
 }
@@ -230,11 +220,6 @@ std::string_view node_group(const SnapshotNode& node) {
     if (const std::string_view group = value_at(node.labels, key); !group.empty()) return group;
   }
   return {};
-}
-
-bool has_taint(const SnapshotNode& node, std::string_view key) {
-  return std::any_of(node.taints.begin(), node.taints.end(),
-                     [key](const schedule::Taint& taint) { return taint.key == key; });
 }
 
 }  // namespace tightfit

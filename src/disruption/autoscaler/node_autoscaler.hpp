@@ -73,6 +73,4 @@ NodeAutoscaling find_node_autoscaling(const Snapshot& snapshot, Semantics semant
 // The node's group by the labels of EKS, GKE, AKS and kops; "" if it has none.
 std::string_view node_group(const SnapshotNode& node);
 
-bool has_taint(const SnapshotNode& node, std::string_view key);
-
 }  // namespace tightfit

@@ -7,9 +7,6 @@
 #include <set>
 #include <tuple>
 
-#include "base/text.hpp"
-#include "cluster/find_pods.hpp"
-#include "cluster/protection.hpp"
 #include "explain/not_considered.hpp"
 #include "kube/objects/autoscaler_names.hpp"
 #include "schedule/cycle/decide.hpp"
@@ -245,22 +242,15 @@ class NodeRemoval {
   Caveats caveats_;
 };
 
-// The name by which commands find the pod's workload.
-std::string workload_title(const SnapshotPod& pod) {
-  if (!pod.controller || is_static(pod)) return fmt::format("{}/{}", pod.namespace_name, pod.name);
-  const std::string& name = pod.controller->name;
-  std::string deployment =
-      fmt::format("{}/deployment/{}", pod.namespace_name, name.substr(0, name.rfind('-')));
-  if (is_of_workload(pod, deployment)) return deployment;
-  return fmt::format("{}/{}/{}", pod.namespace_name, lower_case(pod.controller->kind), name);
-}
-
-void add_blocked(const SnapshotNode& node, const std::vector<Blocker>& blockers,
+void add_blocked(const Workloads& owners, const SnapshotNode& node,
+                 const std::vector<Blocker>& blockers,
                  std::map<std::string, BlockingWorkload>& workloads) {
   std::set<std::string> here;
   for (const Blocker& blocker : blockers) {
     if (blocker.pod == nullptr) continue;
-    const std::string name = workload_title(*blocker.pod);
+    const SnapshotPod& pod = *blocker.pod;
+    const std::string name = workload_title(
+        is_static(pod) ? WorkloadName{pod.namespace_name, "", pod.name} : owners.owner_of(pod));
     if (!here.insert(name).second) continue;
     workloads.try_emplace(name, BlockingWorkload{name, blocker, {}, 0})
         .first->second.nodes.push_back(&node);
@@ -361,6 +351,7 @@ ScaleDownAnswer explain_scale_down(const SnapshotCluster& cluster, const schedul
     add_caveats(answer.caveats, higher.caveats());
   }
 
+  const Workloads owners(cluster.snapshot());
   std::map<std::string, BlockingWorkload> workloads;
   for (const NodeId node : blocked) {
     const RuleFindings& found = removal.findings(node);
@@ -371,7 +362,7 @@ ScaleDownAnswer explain_scale_down(const SnapshotCluster& cluster, const schedul
       continue;
     }
     answer.blocked.push_back(&cluster.node(node));
-    add_blocked(cluster.node(node), found.blockers, workloads);
+    add_blocked(owners, cluster.node(node), found.blockers, workloads);
   }
   add_caveats(answer.caveats, removal.caveats());
   for (auto& [name, workload] : workloads) answer.workloads.push_back(std::move(workload));

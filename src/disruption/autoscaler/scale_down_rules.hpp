@@ -2,7 +2,6 @@
 // The rules by which node autoscalers keep a node, other than that its pods fit nowhere else.
 #pragma once
 
-#include <array>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -10,8 +9,9 @@
 #include <string_view>
 #include <vector>
 
+#include "cluster/budgets.hpp"
+#include "cluster/workloads.hpp"
 #include "disruption/autoscaler/node_autoscaler.hpp"
-#include "kube/objects/snapshot.hpp"
 
 namespace tightfit {
 
@@ -50,24 +50,21 @@ class ScaleDownFacts {
 
   ScaleDownFacts(const Snapshot& objects, const NodeAutoscaling& found);
 
-  std::vector<const schedule::DisruptionBudget*> budgets_of(const SnapshotPod& pod) const;
-  // Null if the pod has no controller, or the input lacks it.
-  const Workload* controller_of(const SnapshotPod& pod) const;
   PoolSize pool_size(std::string_view name) const;
 
   const Snapshot& snapshot;
   const NodeAutoscaling& autoscaling;
+  Budgets budgets;
+  Workloads workloads;
 
  private:
-  std::multimap<std::string_view, const schedule::DisruptionBudget*> budgets_;  // by namespace
-  std::map<std::array<std::string_view, 3>, const Workload*> workloads_;  // namespace, kind, name
   std::map<std::string_view, PoolSize> pools_;
 };
 
-// The two ways in which PodDisruptionBudgets block, for both autoscalers.
-Blocker used_up_budget(const SnapshotPod& pod, const schedule::DisruptionBudget& budget);
-Blocker several_budgets(const SnapshotPod& pod,
-                        const std::vector<const schedule::DisruptionBudget*>& budgets);
+// Says why these budgets of the pod block: there are several, or the one allows no disruption.
+Blocker budget_blocker(const SnapshotPod& pod, const BudgetList& budgets);
+// Both autoscalers let some pods pass that the API server then refuses to evict.
+std::optional<Blocker> check_eviction(const SnapshotPod& pod, const BudgetList& matching);
 
 // Source: core/scaledown and simulator/drainability of kubernetes-sigs/cluster-autoscaler at
 // 33c3f97. `pods` never has expendable ones: cluster-autoscaler does not see them.

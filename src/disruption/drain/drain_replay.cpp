@@ -236,25 +236,24 @@ DrainReplay::DrainReplay(const Scene& scene, const Configuration& configuration,
     for (const PodId pod : cluster_.node(node).pods) {
       const Eviction eviction = evictions.of_pod(pod);
       holds.insert(holds.end(), eviction.holds.begin(), eviction.holds.end());
-      add_leaving(scene.snapshot_cluster().pod(pod), pod, eviction, evictions);
+      add_leaving(scene.snapshot_cluster().pod(pod), pod, eviction);
     }
-    // The taint that keeps pods away may lag behind the condition, or be missing from the input.
-    if (scene.node(node).not_ready || scene.node(node).terminating) cluster_.cordon(node);
+    if (is_out_of_service(scene.node(node))) cluster_.cordon(node);
   }
-  add_pending(evictions);
+  add_pending();
   measure_pods();
 }
 
-void DrainReplay::add_leaving(const SnapshotPod& pod, PodId id, const Eviction& eviction,
-                              const EvictionRules& rules) {
+void DrainReplay::add_leaving(const SnapshotPod& pod, PodId id, const Eviction& eviction) {
   if (eviction.fate == PodFate::kStays) return;
   // A pod without a profile holds its node, so it is never placed.
-  leaving_.push_back({&pod, eviction.fate, eviction.budget, rules.replacement(pod),
+  leaving_.push_back({&pod, eviction.fate, eviction.budget,
+                      replacement_pod(pod, cluster_.volumes()),
                       profile_of(configuration_, pod).value_or(0)});
   pods_[cluster_.pods()[id].node].push_back({&leaving_.back(), id});
 }
 
-void DrainReplay::add_pending(const EvictionRules& rules) {
+void DrainReplay::add_pending() {
   schedule::PodRun run(schedulers_);
   std::vector<const SnapshotPod*> pending;  // by number in the run
   for (const ScenePod& pod : scene_.pods()) {
@@ -273,7 +272,7 @@ void DrainReplay::add_pending(const EvictionRules& rules) {
     if (run.node(i) == kNoNode) {
       ++unschedulable_;
     } else if (!belongs_to_node(*pending[i])) {
-      add_leaving(*pending[i], run.id(i), {PodFate::kRecreated, nullptr, {}}, rules);
+      add_leaving(*pending[i], run.id(i), {PodFate::kRecreated, nullptr, {}});
     }
   }
 }

@@ -78,9 +78,8 @@ class DrainReplay {
  private:
   class Run;
 
-  void add_pending(const EvictionRules& rules);
-  void add_leaving(const SnapshotPod& pod, schedule::PodId id, const Eviction& eviction,
-                   const EvictionRules& rules);
+  void add_pending();
+  void add_leaving(const SnapshotPod& pod, schedule::PodId id, const Eviction& eviction);
   void measure_pods();
 
   const Scene& scene_;

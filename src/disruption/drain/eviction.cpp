@@ -13,20 +13,6 @@
 namespace tightfit {
 namespace {
 
-bool is_controlled_by(const SnapshotPod& pod, std::string_view kind) {
-  return pod.controller && pod.controller->kind == kind && is_built_in(*pod.controller);
-}
-
-PodFate fate_of(const SnapshotPod& pod) {
-  if (belongs_to_node(pod)) return PodFate::kStays;
-  if (!pod.controller) return PodFate::kDeleted;
-  const bool at_once =
-      is_controlled_by(pod, "ReplicaSet") || is_controlled_by(pod, "ReplicationController");
-  if (at_once && pod.terminating) return PodFate::kReplaced;
-  if (pod.pinned) return PodFate::kStays;
-  return at_once ? PodFate::kRecreated : PodFate::kRecreatedLater;
-}
-
 // For pods of one StatefulSet, whose names differ only in the number at the end.
 bool has_lower_ordinal(const SnapshotPod& a, const SnapshotPod& b) {
   return a.name.size() != b.name.size() ? a.name.size() < b.name.size() : a.name < b.name;
@@ -56,34 +42,24 @@ bool asks_for_more(const SnapshotPod& next, const SnapshotPod& pod) {
 
 }  // namespace
 
-bool is_built_in(const schedule::ControllerReference& controller) {
-  const std::string_view group = api_group(controller.api_version);
-  return group.empty() || group == "apps" || group == "batch";
-}
-
 EvictionRules::EvictionRules(const Scene& scene, const Configuration& configuration,
                              const DrainRules& rules)
     : scene_(scene),
       configuration_(configuration),
       rules_(rules),
+      budgets_(scene.snapshot()),
+      workloads_(scene.snapshot()),
       local_claims_(idle_local_claims(scene)) {
-  for (const schedule::BudgetState& each : scene.cluster().objects().disruption_budgets()) {
-    budgets_[each.budget.namespace_name].push_back(&each);
-  }
   for (const SnapshotPod& pod : scene.snapshot().pods) {
     const bool unready =
         pod.state == PodState::kPending ||
         (pod.state == PodState::kBound && pod.pod.status.ready == ReadyStatus::kFalse);
-    if (!unready || !is_controlled_by(pod, "StatefulSet")) continue;
-    const SnapshotPod*& first = first_unready_[{pod.namespace_name, pod.controller->name}];
+    if (!unready || !is_owned_by_built_in(pod, "StatefulSet")) continue;
+    const SnapshotPod*& first = first_unready_[controller_name(pod)];
     if (first == nullptr || has_lower_ordinal(pod, *first)) first = &pod;
   }
   const auto& nodes = scene.snapshot().nodes;
   control_plane_nodes_ = std::count_if(nodes.begin(), nodes.end(), is_control_plane);
-  for (const Workload& workload : scene.snapshot().workloads) {
-    if (workload.kind != "StatefulSet" || workload.pod == nullptr) continue;
-    templates_[{workload.namespace_name, workload.name}] = workload.pod;
-  }
   find_refused_replacements();
 }
 
@@ -114,13 +90,21 @@ Eviction EvictionRules::of_pod(schedule::PodId id) const {
   if (std::string annotation = protecting_annotation(pod); !annotation.empty()) {
     hold(HoldReason::kProtected, std::move(annotation));
   }
-  if (is_static(pod) || is_controlled_by(pod, "DaemonSet")) return eviction;
+  if (is_static(pod) || is_owned_by_built_in(pod, "DaemonSet")) return eviction;
 
   if (!pod.controller && !rules_.force) hold(HoldReason::kNoController, "");
   if (!pod.empty_dirs.empty() && !rules_.delete_emptydir_data) {
     hold(HoldReason::kEmptyDir, pod.empty_dirs.front());
   }
-  if (!rules_.disable_eviction) check_budgets(id, eviction);
+  if (!rules_.disable_eviction) {
+    const BudgetList charged = charged_budgets(pod, budgets_.matching(pod));
+    if (!can_evict(charged)) {
+      hold(charged.size() > 1 ? HoldReason::kSeveralBudgets : HoldReason::kDisruptionBudget,
+           budget_names(charged));
+    } else if (!charged.empty()) {
+      eviction.budget = charged.front();
+    }
+  }
   if (eviction.fate == PodFate::kStays && pod.controller && !belongs_to_node(pod)) {
     if (is_built_in(*pod.controller)) {
       hold(HoldReason::kPinned, "");
@@ -146,53 +130,19 @@ Eviction EvictionRules::of_pod(schedule::PodId id) const {
   return eviction;
 }
 
-// Source: eviction.go of pkg/registry/core/pod/storage, 1.37.
-void EvictionRules::check_budgets(schedule::PodId id, Eviction& eviction) const {
-  const SnapshotPod& pod = scene_.snapshot_cluster().pod(id);
-  const auto in_namespace = budgets_.find(pod.namespace_name);
-  if (in_namespace == budgets_.end()) return;
-  if (pod.terminating || pod.pod.status.phase == PodPhase::kPending) return;
-
-  const schedule::PodFacts& facts = scene_.cluster().facts();
-  const schedule::LabelSet& labels = facts.labels(scene_.cluster().pods()[id].labels).labels;
-  const schedule::DisruptionBudget* budget = nullptr;
-  std::string names;
-  for (const schedule::BudgetState* each : in_namespace->second) {
-    if (!each->selector.matches(labels, facts.texts())) continue;
-    names += (budget == nullptr ? "" : ", ") + each->budget.name;
-    budget = &each->budget;
-  }
-  if (budget == nullptr) return;
-  if (names != budget->name) {
-    eviction.holds.push_back({&pod, HoldReason::kSeveralBudgets, names});
-    return;
-  }
-  const bool is_met =
-      budget->desired_healthy > 0 && budget->current_healthy >= budget->desired_healthy;
-  if (pod.pod.status.ready != ReadyStatus::kTrue && (budget->always_allow_unhealthy || is_met)) {
-    return;
-  }
-  if (budget->stale || budget->disruptions_allowed <= 0) {
-    eviction.holds.push_back({&pod, HoldReason::kDisruptionBudget, names});
-  } else {
-    eviction.budget = budget;
-  }
-}
-
-// The pod has a node, so its claims and their volumes exist, whether the input has them or not.
-bool EvictionRules::is_missing(const SnapshotPod& pod, const schedule::PodClaim& claim) const {
-  const schedule::Volumes& volumes = scene_.cluster().volumes();
-  const auto* const found = volumes.claim(pod.namespace_name, claim.name);
-  return found == nullptr || (!found->lost && volumes.volume(found->volume_name) == nullptr);
-}
-
 std::vector<std::string> EvictionRules::not_simulated(const SnapshotPod& pod,
                                                       const schedule::Profile& profile) const {
   std::vector<std::string> needs;
   if (pod.in_pod_group) needs.emplace_back("its pod group");
+  const schedule::Volumes& volumes = scene_.cluster().volumes();
   for (const schedule::PodClaim& claim : pod.claims) {
-    if (is_missing(pod, claim)) {
+    if (lacks_volume(volumes, pod.namespace_name, claim.name)) {
       needs.push_back("the volume of persistentVolumeClaim " + claim.name + " is not in the input");
+    } else if (claim.ephemeral) {
+      const auto* const own =
+          volumes.storage_class(volumes.claim(pod.namespace_name, claim.name)->storage_class);
+      if (own == nullptr || !provisions(*own))
+        needs.push_back("a new volume in place of that of " + claim.name);
     }
   }
   if (!pod.unmodelled.empty() || !pod.claims.empty() || pod.devices != 0 ||
@@ -207,13 +157,14 @@ std::vector<std::string> EvictionRules::not_simulated(const SnapshotPod& pod,
     }
   }
   // With the default podManagementPolicy, a pod is created only when all earlier ones are Ready.
-  if (pod.controller && is_controlled_by(pod, "StatefulSet")) {
-    const auto first = first_unready_.find({pod.namespace_name, pod.controller->name});
+  if (is_owned_by_built_in(pod, "StatefulSet")) {
+    const auto first = first_unready_.find(controller_name(pod));
     if (first != first_unready_.end() && has_lower_ordinal(*first->second, pod)) {
       needs.push_back("its StatefulSet may wait until " + first->second->name + " is Ready");
     }
-    const auto next = templates_.find({pod.namespace_name, pod.controller->name});
-    if (next != templates_.end() && asks_for_more(*next->second, pod)) {
+    // A ReplicaSet, by contrast, keeps the template of its pods.
+    const Workload* const owner = workloads_.controller_of(pod);
+    if (owner != nullptr && owner->pod != nullptr && asks_for_more(*owner->pod, pod)) {
       needs.emplace_back(
           "the template of its StatefulSet now requests more or selects other nodes");
     }
@@ -235,25 +186,11 @@ std::vector<Hold> EvictionRules::of_node(schedule::NodeId id) const {
   if (const auto claim = local_claims_.find(id); claim != local_claims_.end()) {
     holds.push_back({nullptr, HoldReason::kLocalVolume, claim->second});
   }
-  const bool unreachable = std::any_of(
-      node.taints.begin(), node.taints.end(),
-      [](const schedule::Taint& taint) { return taint.key == "node.kubernetes.io/unreachable"; });
-  if (unreachable && scene_.tenants()[id] > 0) {
+  if (has_taint(node, "node.kubernetes.io/unreachable") && scene_.tenants()[id] > 0) {
     holds.push_back({nullptr, HoldReason::kUnreachable, ""});
   }
   if (!is_dns_subdomain(node.name)) holds.push_back({nullptr, HoldReason::kInvalidName, ""});
   return holds;
-}
-
-schedule::Pod EvictionRules::replacement(const SnapshotPod& pod) const {
-  schedule::Pod next = waiting_pod(pod);
-  next.nominated_node_name.clear();
-  next.terminating = next.preempted = false;
-  next.start_time = 0;
-  if (pod.state == PodState::kBound) {
-    std::erase_if(next.claims, [&](const auto& claim) { return is_missing(pod, claim); });
-  }
-  return next;
 }
 
 }  // namespace tightfit

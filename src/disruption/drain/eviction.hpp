@@ -6,12 +6,13 @@
 #include <cstdint>
 #include <map>
 #include <string>
-#include <string_view>
-#include <utility>
 #include <vector>
 
+#include "cluster/budgets.hpp"
 #include "cluster/configuration.hpp"
+#include "cluster/replacement.hpp"
 #include "cluster/scene.hpp"
+#include "cluster/workloads.hpp"
 
 namespace tightfit {
 
@@ -62,25 +63,11 @@ struct Hold {
   std::string detail;
 };
 
-// What becomes of a pod when its node is drained.
-enum class PodFate : std::uint8_t {
-  kStays,           // of a DaemonSet, static or pinned
-  kReplaced,        // it is terminating, and its replacement exists already
-  kDeleted,         // no controller creates it again
-  kRecreated,       // as soon as it is terminating
-  kRecreatedLater,  // once it is gone, or after a back-off
-};
-
-constexpr bool needs_node(PodFate fate) { return fate >= PodFate::kRecreated; }
-
 struct Eviction {
   PodFate fate = PodFate::kStays;
   const schedule::DisruptionBudget* budget = nullptr;  // of which it uses up a disruption
   std::vector<Hold> holds;
 };
-
-// Whether the controller is one of Kubernetes' own, whose behaviour is known.
-bool is_built_in(const schedule::ControllerReference& controller);
 
 // The arguments of the constructor must outlive this. Many threads can read it.
 class EvictionRules {
@@ -91,25 +78,19 @@ class EvictionRules {
   Eviction of_pod(schedule::PodId id) const;
   // What holds the node whatever its pods are, and whichever other nodes go.
   std::vector<Hold> of_node(schedule::NodeId id) const;
-  // The pod that its controller would create in its place.
-  schedule::Pod replacement(const SnapshotPod& pod) const;
 
  private:
   void find_refused_replacements();
-  void check_budgets(schedule::PodId id, Eviction& eviction) const;
   std::vector<std::string> not_simulated(const SnapshotPod& pod,
                                          const schedule::Profile& profile) const;
-  bool is_missing(const SnapshotPod& pod, const schedule::PodClaim& claim) const;
 
   const Scene& scene_;
   const Configuration& configuration_;
   const DrainRules& rules_;
-  std::map<std::string_view, std::vector<const schedule::BudgetState*>> budgets_;  // by namespace
-  // The first pod that is not Ready, by namespace and StatefulSet.
-  std::map<std::pair<std::string_view, std::string_view>, const SnapshotPod*> first_unready_;
-  // By namespace and StatefulSet. A ReplicaSet keeps the template of its pods.
-  std::map<std::pair<std::string_view, std::string_view>, const SnapshotPod*> templates_;
-  std::map<const SnapshotPod*, std::string> refused_;  // why its replacement is not admitted
+  Budgets budgets_;
+  Workloads workloads_;
+  std::map<WorkloadName, const SnapshotPod*> first_unready_;  // of each StatefulSet
+  std::map<const SnapshotPod*, std::string> refused_;         // why its replacement is not admitted
   std::map<schedule::NodeId, std::string> local_claims_;
   std::int64_t control_plane_nodes_ = 0;
 };

@@ -5,7 +5,6 @@
 #include <string>
 #include <utility>
 
-#include "cluster/protection.hpp"
 #include "schedule/plugins/plugins.hpp"
 
 namespace tightfit {
@@ -13,14 +12,9 @@ namespace {
 
 using schedule::NodeId;
 
-std::string_view zone_label(const SnapshotNode& node) {
-  const std::string_view zone = value_at(node.labels, "topology.kubernetes.io/zone");
-  return zone.empty() ? value_at(node.labels, "failure-domain.beta.kubernetes.io/zone") : zone;
-}
-
 // Taints of a node pool do not count: the pool has pods of its own.
 bool takes_pods(const SnapshotNode& node) {
-  return !node.unschedulable && !node.not_ready && !node.terminating &&
+  return !node.unschedulable && !is_out_of_service(node) &&
          std::none_of(node.taints.begin(), node.taints.end(), [&](const schedule::Taint& taint) {
            return taint.effect != schedule::TaintEffect::kPreferNoSchedule &&
                   (is_control_plane(node) || taint.key.starts_with("node.kubernetes.io/") ||
@@ -35,7 +29,7 @@ RemainingNodes::RemainingNodes(const Scene& scene, const DrainReplay& replay,
                                const DrainRules& rules)
     : pods_(&replay.pods()), max_utilization_(rules.max_utilization) {
   for (NodeId id = 0; id < scene.node_count(); ++id) {
-    NodeShare node{zone_label(scene.node(id)), takes_pods(scene.node(id)), false, {}};
+    NodeShare node{zone_name(scene.node(id)), takes_pods(scene.node(id)), false, {}};
     node.untainted =
         node.schedulable && schedule::untolerated_taint(scene.node(id).taints, {}) == nullptr;
     if (node.schedulable) node.lost.add_node(replay.cluster(), id);

@@ -10,6 +10,7 @@
 #include "kube/objects/admission.hpp"
 #include "kube/objects/device_objects.hpp"
 #include "kube/objects/snapshot.hpp"
+#include "kube/objects/workload_name.hpp"
 
 namespace tightfit {
 
@@ -95,9 +96,8 @@ struct ReadObject {
 // Puts an object that does not name its namespace there.
 void put_in_namespace(const std::string& name, ReadObject& object);
 
-// The label by which a Deployment distinguishes the pods of its ReplicaSets, and its value for pods
-// of a template while their ReplicaSet is not known. Real values never contain a 0.
-inline constexpr std::string_view kTemplateHash = "pod-template-hash";
+// The value of kTemplateHash for pods of a template while their ReplicaSet is not known. Real
+// values never contain a 0.
 inline constexpr std::string_view kNewTemplate = "0";
 
 }  // namespace tightfit

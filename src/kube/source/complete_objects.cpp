@@ -111,26 +111,19 @@ bool lacks_requests(const Pod& pod) {
 
 // Marks the pods of workloads whose template names a node.
 void mark_pinned_pods(Snapshot& snapshot) {
-  std::set<std::array<std::string_view, 3>> pinning;  // namespace, kind and name
+  std::set<WorkloadName> pinning;
   for (const Workload& workload : snapshot.workloads) {
     if (workload.template_node_name.empty()) continue;
     pinning.insert({workload.namespace_name, workload.kind, workload.name});
   }
   for (const SnapshotPod& pod : snapshot.pods) {
-    if (pod.state != PodState::kTemplate || !pod.pinned) continue;
-    pinning.insert({pod.namespace_name, pod.workload_kind, pod.name});
+    if (pod.state == PodState::kTemplate && pod.pinned) pinning.insert(workload_name(pod));
   }
   if (pinning.empty()) return;
   for (SnapshotPod& pod : snapshot.pods) {
     if (pod.state != PodState::kBound || !pod.controller) continue;
-    const std::string_view kind = pod.controller->kind;
-    const std::string_view name = pod.controller->name;
-    // The input may lack the ReplicaSet or Job, which is named after its own controller.
-    const std::string_view stem = name.substr(0, name.rfind('-'));
-    pod.pinned =
-        pod.pinned || pinning.contains({pod.namespace_name, kind, name}) ||
-        (kind == "ReplicaSet" && pinning.contains({pod.namespace_name, "Deployment", stem})) ||
-        (kind == "Job" && pinning.contains({pod.namespace_name, "CronJob", stem}));
+    pod.pinned = pod.pinned || pinning.contains(controller_name(pod)) ||
+                 pinning.contains(workload_name(pod));
   }
 }
 

@@ -11,7 +11,6 @@
 
 #include "simulate/forecast/node_addition.hpp"
 #include "simulate/forecast/scenario_run.hpp"
-#include "simulate/loop/pod_specs.hpp"
 #include "threads/for_each_index.hpp"
 
 namespace tightfit {
@@ -144,7 +143,7 @@ Forecaster::Forecaster(const Measurer& measurer, const loop::LoadedCluster& clus
 
   std::set<std::string_view> zones;
   for (const SnapshotNode& node : measurer.scene().snapshot().nodes) {
-    zones.insert(loop::zone_name(node));
+    zones.insert(zone_name(node));
   }
   zones.erase("");
   const bool has_prices = !measurer.prices().empty();

@@ -12,7 +12,6 @@
 
 #include "base/text.hpp"
 #include "simulate/forecast/scenario_run.hpp"
-#include "simulate/loop/pod_specs.hpp"
 #include "simulate/loop/scale_up.hpp"
 
 namespace tightfit {
@@ -214,8 +213,7 @@ void spread_nodes(const loop::ClusterState& state, const loop::NodeGroups& group
   for (schedule::NodeId id = 0; id < state.nodes().size(); ++id) {
     const loop::LiveNode& node = state.nodes()[id];
     for (const loop::NodeShape* shape : shapes) {
-      if (groups.group_of(id, node) == shape->group &&
-          loop::zone_name(*node.source) == shape->zone) {
+      if (groups.group_of(id, node) == shape->group && zone_name(*node.source) == shape->zone) {
         ++sizes[shape];
       }
     }

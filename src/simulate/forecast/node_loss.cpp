@@ -9,7 +9,6 @@
 #include "base/names.hpp"
 #include "base/text.hpp"
 #include "simulate/loop/controllers.hpp"
-#include "simulate/loop/pod_specs.hpp"
 
 namespace tightfit {
 namespace {
@@ -22,7 +21,7 @@ struct SoleHosts {
   explicit SoleHosts(const loop::ClusterState& state) : nodes(state.nodes().size()) {
     std::vector<std::string_view> zone_of;
     for (const loop::LiveNode& node : state.nodes()) {
-      zone_of.push_back(node.source != nullptr ? loop::zone_name(*node.source) : "");
+      zone_of.push_back(node.source != nullptr ? zone_name(*node.source) : "");
     }
     for (const loop::LiveWorkload& workload : state.workloads()) {
       if (workload.kind == loop::WorkloadKind::kDaemonSet || workload.running == 0) continue;
@@ -99,7 +98,7 @@ std::vector<std::vector<NodeId>> loss_candidates(const loop::ClusterState& state
   } else if (loss.kind == NodeLoss::Kind::kWorstZone) {
     std::map<std::string_view, std::vector<NodeId>> zones;
     for (const NodeId node : nodes) {
-      zones[loop::zone_name(*state.nodes()[node].source)].push_back(node);
+      zones[zone_name(*state.nodes()[node].source)].push_back(node);
     }
     zones.erase("");
     for (auto& [zone, members] : zones) candidates.push_back(std::move(members));
@@ -135,7 +134,7 @@ LossResult lose_nodes(loop::EventLoop& events, const NodeLoss& loss) {
   }
   std::string zone;
   if (loss.kind == NodeLoss::Kind::kWorstZone) {
-    zone = loop::zone_name(*events.state().nodes()[candidates[worst].front()].source);
+    zone = zone_name(*events.state().nodes()[candidates[worst].front()].source);
   }
   LossResult result = delete_nodes(events, candidates[worst]);
   result.zone = std::move(zone);
@@ -170,7 +169,7 @@ Result<NodeLoss, std::string> find_loss(const std::vector<std::string>& words, c
     if (word == "worst-node" || word == "worst-zone") {
       if (words.size() > 1) return word + " cannot be combined with other nodes";
       loss.kind = word == "worst-node" ? NodeLoss::Kind::kWorstNode : NodeLoss::Kind::kWorstZone;
-      const auto has_zone = [](const SnapshotNode& node) { return !loop::zone_name(node).empty(); };
+      const auto has_zone = [](const SnapshotNode& node) { return !zone_name(node).empty(); };
       if (word == "worst-node" || std::ranges::any_of(nodes, has_zone)) continue;
       return std::string("no node has the label topology.kubernetes.io/zone");
     }

@@ -6,7 +6,6 @@
 #include <algorithm>
 
 #include "cluster/kubelet.hpp"
-#include "cluster/protection.hpp"
 #include "schedule/plugins/plugins.hpp"
 #include "simulate/loop/pod_specs.hpp"
 
@@ -20,7 +19,7 @@ namespace {
 schedule::Node node_like(const NodeShape& shape, const std::string& name) {
   schedule::Node node = static_cast<const schedule::Node&>(shape.node);
   node.name = name;
-  node.labels.push_back({"kubernetes.io/hostname", name});
+  node.labels.push_back({std::string(kHostnameLabel), name});
   return node;
 }
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <algorithm>
 
+#include "cluster/node_fit.hpp"
 #include "cluster/snapshot_cluster.hpp"
 #include "simulate/loop/controllers.hpp"
-#include "simulate/loop/node_fit.hpp"
 
 namespace tightfit::loop {
 namespace {

@@ -1,19 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "simulate/loop/input_workloads.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <charconv>
 #include <deque>
-#include <limits>
-#include <unordered_map>
 
 #include "base/text.hpp"
 #include "cluster/find_pods.hpp"
-#include "cluster/protection.hpp"
-#include "disruption/drain/eviction.hpp"
-#include "kube/schema/object_kinds.hpp"
+#include "cluster/workloads.hpp"
 #include "simulate/loop/pod_specs.hpp"
 
 namespace tightfit::loop {
@@ -22,10 +16,6 @@ namespace {
 const UpdateStrategy& default_strategy() {
   static const UpdateStrategy kDefaults;
   return kDefaults;
-}
-
-std::string title_of(std::string_view name_space, std::string_view kind, std::string_view name) {
-  return fmt::format("{}/{}/{}", name_space, lower_case(kind), name);
 }
 
 WorkloadKind kind_named(std::string_view kind) {
@@ -63,12 +53,11 @@ class Loader {
       : scene_(scene), snapshot_(scene.snapshot()), options_(options), loaded_(loaded) {}
 
   void load() {
-    for (const SnapshotPod& pod : snapshot_.pods) {
-      if (pod.state == PodState::kTemplate) templates_.emplace(template_title(pod));
-    }
+    loaded_.taken = latest_time(snapshot_);
     collect_pods();
     for (const UpdateStrategy& update : snapshot_.updates) {
-      strategies_[title_of(update.namespace_name, update.kind, update.name)].push_back(&update);
+      strategies_[workload_title({update.namespace_name, update.kind, update.name})].push_back(
+          &update);
     }
     collect_templates();
     for (Draft& draft : drafts_) {
@@ -80,61 +69,46 @@ class Loader {
   }
 
  private:
-  static std::string template_title(const SnapshotPod& pod) {
-    return title_of(pod.namespace_name, pod.workload_kind, pod.name);
-  }
-
-  WorkloadIndex draft_of(const std::string& title, const SnapshotPod& pod, std::string_view name,
-                         WorkloadKind kind) {
+  WorkloadIndex draft_of(const WorkloadName& name, WorkloadKind kind, const char* suffix = "") {
+    const std::string title = workload_title(name) + suffix;
     const auto index = static_cast<WorkloadIndex>(drafts_.size());
     if (kind != WorkloadKind::kBarePod) {
       const auto [known, is_new] = loaded_.names.emplace(title, index);
       if (!is_new) return known->second;
-      loaded_.names.emplace(fmt::format("{}/{}", pod.namespace_name, name), index);
+      loaded_.names.emplace(workload_title({name.namespace_name, "", name.name}), index);
     }
     Draft& draft = drafts_.emplace_back();
     draft.workload.kind = kind;
     draft.workload.strategy = &default_strategy();
     draft.facts.title = title;
-    draft.facts.namespace_name = pod.namespace_name;
-    draft.facts.name = name;
+    draft.facts.namespace_name = name.namespace_name;
+    draft.facts.name = name.name;
     return index;
   }
 
   WorkloadIndex owner_of(const SnapshotPod& pod) {
-    const std::string& space = pod.namespace_name;
-    if (!pod.controller) return draft_of(space + "/" + pod.name, pod, "", WorkloadKind::kBarePod);
+    const WorkloadName own = controller_name(pod);
+    if (!pod.controller) return draft_of(own, WorkloadKind::kBarePod);
     if (is_static(pod)) {
       std::string name = pod.name;
       if (name.ends_with("-" + pod.node_name)) name.resize(name.size() - pod.node_name.size() - 1);
-      return draft_of(title_of(space, "pod", name), pod, name, WorkloadKind::kDaemonSet);
+      return draft_of({pod.namespace_name, "Pod", name}, WorkloadKind::kDaemonSet);
     }
-    const auto& [version, kind, name] = *pod.controller;
-    const std::string own = title_of(space, kind, name);
-    if (const auto known = loaded_.names.find(own); known != loaded_.names.end()) {
+    std::string title = workload_title(own);
+    if (const auto known = loaded_.names.find(title); known != loaded_.names.end())
       return known->second;
-    }
-    const std::string stem = name.substr(0, name.rfind('-'));
-    for (const std::string_view above : {"Deployment", "CronJob"}) {
-      const std::string title = title_of(space, above, stem);
-      const bool has_hash =
-          above == "Deployment" && kind == "ReplicaSet" && stem != name &&
-          value_at(pod.labels, kTemplateHash) == std::string_view(name).substr(stem.size() + 1);
-      if (templates_.contains(own) || (!has_hash && !is_of_workload(pod, title))) continue;
-      const WorkloadIndex index = draft_of(title, pod, stem, kind_named(above));
-      loaded_.names.emplace(own, index);
-      loaded_.names.emplace(fmt::format("{}/{}", space, name), index);
-      return index;
-    }
-    const bool is_known = is_built_in(*pod.controller) || kind == "DaemonSet";
-    return draft_of(own, pod, name, is_known ? kind_named(kind) : WorkloadKind::kOther);
+    const WorkloadName top = workloads_.owner_of(pod);
+    const bool is_known = top != own || is_built_in(*pod.controller) || own.kind == "DaemonSet";
+    const WorkloadIndex index =
+        draft_of(top, is_known ? kind_named(top.kind) : WorkloadKind::kOther);
+    loaded_.names.emplace(std::move(title), index);
+    loaded_.names.emplace(workload_title({own.namespace_name, "", own.name}), index);
+    return index;
   }
 
   void collect_pods() {
     schedule::PodId next = 0;  // the scene's cluster has the bound pods in this order
     for (const SnapshotPod& pod : snapshot_.pods) {
-      loaded_.taken = std::max({loaded_.taken, pod.creation_time, pod.start_time,
-                                pod.pod.status.ready_since.value_or(0) / 1000});
       std::optional<schedule::PodId> id;
       if (pod.state == PodState::kBound) {
         id = next++;
@@ -143,7 +117,7 @@ class Loader {
         continue;
       } else if (is_to_be_created(pod)) {
         const WorkloadIndex index =
-            draft_of(pod.namespace_name + "/" + pod.name, pod, "", WorkloadKind::kBarePod);
+            draft_of({pod.namespace_name, "", pod.name}, WorkloadKind::kBarePod);
         drafts_[index].stored = &pod;
         const bool is_manifest = is_from_manifests(pod, options_.manifests);
         loaded_.manifests.push_back({index, &pod, &default_strategy(),
@@ -154,26 +128,23 @@ class Loader {
       input.pod.workload = owner_of(pod);
       drafts_[input.pod.workload].pods.push_back(&input);
     }
-    for (const SnapshotNode& node : snapshot_.nodes) {
-      loaded_.taken = std::max(loaded_.taken, node.heartbeat_time);
-    }
   }
 
   void collect_templates() {
     for (const SnapshotPod& pod : snapshot_.pods) {
       if (pod.state != PodState::kTemplate) continue;
       const bool is_manifest = is_from_manifests(pod, options_.manifests);
-      std::string title = template_title(pod);
+      const std::string title = workload_title(workload_name(pod));
       const auto strategies = strategies_.find(title);
       const UpdateStrategy* const last =
           strategies != strategies_.end() ? strategies->second.back() : nullptr;
       // Otherwise the copies come on top of what runs.
-      if (is_manifest && !replaces_pods(pod, options_) && loaded_.names.contains(title)) {
-        title += " (copies)";
-      }
+      const bool is_extra =
+          is_manifest && !replaces_pods(pod, options_) && loaded_.names.contains(title);
       const bool is_known = !pod.controller || is_built_in(*pod.controller);
       const WorkloadIndex index = draft_of(
-          title, pod, pod.name, is_known ? kind_named(pod.workload_kind) : WorkloadKind::kOther);
+          workload_name(pod), is_known ? kind_named(pod.workload_kind) : WorkloadKind::kOther,
+          is_extra ? " (copies)" : "");
       Draft& draft = drafts_[index];
       if (!is_manifest || draft.pods.empty()) draft.stored = &pod;
       if (!is_manifest) continue;
@@ -293,12 +264,9 @@ class Loader {
     std::vector<const InputPod*> order;
     order.reserve(pods_.size());
     for (const InputPod& input : pods_) order.push_back(&input);
-    const auto started = [](const InputPod* input) {
-      const std::int64_t time = input->pod.source->start_time;
-      return time == 0 ? std::numeric_limits<std::int64_t>::max() : time;
-    };
-    std::stable_sort(order.begin(), order.end(),
-                     [&](const InputPod* a, const InputPod* b) { return started(a) < started(b); });
+    std::stable_sort(order.begin(), order.end(), [](const InputPod* a, const InputPod* b) {
+      return starts_before(*a->pod.source, *b->pod.source);
+    });
     for (const InputPod* input : order) loaded_.state.adopt(input->pod, input->id, loaded_.taken);
   }
 
@@ -306,7 +274,7 @@ class Loader {
   const Snapshot& snapshot_;
   const SceneOptions& options_;
   LoadedCluster& loaded_;
-  std::set<std::string> templates_;  // by title
+  Workloads workloads_{snapshot_};
   std::map<std::string, std::vector<const UpdateStrategy*>> strategies_;
   std::deque<Draft> drafts_;
   std::deque<InputPod> pods_;

@@ -8,17 +8,13 @@
 #include <set>
 #include <tuple>
 
-#include "cluster/protection.hpp"
 #include "disruption/autoscaler/node_autoscaler.hpp"
 #include "kube/objects/autoscaler_names.hpp"
-#include "simulate/loop/pod_specs.hpp"
 
 namespace tightfit::loop {
 namespace {
 
 using schedule::NodeId;
-
-constexpr std::string_view kHostnameLabel = "kubernetes.io/hostname";
 
 // It tells the state of one node, not what its group is for.
 bool is_transient(const schedule::Taint& taint) {

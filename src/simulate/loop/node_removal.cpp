@@ -2,9 +2,9 @@
 // How cluster-autoscaler finds and removes unneeded nodes.
 #include <algorithm>
 
+#include "cluster/node_fit.hpp"
 #include "simulate/loop/cluster_autoscaler.hpp"
 #include "simulate/loop/controllers.hpp"
-#include "simulate/loop/node_fit.hpp"
 
 namespace tightfit::loop {
 namespace {
@@ -232,12 +232,8 @@ void ClusterAutoscaler::drain(ClusterState& state) {
     // A budget allows what it did in the input, less the pods that have become unavailable since.
     const std::int64_t down =
         std::min(workload.facts->running, workload.replicas) - workload.available;
-    const auto is_used_up = [&](const auto* budget) { return budget->disruptions_allowed <= down; };
-    if (pod.phase == Phase::kAvailable &&
-        std::ranges::any_of(facts_.budgets_of(*pod.source), is_used_up)) {
-      continue;
-    }
-    state.evict(index);
+    if (pod.phase != Phase::kAvailable || can_evict(facts_.budgets.matching(*pod.source), down))
+      state.evict(index);
   }
   const std::vector<schedule::PodId>& rest = state.cluster().node(node).pods;
   const bool is_ending =

@@ -5,14 +5,11 @@
 
 #include <algorithm>
 
-#include "cluster/protection.hpp"
-#include "cluster/snapshot_cluster.hpp"
-#include "kube/schema/object_kinds.hpp"
+#include "kube/objects/workload_name.hpp"
 
 namespace tightfit::loop {
 namespace {
 
-constexpr std::string_view kZoneLabel = "topology.kubernetes.io/zone";
 constexpr std::string_view kRevisionHash = "controller-revision-hash";
 
 // Also in the selectors that matchLabelKeys has extended by the label.
@@ -50,7 +47,9 @@ void give_identity(const WorkloadFacts& facts, std::int64_t ordinal,
     for (const schedule::PodClaim& claim : model.claims) {
       if (!is_claim_of(model, claim)) continue;
       std::string renamed = claim.name.substr(0, claim.name.size() - model.name.size()) + name;
-      if (volumes.claim(pod.namespace_name, renamed) == nullptr) continue;
+      const auto* const known = volumes.claim(pod.namespace_name, renamed);
+      if (known == nullptr || (known->bound && lacks_volume(volumes, pod.namespace_name, renamed)))
+        continue;
       pod.claims.push_back({std::move(renamed), false});
     }
   }
@@ -79,27 +78,17 @@ const SnapshotPod& source_of(const LiveWorkload& workload, std::uint32_t revisio
 
 schedule::Pod make_spec(const LiveWorkload& workload, std::uint32_t revision, std::int64_t ordinal,
                         const schedule::Volumes& volumes) {
-  const SnapshotPod& source = source_of(workload, revision, ordinal);
-  schedule::Pod pod = waiting_pod(source);
-  pod.nominated_node_name.clear();
-  pod.terminating = pod.preempted = false;
-  pod.start_time = 0;
+  schedule::Pod pod = replacement_pod(source_of(workload, revision, ordinal), volumes);
   if (workload.kind == WorkloadKind::kStatefulSet) {
     give_identity(*workload.facts, ordinal, volumes, pod);
   } else if (workload.kind == WorkloadKind::kDaemonSet && !pinned_node(pod).empty()) {
     pod.node_affinity.required.reset();
   }
   std::erase_if(pod.claims, [&](const schedule::PodClaim& each) {
-    if (each.ephemeral) return true;  // each pod gets a new one
-    if (const auto zone = workload.volume_zones.find(each.name);
-        zone != workload.volume_zones.end()) {
-      if (!zone->second.empty()) require_zone(pod, zone->second);
-      return true;
-    }
-    // The volumes of a running pod exist, whether the input has them or not.
-    const auto* const claim = volumes.claim(pod.namespace_name, each.name);
-    return source.state == PodState::kBound &&
-           (claim == nullptr || (claim->bound && volumes.volume(claim->volume_name) == nullptr));
+    const auto zone = workload.volume_zones.find(each.name);
+    if (zone == workload.volume_zones.end()) return false;
+    if (!zone->second.empty()) require_zone(pod, zone->second);
+    return true;
   });
   if (const std::string& hash = workload.revisions[revision].hash; !hash.empty()) {
     const bool is_deployment = workload.kind == WorkloadKind::kDeployment;
@@ -108,25 +97,6 @@ schedule::Pod make_spec(const LiveWorkload& workload, std::uint32_t revision, st
     if (is_deployment) pod.default_selector = {{{std::string(kTemplateHash), hash}}, {}};
   }
   return pod;
-}
-
-void pin_to_node(schedule::Pod& pod, const std::string& node) {
-  schedule::NodeSelectorTerm own;
-  own.match_fields = {{"metadata.name", schedule::SelectorOperator::kIn, {node}}};
-  pod.node_affinity.required = {std::move(own)};
-}
-
-std::string_view pinned_node(const schedule::Pod& pod) {
-  const auto& terms = pod.node_affinity.required;
-  if (!terms || terms->size() != 1 || terms->front().match_fields.size() != 1) return {};
-  const schedule::SelectorRequirement& field = terms->front().match_fields.front();
-  if (field.op != schedule::SelectorOperator::kIn || field.values.size() != 1) return {};
-  return field.values.front();
-}
-
-std::string_view zone_name(const schedule::Node& node) {
-  const std::string_view zone = value_at(node.labels, kZoneLabel);
-  return zone.empty() ? value_at(node.labels, "failure-domain.beta.kubernetes.io/zone") : zone;
 }
 
 }  // namespace tightfit::loop

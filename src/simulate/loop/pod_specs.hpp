@@ -3,10 +3,8 @@
 #pragma once
 
 #include <cstdint>
-#include <string>
-#include <string_view>
 
-#include "schedule/state/objects.hpp"
+#include "cluster/replacement.hpp"
 #include "simulate/loop/live_objects.hpp"
 
 namespace tightfit::loop {
@@ -19,13 +17,5 @@ const SnapshotPod& source_of(const LiveWorkload& workload, std::uint32_t revisio
 // The new pod, without a node. That of a DaemonSet is not yet pinned to one.
 schedule::Pod make_spec(const LiveWorkload& workload, std::uint32_t revision, std::int64_t ordinal,
                         const schedule::Volumes& volumes);
-
-// Source: ReplaceDaemonSetPodNodeNameNodeAffinity of pkg/controller/daemon/util.
-void pin_to_node(schedule::Pod& pod, const std::string& node);
-// The node that this has pinned the pod to; "" if none.
-std::string_view pinned_node(const schedule::Pod& pod);
-
-// "" if the node has none.
-std::string_view zone_name(const schedule::Node& node);
 
 }  // namespace tightfit::loop

@@ -7,8 +7,8 @@
 #include <map>
 #include <set>
 
+#include "cluster/node_fit.hpp"
 #include "simulate/loop/controllers.hpp"
-#include "simulate/loop/node_fit.hpp"
 
 namespace tightfit::loop {
 namespace {

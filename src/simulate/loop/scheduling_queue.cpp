@@ -8,7 +8,7 @@
 #include <span>
 
 #include "api/label_selector.hpp"
-#include "simulate/loop/node_fit.hpp"
+#include "cluster/node_fit.hpp"
 
 namespace tightfit::loop {
 namespace {

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "cluster/node_fit.hpp"
 #include "schedule/plugins/plugins.hpp"
 
 namespace tightfit::required_nodes_test {
@@ -92,7 +93,8 @@ TEST(RequiredNodes, EachOtherNodeMatchesOneTerm) {
       }
     }
     SnapshotCluster cluster(snapshot, {&pod});
-    const std::vector<schedule::NodeId> open = open_nodes(cluster, pod);
+    const std::vector<schedule::NodeId> open =
+        NodeRules(cluster.scheduled(), nullptr, pod).allowed();
     const std::vector<RequiredNodes> sets = find_required_nodes(Scene(snapshot, {}));
     ASSERT_EQ(sets.size(), open.empty() || open.size() == 12 ? 0U : 1U) << round;
     if (sets.empty() || sets[0].other_nodes.empty()) continue;

@@ -9,7 +9,11 @@
 
 #include "schedule/cycle/decide.hpp"
 
-namespace tightfit::loop {
+namespace tightfit {
+
+// Makes the input of the scheduler's plugins. Refers to all three arguments.
+schedule::Cycle make_cycle(schedule::Cluster& cluster, const schedule::Profile& profile,
+                           const schedule::Pod& pod);
 
 // Whether cpu, memory, ephemeral storage and the number of pods allow the pod.
 bool has_room(const schedule::NodeRoom& room, const schedule::Pod& pod);
@@ -25,6 +29,7 @@ class NodeRules {
   NodeRules& operator=(const NodeRules&) = delete;
 
   bool allow(schedule::NodeId node) const;
+  std::vector<schedule::NodeId> allowed() const;  // sorted
 
  private:
   schedule::Cycle cycle_;
@@ -36,12 +41,13 @@ class NodeRules {
 // tries them. Preparing the filters looks at every pod, so it is put off until a node has room.
 class PodFitter {
  public:
-  PodFitter(schedule::Cluster& cluster, const schedule::Profile& profile, const schedule::Pod& pod);
+  PodFitter(schedule::Cluster& cluster, const schedule::Profile& profile, const schedule::Pod& pod)
+      : cycle_(make_cycle(cluster, profile, pod)) {}
   PodFitter(const PodFitter&) = delete;
   PodFitter& operator=(const PodFitter&) = delete;
 
   bool fits(schedule::NodeId node);
-  void put(schedule::NodeId node);
+  schedule::PodId put(schedule::NodeId node);
   // Call it after any other change of the cluster.
   void forget() { filters_.reset(); }
 
@@ -50,4 +56,4 @@ class PodFitter {
   std::optional<schedule::NodeFilters> filters_;
 };
 
-}  // namespace tightfit::loop
+}  // namespace tightfit

@@ -1,20 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "simulate/loop/node_fit.hpp"
+#include "cluster/node_fit.hpp"
 
 #include <algorithm>
 
-namespace tightfit::loop {
-namespace {
+namespace tightfit {
 
-schedule::Cycle cycle_of(schedule::Cluster& cluster, const schedule::Profile* profile,
-                         const schedule::Pod& pod) {
-  static const schedule::Profile kWithoutPlugins;
+schedule::Cycle make_cycle(schedule::Cluster& cluster, const schedule::Profile& profile,
+                           const schedule::Pod& pod) {
   schedule::PodFacts& facts = cluster.facts();
-  return {cluster, profile != nullptr ? *profile : kWithoutPlugins, pod,
-          facts.labels(facts.labels_of(pod))};
+  return {cluster, profile, pod, facts.labels(facts.labels_of(pod))};
 }
-
-}  // namespace
 
 bool has_room(const schedule::NodeRoom& room, const schedule::Pod& pod) {
   const auto fits = [&](schedule::ResourceId resource, std::int64_t amount) {
@@ -32,9 +27,14 @@ bool has_hard_spread(const schedule::Profile& profile, const schedule::Pod& pod)
       &schedule::TopologySpreadConstraint::do_not_schedule);
 }
 
+static const schedule::Profile& without_plugins() {
+  static const schedule::Profile kProfile;
+  return kProfile;
+}
+
 NodeRules::NodeRules(schedule::Cluster& cluster, const schedule::Profile* profile,
                      const schedule::Pod& pod)
-    : cycle_(cycle_of(cluster, profile, pod)) {
+    : cycle_(make_cycle(cluster, profile != nullptr ? *profile : without_plugins(), pod)) {
   using schedule::Plugin;
   for (const Plugin plugin :
        {Plugin::kNodeUnschedulable, Plugin::kTaintToleration, Plugin::kNodeAffinity}) {
@@ -50,9 +50,13 @@ bool NodeRules::allow(schedule::NodeId node) const {
          std::ranges::all_of(filters_, [&](const auto& each) { return each->filter(node).ok(); });
 }
 
-PodFitter::PodFitter(schedule::Cluster& cluster, const schedule::Profile& profile,
-                     const schedule::Pod& pod)
-    : cycle_(cycle_of(cluster, &profile, pod)) {}
+std::vector<schedule::NodeId> NodeRules::allowed() const {
+  std::vector<schedule::NodeId> nodes;
+  for (schedule::NodeId node = 0; node < cycle_.cluster.nodes().size(); ++node) {
+    if (allow(node)) nodes.push_back(node);
+  }
+  return nodes;
+}
 
 bool PodFitter::fits(schedule::NodeId node) {
   if (!has_room(cycle_.cluster.room(node), cycle_.pod)) return false;
@@ -60,11 +64,12 @@ bool PodFitter::fits(schedule::NodeId node) {
   return !filters_->refused_pod() && !filters_->refuse(node);
 }
 
-void PodFitter::put(schedule::NodeId node) {
+schedule::PodId PodFitter::put(schedule::NodeId node) {
   const schedule::PodId id = cycle_.cluster.place_pod(cycle_.pod, node);
   // These filters follow changes on one node only, as preemption makes them.
   if (has_hard_spread(cycle_.profile, cycle_.pod) || !cycle_.pod.claims.empty()) forget();
   if (filters_) filters_->count_pod(id, 1);
+  return id;
 }
 
-}  // namespace tightfit::loop
+}  // namespace tightfit

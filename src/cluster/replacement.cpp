@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "cluster/replacement.hpp"
+
+#include <utility>
+#include <vector>
+
+namespace tightfit {
+namespace {
+
+// Lets the pod go only where a volume like that of the claim can be created.
+void require_new_volume(const schedule::PersistentVolumeClaim& claim,
+                        const schedule::Volumes& volumes, schedule::Pod& pod) {
+  const schedule::StorageClass* const storage_class = volumes.storage_class(claim.storage_class);
+  if (storage_class == nullptr) return;
+  std::vector<schedule::NodeSelectorTerm> terms;
+  for (const auto& topology : storage_class->allowed_topologies) terms.push_back({topology, {}});
+  if (!terms.empty()) pod.volume_node_selectors.push_back(std::exchange(terms, {}));
+
+  const schedule::CsiDriver* const driver = volumes.csi_driver(storage_class->provisioner);
+  if (driver == nullptr || !driver->tracks_capacity || volumes.objects().unknown.capacities) return;
+  for (const schedule::StorageCapacity& each : volumes.objects().capacities) {
+    const std::int64_t largest = each.largest_volume > 0 ? each.largest_volume : each.capacity;
+    if (each.storage_class != claim.storage_class || !each.nodes || largest < claim.request)
+      continue;
+    auto& wanted = terms.emplace_back().match_expressions = each.nodes->match_expressions;
+    for (const auto& [key, value] : each.nodes->match_labels) {
+      wanted.push_back({key, schedule::SelectorOperator::kIn, {value}});
+    }
+    if (wanted.empty()) return;  // all nodes reach it
+  }
+  pod.volume_node_selectors.push_back(std::move(terms));
+}
+
+}  // namespace
+
+PodFate fate_of(const SnapshotPod& pod) {
+  if (belongs_to_node(pod)) return PodFate::kStays;
+  if (!pod.controller) return PodFate::kDeleted;
+  const bool at_once =
+      is_owned_by_built_in(pod, "ReplicaSet") || is_owned_by_built_in(pod, "ReplicationController");
+  if (at_once && pod.terminating) return PodFate::kReplaced;
+  if (pod.pinned) return PodFate::kStays;
+  return at_once ? PodFate::kRecreated : PodFate::kRecreatedLater;
+}
+
+schedule::Pod moved_pod(const schedule::Pod& pod) {
+  schedule::Pod moved = pod;
+  moved.node_name = moved.nominated_node_name = "";
+  return moved;
+}
+
+schedule::Pod replacement_pod(const SnapshotPod& pod, const schedule::Volumes& volumes) {
+  schedule::Pod next = moved_pod(pod);
+  next.terminating = next.preempted = false;
+  next.start_time = 0;
+  std::erase_if(next.claims, [&](const schedule::PodClaim& each) {
+    if (!each.ephemeral) {
+      return pod.state == PodState::kBound && lacks_volume(volumes, pod.namespace_name, each.name);
+    }
+    const auto* const old = volumes.claim(pod.namespace_name, each.name);
+    if (old != nullptr) require_new_volume(*old, volumes, next);
+    return true;
+  });
+  return next;
+}
+
+bool lacks_volume(const schedule::Volumes& volumes, std::string_view namespace_name,
+                  std::string_view claim) {
+  const auto* const found = volumes.claim(namespace_name, claim);
+  return found == nullptr || (!found->lost && volumes.volume(found->volume_name) == nullptr);
+}
+
+bool provisions(const schedule::StorageClass& storage_class) {
+  const std::string& provisioner = storage_class.provisioner;
+  return !provisioner.empty() && provisioner != "kubernetes.io/no-provisioner";
+}
+
+void pin_to_node(schedule::Pod& pod, const std::string& node) {
+  schedule::NodeSelectorTerm own;
+  own.match_fields = {{"metadata.name", schedule::SelectorOperator::kIn, {node}}};
+  pod.node_affinity.required = {std::move(own)};
+}
+
+std::string_view pinned_node(const schedule::Pod& pod) {
+  const auto& terms = pod.node_affinity.required;
+  if (!terms || terms->size() != 1 || terms->front().match_fields.size() != 1) return {};
+  const schedule::SelectorRequirement& field = terms->front().match_fields.front();
+  if (field.op != schedule::SelectorOperator::kIn || field.values.size() != 1) return {};
+  return field.values.front();
+}
+
+}  // namespace tightfit

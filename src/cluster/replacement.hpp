@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+// Whether a controller creates a pod in place of one that goes, and what it looks like. All
+// functions only read.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+#include "cluster/predicates.hpp"
+#include "schedule/state/objects.hpp"
+
+namespace tightfit {
+
+// What becomes of a pod when its node is drained.
+enum class PodFate : std::uint8_t {
+  kStays,           // of a DaemonSet, static or pinned
+  kReplaced,        // it is terminating, and its replacement exists already
+  kDeleted,         // no controller creates it again
+  kRecreated,       // as soon as it is terminating
+  kRecreatedLater,  // once it is gone, or after a back-off
+};
+
+PodFate fate_of(const SnapshotPod& pod);
+constexpr bool needs_node(PodFate fate) { return fate >= PodFate::kRecreated; }
+
+// Returns the pod itself without its node, as node autoscalers try it on other nodes.
+schedule::Pod moved_pod(const schedule::Pod& pod);
+
+// Returns the pod that a controller creates in place of this one, or from this template. It has no
+// claims that are ephemeral, whose new volumes only limit its nodes, or that lacks_volume().
+schedule::Pod replacement_pod(const SnapshotPod& pod, const schedule::Volumes& volumes);
+
+// Whether the input lacks a claim of a running pod, or its volume. Both exist all the same.
+bool lacks_volume(const schedule::Volumes& volumes, std::string_view namespace_name,
+                  std::string_view claim);
+
+// Whether the class can create volumes. Otherwise a claim needs one that is free.
+bool provisions(const schedule::StorageClass& storage_class);
+
+// Lets the pod go only to that node, as a DaemonSet does.
+// Source: ReplaceDaemonSetPodNodeNameNodeAffinity of pkg/controller/daemon/util.
+void pin_to_node(schedule::Pod& pod, const std::string& node);
+// Returns the node that this has pinned the pod to; "" if none.
+std::string_view pinned_node(const schedule::Pod& pod);
+
+}  // namespace tightfit

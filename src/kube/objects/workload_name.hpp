@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+// Which workload a pod belongs to, by the pod alone. Results point into the pod.
+#pragma once
+
+#include <algorithm>
+#include <string_view>
+
+#include "kube/objects/snapshot.hpp"
+
+namespace tightfit {
+
+// The label by which a Deployment distinguishes the pods of its ReplicaSets.
+inline constexpr std::string_view kTemplateHash = "pod-template-hash";
+
+struct WorkloadName {
+  std::string_view namespace_name;
+  std::string_view kind;  // "": a pod without a controller, which stands for itself
+  std::string_view name;
+  auto operator<=>(const WorkloadName&) const = default;
+};
+
+// Returns the pod's controller: for a pod of a Deployment, its ReplicaSet.
+inline WorkloadName controller_name(const SnapshotPod& pod) {
+  if (!pod.controller) return {pod.namespace_name, pod.workload_kind, pod.name};
+  return {pod.namespace_name, pod.controller->kind, pod.controller->name};
+}
+
+// Returns the workload at the top. Most dumps lack the object in between, so its name has to tell:
+// a ReplicaSet is named after its Deployment and a hash, a Job after its CronJob and a time.
+inline WorkloadName workload_name(const SnapshotPod& pod) {
+  if (pod.state == PodState::kTemplate) return {pod.namespace_name, pod.workload_kind, pod.name};
+  const WorkloadName own = controller_name(pod);
+  const std::size_t dash = own.name.rfind('-');
+  if (dash == own.name.npos || dash + 1 == own.name.size()) return own;
+  const std::string_view end = own.name.substr(dash + 1);
+  const auto is_hash = [&](const auto& label) {
+    return label.key == kTemplateHash && label.value == end;
+  };
+  if (own.kind == "ReplicaSet" &&
+      (end.find_first_not_of("bcdfghjklmnpqrstvwxz2456789") == end.npos ||
+       std::ranges::any_of(pod.labels, is_hash))) {
+    return {own.namespace_name, "Deployment", own.name.substr(0, dash)};
+  }
+  const bool is_timed = own.kind == "Job" && end.find_first_not_of("0123456789") == end.npos;
+  return is_timed ? WorkloadName{own.namespace_name, "CronJob", own.name.substr(0, dash)} : own;
+}
+
+}  // namespace tightfit
