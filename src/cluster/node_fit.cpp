@@ -64,12 +64,11 @@ bool PodFitter::fits(schedule::NodeId node) {
   return !filters_->refused_pod() && !filters_->refuse(node);
 }
 
-schedule::PodId PodFitter::put(schedule::NodeId node) {
+void PodFitter::put(schedule::NodeId node) {
   const schedule::PodId id = cycle_.cluster.place_pod(cycle_.pod, node);
   // These filters follow changes on one node only, as preemption makes them.
   if (has_hard_spread(cycle_.profile, cycle_.pod) || !cycle_.pod.claims.empty()) forget();
   if (filters_) filters_->count_pod(id, 1);
-  return id;
 }
 
 }  // namespace tightfit

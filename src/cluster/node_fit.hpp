@@ -47,7 +47,7 @@ class PodFitter {
   PodFitter& operator=(const PodFitter&) = delete;
 
   bool fits(schedule::NodeId node);
-  schedule::PodId put(schedule::NodeId node);
+  void put(schedule::NodeId node);
   // Call it after any other change of the cluster.
   void forget() { filters_.reset(); }
 

@@ -55,27 +55,20 @@ bool looks_around(const schedule::Profile& profile, const schedule::Pod& pod) {
 class Guests {
  public:
   explicit Guests(SnapshotCluster& cluster)
-      : cluster_(cluster.scheduled()), counts_(cluster_.nodes().size()) {}
-  Guests(const Guests&) = delete;
-  Guests& operator=(const Guests&) = delete;
-  // In the reverse order, so that the free ids are in the same order as before.
-  ~Guests() {
-    while (!pods_.empty()) {
-      cluster_.remove_pod(pods_.back());
-      pods_.pop_back();
-    }
-  }
+      : cluster_(cluster.scheduled()), trial_(cluster_), counts_(cluster_.nodes().size()) {}
 
   void add(const schedule::Pod& pod, schedule::NodeId node) {
-    pods_.push_back(cluster_.place_pod(pod, node));
+    cluster_.place_pod(pod, node);
     ++counts_[node];
+    ++count_;
   }
-  std::int64_t count() const { return static_cast<std::int64_t>(pods_.size()); }
+  std::int64_t count() const { return count_; }
   std::int64_t count(schedule::NodeId node) const { return counts_[node]; }
 
  private:
   schedule::Cluster& cluster_;
-  std::vector<schedule::PodId> pods_;
+  schedule::Trial trial_;
+  std::int64_t count_ = 0;
   std::vector<std::int64_t> counts_;  // by node
 };
 

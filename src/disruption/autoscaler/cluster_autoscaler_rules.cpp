@@ -209,7 +209,8 @@ NodeUtilization utilization(const NodeAutoscaling& autoscaling, const SnapshotNo
       }
     }
     return NodeUtilization{std::string(resource), allocatable > 0 ? requested / allocatable : 0,
-                           resource == kGpu};
+                           resource == kGpu,
+                           resource == kGpu ? flags.gpu_threshold : flags.threshold};
   };
   if (has_gpus(node)) return of(kGpu);
   const NodeUtilization cpu = of(kCpu);
@@ -217,18 +218,30 @@ NodeUtilization utilization(const NodeAutoscaling& autoscaling, const SnapshotNo
   return cpu.share > memory.share ? cpu : memory;
 }
 
-std::optional<Blocker> check_threshold(const NodeAutoscaling& autoscaling,
-                                       const NodeUtilization& used, double threshold) {
+bool is_underutilized(const NodeAutoscaling& autoscaling, const NodeUtilization& used) {
+  return used.share < used.threshold ||
+         (used.share == used.threshold && autoscaling.minor_version >= kInclusiveThreshold);
+}
+
+Blocker not_underutilized(const NodeAutoscaling& autoscaling, const NodeUtilization& used) {
   const bool inclusive = autoscaling.minor_version >= kInclusiveThreshold;
-  if (inclusive ? used.share <= threshold : used.share < threshold) return std::nullopt;
   return Blocker{"NotUnderutilized", nullptr,
                  fmt::format("pods request {:.4g}% of its {}, which is {} the threshold of {:.4g}%",
                              used.share * 100, used.resource, inclusive ? "above" : "not below",
-                             threshold * 100),
+                             used.threshold * 100),
                  used.share >= 1 ? "Lower the requests of its pods if they use less."
                                  : fmt::format("Raise --scale-down-{}utilization-threshold above "
                                                "{:.4g}, or lower the requests of its pods.",
                                                used.of_gpus ? "gpu-" : "", used.share)};
+}
+
+std::optional<Blocker> check_group(const ClusterAutoscalerFlags& flags, std::string_view group,
+                                   std::int64_t size) {
+  const auto least = flags.min_sizes.find(group);
+  if (least == flags.min_sizes.end() || size > least->second) return std::nullopt;
+  return Blocker{"NodeGroupMinSizeReached", nullptr,
+                 fmt::format("its node group {} has a minimum size of {}", group, least->second),
+                 "Lower the minimum size."};
 }
 
 }  // namespace tightfit::cluster_autoscaler

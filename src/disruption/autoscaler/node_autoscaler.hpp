@@ -42,6 +42,8 @@ struct ClusterAutoscalerFlags {
   std::map<std::string, std::int64_t, std::less<>> max_sizes;  // the same
   bool has_min_total = false;  // --cores-total or --memory-total has a minimum
 
+  // Whether cluster-autoscaler acts as if the pod did not exist.
+  bool ignores(const schedule::Pod& pod) const { return pod.priority < expendable_priority; }
   // Applies "name=value", with or without dashes. Returns what is wrong with it, or "".
   std::string set(std::string_view flag);
 };

@@ -7,9 +7,10 @@
 #include <set>
 #include <tuple>
 
+#include "cluster/replacement.hpp"
+#include "disruption/autoscaler/removal.hpp"
 #include "explain/not_considered.hpp"
 #include "kube/objects/autoscaler_names.hpp"
-#include "schedule/cycle/decide.hpp"
 
 namespace tightfit {
 namespace {
@@ -47,10 +48,11 @@ class NodeRemoval {
   NodeRemoval(const SnapshotCluster& source, const schedule::Profile& profile,
               const NodeAutoscaling& autoscaling)
       : source_(source),
-        profile_(profile),
+        configuration_{"", {profile}, /*takes_all=*/true},
         autoscaling_(autoscaling),
         cluster_(source.scheduled()),
         shows_initialized_(std::ranges::any_of(source.snapshot().nodes, has_initialized_label)) {
+    configuration_.profiles.front().spread.system = false;  // default spreading only scores
     for (PodId pod = 0; pod < cluster_.pods().size(); ++pod) pods_.push_back(&source.pod(pod));
     const ScaleDownFacts facts(source.snapshot(), autoscaling);
     std::vector<std::tuple<bool, bool, bool, double, NodeId>> ranks;
@@ -89,43 +91,41 @@ class NodeRemoval {
   // `threshold`: for nodes without GPUs.
   std::optional<Blocker> check_threshold(NodeId node, double threshold) const {
     if (is_karpenters(node)) return std::nullopt;
-    const NodeUtilization used = utilization(node);
-    return cluster_autoscaler::check_threshold(
-        autoscaling_, used, used.of_gpus ? autoscaling_.flags.gpu_threshold : threshold);
+    NodeUtilization used = utilization(node);
+    if (!used.of_gpus) used.threshold = threshold;
+    if (cluster_autoscaler::is_underutilized(autoscaling_, used)) return std::nullopt;
+    return cluster_autoscaler::not_underutilized(autoscaling_, used);
   }
 
   std::optional<Blocker> check_group(NodeId node) {
+    if (is_karpenters(node)) return std::nullopt;
     const std::string_view group = node_group(source_.node(node));
-    const auto least = autoscaling_.flags.min_sizes.find(group);
-    if (is_karpenters(node) || least == autoscaling_.flags.min_sizes.end() ||
-        group_sizes_[group] > least->second) {
-      return std::nullopt;
-    }
-    return Blocker{"NodeGroupMinSizeReached", nullptr,
-                   fmt::format("its node group {} has a minimum size of {}", group, least->second),
-                   "Lower the minimum size."};
+    return cluster_autoscaler::check_group(autoscaling_.flags, group, group_sizes_[group]);
   }
 
   // Removes the node if its pods fit on the others. `explain`: Moves::why is wanted.
   Moves move_pods(NodeId node, bool explain) {
-    const NodePods pods = leaving(node);
-    schedule::Trial trial(cluster_);
-    for (const PodId pod : std::vector<PodId>(cluster_.node(node).pods)) cluster_.remove_pod(pod);
-    cluster_.remove_node(node);
     Moves moves;
-    std::vector<PodId> added;
-    for (const SnapshotPod* pod : pods) {
-      schedule::Pod asked = waiting_pod(*pod);
-      asked.nominated_node_name.clear();
-      const NodeId to = first_fit(asked);
-      if (to == schedule::kNoNode) return {{}, pod, explain ? why_nowhere(asked) : ""};
-      added.push_back(cluster_.place_pod(asked, to));
-      moves.done.emplace_back(pod, &source_.node(to));
-    }
-    trial.commit();
+    // Nodes that stay anyway come first, so that pods do not land on the next one to go.
+    const auto fullest = [&](PodFitter& fitter) {
+      const auto found = std::find_if(order_.rbegin(), order_.rend(), [&](NodeId to) {
+        return to != node && cluster_.node(to).exists && fitter.fits(to) && takes_pods(to);
+      });
+      return found != order_.rend() ? *found : schedule::kNoNode;
+    };
+    const auto stuck = [&](const schedule::Pod& pod) {
+      moves.stuck = static_cast<const SnapshotPod*>(&pod);
+      if (explain) moves.why = why_nowhere(pod, node);
+    };
+    const auto done =
+        simulate_removal(cluster_, node, leaving(node), {configuration_, fullest, stuck});
+    if (!done) return moves;
+    cluster_.remove_node(node);
     pods_.resize(cluster_.pods().size());
-    for (std::size_t i = 0; i < added.size(); ++i) pods_[added[i]] = pods[i];
-    moved_.insert(moved_.end(), pods.begin(), pods.end());
+    for (const auto& [pod, id] : *done) {
+      pods_[id] = moved_.emplace_back(static_cast<const SnapshotPod*>(pod));
+      moves.done.emplace_back(pods_[id], &source_.node(cluster_.pods()[id].node));
+    }
     for (const std::string& doubt : findings_[node].doubts) {
       add_caveats(caveats_, {{CaveatKind::kNodeAutoscaler, doubt, kMayBeWorse}});
     }
@@ -149,15 +149,11 @@ class NodeRemoval {
     if (!moved_.empty() && !source_.snapshot().present.disruption_budgets) {
       all.push_back(missing_budgets(kMayBeWorse));
     }
-    Configuration configuration;
-    configuration.profiles = {profile_};
-    configuration.profiles.front().spread.system = false;  // default spreading only scores
-    configuration.takes_all = true;
     NodePods open = moved_;
     std::erase_if(open, [](const SnapshotPod* pod) {
       return pod->unmodelled.empty() && pod->claims.empty() && pod->devices == 0;
     });
-    add_caveats(all, not_considered(source_, open, configuration), kMayBeWorse);
+    add_caveats(all, not_considered(source_, open, configuration_), kMayBeWorse);
     return all;
   }
 
@@ -171,21 +167,17 @@ class NodeRemoval {
     return pods;
   }
 
-  // The pods that need another node, the largest first.
-  NodePods leaving(NodeId node) const {
+  // The pods that need another node.
+  std::vector<const schedule::Pod*> leaving(NodeId node) const {
     const auto moves = is_karpenters(node) ? karpenter::moves : cluster_autoscaler::moves;
     NodePods pods = pods_on(node);
     std::erase_if(pods, [&](const SnapshotPod* pod) { return !moves(*pod); });
-    std::stable_sort(pods.begin(), pods.end(), [](const SnapshotPod* a, const SnapshotPod* b) {
-      return std::pair(a->filter_request.milli_cpu, a->filter_request.memory) >
-             std::pair(b->filter_request.milli_cpu, b->filter_request.memory);
-    });
-    return pods;
+    return {pods.begin(), pods.end()};
   }
 
   void drop_expendable(NodeId node) {
     for (const PodId pod : std::vector<PodId>(cluster_.node(node).pods)) {
-      if (pods_[pod]->priority < autoscaling_.flags.expendable_priority) cluster_.remove_pod(pod);
+      if (autoscaling_.flags.ignores(*pods_[pod])) cluster_.remove_pod(pod);
     }
   }
 
@@ -205,32 +197,21 @@ class NodeRemoval {
            !is_unregistered(node);
   }
 
-  // Nodes that stay anyway come first, so that pods do not land on the next one to go.
-  NodeId first_fit(const schedule::Pod& pod) {
-    schedule::PodFacts& facts = cluster_.facts();
-    const schedule::Cycle cycle{cluster_, profile_, pod, facts.labels(facts.labels_of(pod))};
-    schedule::NodeFilters filters(cycle);
-    if (filters.refused_pod()) return schedule::kNoNode;
-    const schedule::FitRequest request(cycle);
-    const auto found = std::find_if(order_.rbegin(), order_.rend(), [&](NodeId node) {
-      return request.fits_common(cluster_.room(node)) && cluster_.node(node).exists &&
-             !filters.refuse(node) && takes_pods(node);
-    });
-    return found != order_.rend() ? *found : schedule::kNoNode;
-  }
-
-  // Call it within a trial.
-  std::string why_nowhere(const schedule::Pod& pod) {
+  // Counts only the nodes that take pods, unless the others matter as domains of topology spread.
+  // REQUIRES: an open Trial.
+  std::string why_nowhere(const schedule::Pod& pod, NodeId emptied) {
+    const schedule::Profile& profile = configuration_.profiles.front();
     for (const NodeId node : order_) {
-      if (cluster_.node(node).exists && !takes_pods(node)) cluster_.remove_node(node);
+      if (!cluster_.node(node).exists || (node != emptied && takes_pods(node))) continue;
+      has_hard_spread(profile, pod) ? cluster_.cordon(node) : cluster_.remove_node(node);
     }
-    std::string why = waiting_message(cluster_, profile_, pod);
+    std::string why = waiting_message(cluster_, profile, moved_pod(pod));
     if (why.ends_with('.')) why.pop_back();
     return why;
   }
 
   const SnapshotCluster& source_;
-  const schedule::Profile& profile_;
+  Configuration configuration_;
   const NodeAutoscaling& autoscaling_;
   schedule::Cluster cluster_;
   bool shows_initialized_;
@@ -272,8 +253,7 @@ NodeAnswer explain_node_removal(const SnapshotCluster& cluster, const schedule::
   blockers = found.blockers;
   if (rule_of_node(found) == "NotAutoscaled") return answer;
   if (!removal.is_karpenters(node)) {
-    const NodeUtilization& used = answer.utilization.emplace(removal.utilization(node));
-    answer.threshold = used.of_gpus ? autoscaling.flags.gpu_threshold : autoscaling.flags.threshold;
+    answer.threshold = answer.utilization.emplace(removal.utilization(node)).threshold;
   }
   if (auto blocker = removal.check_group(node)) blockers.push_back(std::move(*blocker));
   if (auto blocker = removal.check_threshold(node, answer.threshold)) {

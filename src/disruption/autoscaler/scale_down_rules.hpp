@@ -35,6 +35,7 @@ struct NodeUtilization {
   std::string resource;
   double share = 0;  // requests over allocatable
   bool of_gpus = false;
+  double threshold = 0;  // that applies to it
 };
 
 using NodePods = std::vector<const SnapshotPod*>;
@@ -74,8 +75,11 @@ namespace cluster_autoscaler {
 RuleFindings check(const ScaleDownFacts& facts, const SnapshotNode& node, const NodePods& pods);
 NodeUtilization utilization(const NodeAutoscaling& autoscaling, const SnapshotNode& node,
                             const NodePods& pods);
-std::optional<Blocker> check_threshold(const NodeAutoscaling& autoscaling,
-                                       const NodeUtilization& used, double threshold);
+bool is_underutilized(const NodeAutoscaling& autoscaling, const NodeUtilization& used);
+Blocker not_underutilized(const NodeAutoscaling& autoscaling, const NodeUtilization& used);
+// `size`: of the group, without nodes that are being deleted.
+std::optional<Blocker> check_group(const ClusterAutoscalerFlags& flags, std::string_view group,
+                                   std::int64_t size);
 // Whether the pod needs a place on another node.
 bool moves(const SnapshotPod& pod);
 

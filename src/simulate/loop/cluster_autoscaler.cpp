@@ -36,6 +36,9 @@ ClusterAutoscaler::ClusterAutoscaler(const ClusterState& state, const Configurat
       groups_(groups),
       autoscaling_(std::move(autoscaling)),
       facts_(state.scene().snapshot(), autoscaling_),
+      has_expendable_pods_(std::ranges::any_of(
+          state.scene().snapshot().pods,
+          [&](const SnapshotPod& pod) { return autoscaling_.flags.ignores(pod); })),
       taken_(autoscaling_.now),
       boot_(boot),
       last_scan_(state.now()),
@@ -82,7 +85,7 @@ void ClusterAutoscaler::scale_up(ClusterState& state) {
   std::erase_if(considered_, [&](const auto& each) { return each.second.first <= now; });
   const auto is_considered = [&](const schedule::Pod* pod, std::int64_t count) {
     const auto known = considered_.find(pod);
-    return pod->priority < autoscaling_.flags.expendable_priority ||
+    return autoscaling_.flags.ignores(*pod) ||
            (known != considered_.end() && count <= known->second.second);
   };
   if (std::ranges::all_of(state.pending(), [&](const auto& each) {
@@ -95,9 +98,7 @@ void ClusterAutoscaler::scale_up(ClusterState& state) {
           demand, [&](const Demand& each) { return is_considered(each.pod, each.count); })) {
     return;
   }
-  std::erase_if(demand, [&](const Demand& each) {
-    return each.pod->priority < autoscaling_.flags.expendable_priority;
-  });
+  std::erase_if(demand, [&](const Demand& each) { return autoscaling_.flags.ignores(*each.pod); });
 
   std::vector<Expansion> offers;
   for (const NodeShape& shape : groups_.shapes()) {

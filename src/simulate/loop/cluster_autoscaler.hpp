@@ -73,6 +73,7 @@ class ClusterAutoscaler final : public PeriodicController {
   bool can_shrink(const std::string& group) const;
   bool is_still_stuck(const ClusterState& state, schedule::Schedulers& schedulers,
                       schedule::NodeId node);
+  std::vector<bool> begin_trial(ClusterState& state) const;
   bool try_moves(ClusterState& state, schedule::NodeId node, const std::vector<bool>& closed);
   void find_unneeded(ClusterState& state, schedule::Schedulers& schedulers);
   void set_unneeded(ClusterState& state, schedule::NodeId node, bool unneeded);
@@ -84,6 +85,7 @@ class ClusterAutoscaler final : public PeriodicController {
   const NodeGroups& groups_;
   NodeAutoscaling autoscaling_;  // its time moves with the clock
   ScaleDownFacts facts_;
+  bool has_expendable_pods_;
   std::int64_t taken_;
   Millis boot_;
   Millis last_scan_;

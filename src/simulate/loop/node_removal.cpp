@@ -2,7 +2,8 @@
 // How cluster-autoscaler finds and removes unneeded nodes.
 #include <algorithm>
 
-#include "cluster/node_fit.hpp"
+#include "cluster/replacement.hpp"
+#include "disruption/autoscaler/removal.hpp"
 #include "simulate/loop/cluster_autoscaler.hpp"
 #include "simulate/loop/controllers.hpp"
 
@@ -20,12 +21,6 @@ constexpr int kDeletionsAtOnce = 10;
 constexpr Millis kSearchInterval = kMinute;
 constexpr std::size_t kMostUnneededWithPods = 30;
 
-bool spreads_by_node(const schedule::Pod& pod) {
-  return std::ranges::any_of(pod.spread_constraints, [](const auto& each) {
-    return each.do_not_schedule && each.topology_key == "kubernetes.io/hostname";
-  });
-}
-
 }  // namespace
 
 std::vector<PodIndex> ClusterAutoscaler::leaving_pods(const ClusterState& state,
@@ -34,7 +29,7 @@ std::vector<PodIndex> ClusterAutoscaler::leaving_pods(const ClusterState& state,
   for (const schedule::PodId id : state.cluster().node(node).pods) {
     const LivePod& pod = state.pod(state.index_of(id));
     if (pod.is_active() && cluster_autoscaler::moves(*pod.source) &&
-        pod.spec->priority >= autoscaling_.flags.expendable_priority) {
+        !autoscaling_.flags.ignores(*pod.spec)) {
       pods.push_back(state.index_of(id));
     }
   }
@@ -51,13 +46,10 @@ bool ClusterAutoscaler::is_eligible(const ClusterState& state, schedule::NodeId 
   NodePods pods;
   for (const schedule::PodId pod : state.cluster().node(id).pods) {
     const SnapshotPod* const source = state.pod(state.index_of(pod)).source;
-    if (source->priority >= autoscaling_.flags.expendable_priority) pods.push_back(source);
+    if (!autoscaling_.flags.ignores(*source)) pods.push_back(source);
   }
-  const ClusterAutoscalerFlags& flags = autoscaling_.flags;
-  const NodeUtilization used = cluster_autoscaler::utilization(autoscaling_, *node.source, pods);
-  const double threshold = used.of_gpus ? flags.gpu_threshold : flags.threshold;
-  status.is_eligible = used.share <= threshold &&
-                       !cluster_autoscaler::check_threshold(autoscaling_, used, threshold);
+  status.is_eligible = cluster_autoscaler::is_underutilized(
+      autoscaling_, cluster_autoscaler::utilization(autoscaling_, *node.source, pods));
   if (!status.is_eligible) return false;
   for (const Blocker& each : cluster_autoscaler::check(facts_, *node.source, pods).blockers) {
     // The ReplicaSet of a manifest exists by now.
@@ -69,60 +61,62 @@ bool ClusterAutoscaler::is_eligible(const ClusterState& state, schedule::NodeId 
 }
 
 bool ClusterAutoscaler::can_shrink(const std::string& group) const {
-  const auto least = autoscaling_.flags.min_sizes.find(group);
   const int leaving = draining_ && draining_->group == group ? 1 : 0;
-  return least == autoscaling_.flags.min_sizes.end() || sizes_.at(group) - leaving > least->second;
+  return autoscaling_.flags.min_sizes.empty() ||
+         !cluster_autoscaler::check_group(autoscaling_.flags, group, sizes_.at(group) - leaving);
 }
 
 // Most trials fail again for the same pod, which the scheduler's caches tell much faster.
 bool ClusterAutoscaler::is_still_stuck(const ClusterState& state, schedule::Schedulers& schedulers,
                                        schedule::NodeId node) {
   const NodeStatus& status = statuses_[node];
-  if (status.stuck == nullptr || state.now() >= status.stuck_until) return false;
+  if (has_expendable_pods_ || status.stuck == nullptr || state.now() >= status.stuck_until)
+    return false;
   const auto profile = profile_of(configuration_, *status.stuck);
   if (!profile) return true;
   const schedule::Memory memory = schedulers.memory();
-  const schedule::Decision decision = schedulers.decide(*profile, *status.stuck);
+  const schedule::Decision decision = schedulers.decide(*profile, moved_pod(*status.stuck));
   schedulers.memory() = memory;
   return decision.feasible_nodes == 0 || (decision.feasible_nodes == 1 && decision.node == node);
 }
 
-// Call it within a trial, which keeps the moves if all pods find a place.
+// Takes the expendable pods away. Returns, by node, whether it takes no pods.
+// REQUIRES: an open Trial.
+std::vector<bool> ClusterAutoscaler::begin_trial(ClusterState& state) const {
+  for (std::size_t i = 0; has_expendable_pods_ && i < state.pods().size(); ++i) {
+    const LivePod& pod = state.pods()[i];
+    if (pod.node != schedule::kNoNode && autoscaling_.flags.ignores(*pod.spec))
+      state.cluster().remove_pod(pod.id);
+  }
+  std::vector<bool> closed;
+  for (const LiveNode& node : state.nodes())
+    closed.push_back(node.source == nullptr || is_out_of_service(*node.source));
+  return closed;
+}
+
+// REQUIRES: an open Trial, which keeps the moves if all pods find a place.
 bool ClusterAutoscaler::try_moves(ClusterState& state, schedule::NodeId node,
                                   const std::vector<bool>& closed) {
-  schedule::Cluster& cluster = state.cluster();
-  std::vector<const schedule::Pod*> specs;
-  schedule::Trial trial(cluster);
-  const std::vector<PodIndex> leaving = leaving_pods(state, node);
-  for (const PodIndex index : leaving) {
+  std::vector<const schedule::Pod*> pods;
+  for (const PodIndex index : leaving_pods(state, node)) {
     const LivePod& pod = state.pod(index);
-    specs.push_back(&state.spec_of(pod.workload, pod.revision, pod.ordinal));
-    cluster.remove_pod(pod.id);
+    // The spec of a pod that was bound here may be older than its volumes.
+    const bool has_run = pod.in_input && pod.source->state == PodState::kBound;
+    pods.push_back(has_run ? pod.source : &state.spec_of(pod.workload, pod.revision, pod.ordinal));
   }
-  // An empty node would be a domain with no pods. Removing one invalidates the scheduler's caches.
-  if (std::ranges::any_of(specs, [](const auto* spec) { return spreads_by_node(*spec); })) {
-    cluster.remove_node(node);
-  }
-  NodeStatus& status = statuses_[node];
-  for (const schedule::Pod* spec : specs) {
-    const auto profile = profile_of(configuration_, *spec);
-    bool is_placed = false;
-    if (profile) {
-      PodFitter fitter(cluster, configuration_.profiles[*profile], *spec);
-      for (std::size_t tried = 0; tried < closed.size() && !is_placed; ++tried) {
-        const auto to = static_cast<schedule::NodeId>(++rotation_ % closed.size());
-        is_placed = to != node && !closed[to] && fitter.fits(to);
-        if (is_placed) fitter.put(to);
-      }
+  const auto in_turn = [&](PodFitter& fitter) {
+    for (std::size_t tried = 0; tried < closed.size(); ++tried) {
+      const auto to = static_cast<schedule::NodeId>(++rotation_ % closed.size());
+      if (to != node && !closed[to] && fitter.fits(to)) return to;
     }
-    if (is_placed) continue;
-    status.stuck = spec;
-    status.stuck_until = state.now() + kHour;
-    return false;
-  }
+    return schedule::kNoNode;
+  };
+  NodeStatus& status = statuses_[node];
   status.stuck = nullptr;
-  trial.commit();
-  return true;
+  status.stuck_until = state.now() + kHour;
+  const auto stuck = [&](const schedule::Pod& pod) { status.stuck = &pod; };
+  return simulate_removal(state.cluster(), node, std::move(pods), {configuration_, in_turn, stuck})
+      .has_value();
 }
 
 void ClusterAutoscaler::set_unneeded(ClusterState& state, schedule::NodeId node, bool unneeded) {
@@ -144,13 +138,11 @@ void ClusterAutoscaler::find_unneeded(ClusterState& state, schedule::Schedulers&
   const Millis now = state.now();
   if (now < next_search_) return;
   next_search_ = now + kSearchInterval;
-  std::vector<bool> closed(state.nodes().size());
   std::vector<schedule::NodeId> fresh;
   std::size_t with_pods = std::ranges::count_if(
       unneeded_, [&](schedule::NodeId node) { return state.nodes()[node].tenants > 0; });
-  for (schedule::NodeId node = 0; node < closed.size(); ++node) {
+  for (schedule::NodeId node = 0; node < state.nodes().size(); ++node) {
     const LiveNode& live = state.nodes()[node];
-    closed[node] = live.source == nullptr || live.source->not_ready;
     if (draining_ && draining_->node == node) continue;
     NodeStatus& status = statuses_[node];
     if (!is_eligible(state, node) || !can_shrink(groups_.group_of(node, live))) {
@@ -171,19 +163,20 @@ void ClusterAutoscaler::find_unneeded(ClusterState& state, schedule::Schedulers&
   std::vector<schedule::NodeId> order = unneeded_;
   order.insert(order.end(), fresh.begin(), fresh.end());
   std::ranges::stable_partition(order, [&](auto node) { return state.nodes()[node].tenants == 0; });
-  std::vector<bool> goes(closed.size());
+  std::vector<bool> goes(state.nodes().size());
   {
     schedule::Cluster& cluster = state.cluster();
+    const schedule::Trial trial(cluster);
+    std::vector<bool> closed = begin_trial(state);
     std::vector<std::size_t> own_pods;
     own_pods.reserve(order.size());
     for (const schedule::NodeId node : order) own_pods.push_back(cluster.node(node).pods.size());
-    const schedule::Trial trial(cluster);
     for (const schedule::NodeId node : unneeded_) closed[node] = true;
     for (std::size_t i = 0; i < order.size(); ++i) {
       const schedule::NodeId node = order[i];
       const bool is_target = cluster.node(node).pods.size() > own_pods[i];
       goes[node] = !is_target && try_moves(state, node, closed);
-      closed[node] = goes[node] || state.nodes()[node].source->not_ready;
+      closed[node] = goes[node] || is_out_of_service(*state.nodes()[node].source);
       if (!goes[node] && !is_target) statuses_[node].next_trial = now + kRecheckTimeout;
     }
   }
@@ -204,13 +197,9 @@ void ClusterAutoscaler::scale_down(ClusterState& state) {
       continue;
     }
     if (draining_) continue;
-    std::vector<bool> closed;
-    for (const LiveNode& each : state.nodes()) {
-      closed.push_back(each.source == nullptr || each.source->not_ready);
-    }
     const bool fits = [&] {
       const schedule::Trial trial(state.cluster());
-      return try_moves(state, node, closed);
+      return try_moves(state, node, begin_trial(state));
     }();
     set_unneeded(state, node, false);
     if (!fits) {
