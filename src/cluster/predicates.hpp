@@ -19,6 +19,17 @@ inline std::string_view value_at(const schedule::Labels& labels, std::string_vie
   return found != labels.end() ? found->value : std::string_view();
 }
 
+// Returns milli-CPU for cpu, else bytes or a count; 0 if the resource is absent.
+inline std::int64_t amount_of(const schedule::Resources& amounts, std::string_view resource) {
+  if (resource == "cpu") return amounts.milli_cpu;
+  if (resource == "memory") return amounts.memory;
+  if (resource == "ephemeral-storage") return amounts.ephemeral_storage;
+  for (const schedule::ScalarAmount& scalar : amounts.scalars) {
+    if (scalar.name == resource) return scalar.amount;
+  }
+  return 0;
+}
+
 // Whether the controller is one of Kubernetes' own, whose behaviour is known.
 inline bool is_built_in(const schedule::ControllerReference& controller) {
   const std::string_view group = api_group(controller.api_version);

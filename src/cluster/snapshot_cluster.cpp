@@ -87,22 +87,13 @@ SnapshotCluster::SnapshotCluster(const Snapshot& snapshot,
   }
 }
 
-PodAside::PodAside(SnapshotCluster& cluster, const SnapshotPod& pod) : cluster_(cluster) {
+PodAside::PodAside(SnapshotCluster& cluster, const SnapshotPod& pod) : trial_(cluster.scheduled()) {
   const auto is_old = [&pod](const SnapshotPod& other) {
     return other.controller == pod.controller && other.namespace_name == pod.namespace_name;
   };
-  for (std::size_t id = 0; id < cluster.pods_.size(); ++id) {
-    const SnapshotPod& other = *cluster.pods_[id];
-    if (&other != &pod && !(is_daemon(pod) && is_old(other))) continue;
-    pods_.push_back(&other);
-    cluster.cluster_.remove_pod(static_cast<schedule::PodId>(id));
-  }
-}
-
-// The id that was freed last is reused first, so the pod gets its old id.
-PodAside::~PodAside() {
-  for (auto pod = pods_.rbegin(); pod != pods_.rend(); ++pod) {
-    cluster_.cluster_.add_pod(**pod, (*pod)->node_name);
+  for (schedule::PodId id = 0; id < cluster.pod_count(); ++id) {
+    const SnapshotPod& other = cluster.pod(id);
+    if (&other == &pod || (is_daemon(pod) && is_old(other))) cluster.scheduled().remove_pod(id);
   }
 }
 

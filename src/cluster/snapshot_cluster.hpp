@@ -24,12 +24,12 @@ class SnapshotCluster {
 
   const SnapshotNode& node(schedule::NodeId node) const { return *nodes_[node]; }
   const SnapshotPod& pod(schedule::PodId pod) const { return *pods_[pod]; }
+  std::size_t pod_count() const { return pods_.size(); }
 
   // Pods that run on nodes that are not in the snapshot.
   std::size_t lost_pods() const { return lost_pods_; }
 
  private:
-  friend class PodAside;
   const Snapshot& snapshot_;
   schedule::Cluster cluster_;
   std::vector<const SnapshotNode*> nodes_;  // by id
@@ -42,13 +42,9 @@ class SnapshotCluster {
 class PodAside {
  public:
   PodAside(SnapshotCluster& cluster, const SnapshotPod& pod);
-  PodAside(const PodAside&) = delete;
-  PodAside& operator=(const PodAside&) = delete;
-  ~PodAside();
 
  private:
-  SnapshotCluster& cluster_;
-  std::vector<const SnapshotPod*> pods_;
+  schedule::Trial trial_;
 };
 
 // Returns the latest time in the input, in seconds since 1970, or 0. A dump does not say when it

@@ -224,16 +224,6 @@ Obstacle particulars(SnapshotCluster& cluster, const Placement& placement, sched
   return obstacle;
 }
 
-std::int64_t amount_of(const schedule::Resources& amounts, std::string_view resource) {
-  if (resource == "cpu") return amounts.milli_cpu;
-  if (resource == "memory") return amounts.memory;
-  if (resource == "ephemeral-storage") return amounts.ephemeral_storage;
-  for (const schedule::ScalarAmount& scalar : amounts.scalars) {
-    if (scalar.name == resource) return scalar.amount;
-  }
-  return 0;
-}
-
 // The largest share of a request that a node lacks: 0 is none, 1 is all of it.
 double lack(const std::vector<schedule::Shortage>& shortages) {
   double most = 0;

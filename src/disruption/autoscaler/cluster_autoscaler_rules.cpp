@@ -134,22 +134,13 @@ std::optional<Blocker> check_pod(const ScaleDownFacts& facts, const SnapshotPod&
   return check_eviction(pod, budgets);
 }
 
-double amount_in(const schedule::Resources& amounts, std::string_view resource) {
-  if (resource == kCpu) return static_cast<double>(amounts.milli_cpu);
-  if (resource == kMemory) return static_cast<double>(amounts.memory);
-  for (const schedule::ScalarAmount& scalar : amounts.scalars) {
-    if (scalar.name == resource) return static_cast<double>(scalar.amount);
-  }
-  return 0;
-}
-
 bool has_gpus(const SnapshotNode& node) {
   for (const std::string_view key :
        {"k8s.amazonaws.com/accelerator", "cloud.google.com/gke-accelerator",
         "kubernetes.azure.com/accelerator"}) {
     if (!value_at(node.labels, key).empty()) return true;
   }
-  return amount_in(node.allocatable, kGpu) > 0;
+  return amount_of(node.allocatable, kGpu) > 0;
 }
 
 }  // namespace
@@ -197,9 +188,9 @@ NodeUtilization utilization(const NodeAutoscaling& autoscaling, const SnapshotNo
   const ClusterAutoscalerFlags& flags = autoscaling.flags;
   const auto of = [&](std::string_view resource) {
     double requested = 0;
-    double allocatable = amount_in(node.allocatable, resource);
+    auto allocatable = static_cast<double>(amount_of(node.allocatable, resource));
     for (const SnapshotPod* pod : pods) {
-      const double amount = amount_in(pod->node_request, resource);
+      const auto amount = static_cast<double>(amount_of(pod->node_request, resource));
       // Pods that a flag ignores make the node smaller instead.
       if ((flags.ignore_daemon_sets && is_of_daemon_set(*pod)) ||
           (flags.ignore_mirror_pods && is_static(*pod))) {
