@@ -6,8 +6,9 @@
 #include <algorithm>
 #include <string_view>
 
+#include "cluster/kubelet.hpp"
+#include "cluster/predicates.hpp"
 #include "kube/objects/pod_request.hpp"
-#include "schedule/state/cluster.hpp"
 
 namespace tightfit {
 namespace {
@@ -323,6 +324,19 @@ std::optional<CreationRefusal> PodCreation::create(const SnapshotPod& pod) {
   }
   for (const auto& [allowance, amount] : demand.amounts) allowance->used += amount;
   return std::nullopt;
+}
+
+std::optional<CreationRefusal> PodCreation::admit(const SnapshotPod& pod, const schedule::Pod& spec,
+                                                  schedule::Cluster& cluster) {
+  std::optional<CreationRefusal> refusal = create(pod);
+  if (refusal) refusal->message.insert(0, "not created: ");
+  if (refusal || !names_its_node(pod)) return refusal;
+  schedule::Pod asked = spec;
+  asked.node_name = pod.node_name;
+  const std::string why = kubelet_refusal(cluster, asked, semantics_);
+  if (why.empty()) return std::nullopt;
+  remove(pod);
+  return CreationRefusal{"Node", pod.node_name, "it has spec.nodeName, and " + why, ""};
 }
 
 void PodCreation::remove(const SnapshotPod& pod) {

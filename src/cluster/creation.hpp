@@ -11,6 +11,7 @@
 #include "core/arithmetic.hpp"
 #include "core/semantics.hpp"
 #include "kube/objects/snapshot.hpp"
+#include "schedule/state/cluster.hpp"
 
 namespace tightfit {
 
@@ -37,6 +38,10 @@ class PodCreation {
 
   // Creates one more pod like this one, or says why that fails.
   std::optional<CreationRefusal> create(const SnapshotPod& pod);
+  // The same, and then the kubelet's check if names_its_node(). `spec`: the new pod as the
+  // scheduler would see it. The message says who refuses. The caller puts the pod on its node.
+  std::optional<CreationRefusal> admit(const SnapshotPod& pod, const schedule::Pod& spec,
+                                       schedule::Cluster& cluster);
   // Frees the quota of such a pod.
   void remove(const SnapshotPod& pod);
 

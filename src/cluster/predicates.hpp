@@ -55,6 +55,11 @@ inline bool belongs_to_node(const SnapshotPod& pod) {
   return is_daemon(pod) || is_static(pod) || is_owned_by(pod, "DaemonSet");
 }
 
+// Whether a copy of the pod has spec.nodeName, and so goes straight to a kubelet.
+inline bool names_its_node(const SnapshotPod& pod) {
+  return pod.pinned && !pod.node_name.empty() && !belongs_to_node(pod);
+}
+
 // Whether the pod runs or is Pending, is not being deleted, and does not belong to its node.
 inline bool is_reschedulable(const SnapshotPod& pod) {
   return (pod.state == PodState::kBound || pod.state == PodState::kPending) && !pod.terminating &&

@@ -7,7 +7,7 @@
 #include <optional>
 #include <utility>
 
-#include "cluster/arrivals.hpp"
+#include "cluster/creation.hpp"
 #include "cluster/find_pods.hpp"
 #include "schedule/cycle/decide.hpp"
 #include "schedule/run/place.hpp"
@@ -41,10 +41,11 @@ class Reasons {
         &pod, add(place, waiting_message(cluster_, configuration_.profiles[profile], *pod.asked)));
   }
 
-  void add_refused(std::size_t place, const std::string& message) { add(place, message); }
-  void add_gone(std::size_t place) { add(place, kNotMadeAnew); }
-  void add_other(std::size_t place, const std::string& scheduler) {
-    add(place, "no profile for schedulerName " + scheduler);
+  std::size_t add(std::size_t place, std::string message) {
+    const auto [found, is_new] = messages_.emplace(message, refused_.size());
+    if (is_new) refused_.push_back({std::move(message), {}});
+    refused_[found->second].pods.push_back(place);
+    return found->second;
   }
 
   std::vector<Refused> take() {
@@ -55,13 +56,6 @@ class Reasons {
   }
 
  private:
-  std::size_t add(std::size_t place, std::string message) {
-    const auto [found, is_new] = messages_.emplace(message, refused_.size());
-    if (is_new) refused_.push_back({std::move(message), {}});
-    refused_[found->second].pods.push_back(place);
-    return found->second;
-  }
-
   schedule::Cluster& cluster_;
   const Configuration& configuration_;
   std::vector<Refused> refused_;
@@ -94,17 +88,17 @@ SimulationRun run_simulation(const Scene& scene, const Configuration& configurat
     }
   }
   Reasons reasons(cluster, configuration);
-  Arrivals arrivals(scene.snapshot(), cluster, configuration.profiles.front().semantics);
+  PodCreation creation(scene.snapshot(), configuration.profiles.front().semantics);
   for (const std::size_t place : waiting) {
     const ScenePod& pod = scene.pods()[place];
-    const Arrivals::Arrival arrival =
-        is_to_be_created(*pod.source) ? arrivals.create(*pod.source) : Arrivals::Arrival();
-    if (!arrival.refusal.empty()) {
-      reasons.add_refused(place, arrival.refusal);
+    const bool is_new = is_to_be_created(*pod.source);
+    if (const auto refusal =
+            is_new ? creation.admit(*pod.source, *pod.asked, cluster) : std::nullopt) {
+      reasons.add(place, refusal->message);
       continue;
     }
-    if (arrival.node != schedule::kNoNode) {
-      run.add_running(*pod.asked, std::nullopt, arrival.node);
+    if (is_new && names_its_node(*pod.source)) {
+      run.add_running(*pod.asked, std::nullopt, *cluster.find_node(pod.source->node_name));
     } else {
       run.add_waiting(*pod.asked, *profile_of(configuration, *pod.asked));
     }
@@ -121,13 +115,13 @@ SimulationRun run_simulation(const Scene& scene, const Configuration& configurat
     result.ties[places[i]] = static_cast<std::uint32_t>(run.ties(i));
     if (run.node(i) != schedule::kNoNode) continue;
     if (run.is_gone(i)) {
-      reasons.add_gone(places[i]);
+      reasons.add(places[i], kNotMadeAnew);
     } else if (const auto profile = profile_of(configuration, *pod.asked)) {
       reasons.add(places[i], pod, *profile);
     }
   }
   for (const std::size_t place : waiting_elsewhere) {
-    reasons.add_other(place, scene.pods()[place].asked->scheduler_name);
+    reasons.add(place, "no profile for schedulerName " + scene.pods()[place].asked->scheduler_name);
   }
   result.refused = reasons.take();
   for (const schedule::PreemptedPod& preempted : run.preempted()) {

@@ -5,7 +5,6 @@
 
 #include <algorithm>
 
-#include "cluster/kubelet.hpp"
 #include "schedule/plugins/plugins.hpp"
 #include "simulate/loop/pod_specs.hpp"
 
@@ -229,22 +228,12 @@ void ClusterState::admit(PodIndex index) {
   const LivePod& pod = pods_[index];
   const SnapshotPod& source = *pod.source;
   LiveWorkload& workload = workloads_[pod.workload];
-  const bool is_pinned =
-      source.pinned && !source.node_name.empty() && workload.kind != WorkloadKind::kDaemonSet;
   std::optional<CreationRefusal> refusal;
   if (workload.kind == WorkloadKind::kBarePod &&
       (!is_to_be_created(source) || workload.admitted >= workload.replicas)) {
     refusal = {"", "", "no controller creates it again", "Run it in a Deployment or Job."};
-  } else if (std::optional<CreationRefusal> refused = creation_.create(source)) {
-    refusal = std::move(refused);
-    refusal->message.insert(0, "not created: ");
-  } else if (is_pinned) {
-    schedule::Pod asked = *pod.spec;
-    asked.node_name = source.node_name;
-    if (const std::string why = kubelet_refusal(cluster_, asked, semantics_); !why.empty()) {
-      creation_.remove(source);
-      refusal = {"Node", source.node_name, "it has spec.nodeName, and " + why, ""};
-    }
+  } else {
+    refusal = creation_.admit(source, *pod.spec, cluster_);
   }
   if (refusal) {
     refusals_[index] = std::move(*refusal);
@@ -254,7 +243,8 @@ void ClusterState::admit(PodIndex index) {
   }
   ++workload.admitted;
   set_phase(index, Phase::kPending);
-  if (is_pinned) bind(index, cluster_.find_node(source.node_name).value_or(kNoNode), nullptr);
+  if (names_its_node(source))
+    bind(index, cluster_.find_node(source.node_name).value_or(kNoNode), nullptr);
 }
 
 void ClusterState::retry_refused(WorkloadIndex workload) {
