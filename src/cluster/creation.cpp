@@ -8,6 +8,8 @@
 
 #include "cluster/kubelet.hpp"
 #include "cluster/predicates.hpp"
+#include "cluster/replacement.hpp"
+#include "kube/objects/admission.hpp"
 #include "kube/objects/pod_request.hpp"
 
 namespace tightfit {
@@ -240,6 +242,28 @@ Int128 use_of_pods(const Snapshot& snapshot, const ResourceQuota& quota, std::st
   return used;
 }
 
+// Checks the classes that the pod names.
+std::optional<CreationRefusal> class_refusal(const Snapshot& snapshot, const SnapshotPod& pod) {
+  const std::string& priority = pod.priority_class;
+  if (!priority.empty() && !snapshot.priority_classes.contains(priority) &&
+      snapshot.priority_classes.contains(kNodeCritical) && priority != "system-cluster-critical") {
+    return CreationRefusal{"PriorityClass", priority,
+                           fmt::format("PriorityClass {} does not exist", priority),
+                           "Create it, or correct priorityClassName."};
+  }
+  const auto runtime = snapshot.runtime_selectors.find(pod.runtime_class);
+  if (runtime == snapshot.runtime_selectors.end()) return std::nullopt;
+  for (const auto& [key, value] : runtime->second) {
+    const auto own = std::ranges::find(pod.node_selector, key, &schedule::Label::key);
+    if (own == pod.node_selector.end() || own->value == value) continue;
+    return CreationRefusal{"RuntimeClass", runtime->first,
+                           fmt::format("RuntimeClass {} selects {}={}, but the pod {}={}",
+                                       runtime->first, key, value, key, own->value),
+                           fmt::format("Remove {} from the pod's nodeSelector.", key)};
+  }
+  return std::nullopt;
+}
+
 }  // namespace
 
 bool is_to_be_created(const SnapshotPod& pod) {
@@ -275,12 +299,7 @@ const PodCreation::Demand& PodCreation::demand_of(const SnapshotPod& pod) {
                       fmt::format("{} {} is suspended", pod.workload_kind, pod.name),
                       "Set suspend to false, or wait until its queue admits it."};
   }
-  // A running pod may be older than a LimitRange, whose defaults a copy of it gets.
-  Pod spec = pod.pod;
-  for (const LimitRange& range : snapshot_.limit_ranges) {
-    if (range.namespace_name != pod.namespace_name || pod.is_new) continue;
-    set_default_requests(spec, semantics_, range.requests, range.limits);
-  }
+  const Pod spec = defaulted_resources(snapshot_, pod).value_or(pod.pod);
   for (const LimitRange& range : snapshot_.limit_ranges) {
     if (range.namespace_name != pod.namespace_name || demand.refusal) continue;
     demand.refusal = range_refusal(range, spec, semantics_);
@@ -298,6 +317,7 @@ const PodCreation::Demand& PodCreation::demand_of(const SnapshotPod& pod) {
 }
 
 std::optional<CreationRefusal> PodCreation::create(const SnapshotPod& pod) {
+  if (auto refusal = class_refusal(snapshot_, pod)) return refusal;
   if (!pod.suspended && snapshot_.quotas.empty() && snapshot_.limit_ranges.empty()) {
     return std::nullopt;
   }
@@ -339,8 +359,18 @@ std::optional<CreationRefusal> PodCreation::admit(const SnapshotPod& pod, const 
   return CreationRefusal{"Node", pod.node_name, "it has spec.nodeName, and " + why, ""};
 }
 
-void PodCreation::remove(const SnapshotPod& pod) {
+void PodCreation::remove(const SnapshotPod& pod, bool itself) {
   if (snapshot_.quotas.empty()) return;
+  if (itself) {
+    std::vector<Allowance>& allowances = allowances_of(pod.namespace_name);
+    if (allowances.empty()) return;
+    const Container totals = totals_of_stored_pod(pod.pod, semantics_);
+    for (Allowance& each : allowances) {
+      if (is_in_scope(*each.quota, pod, pod.pod))
+        each.used -= std::min(quota_use(each.hard->first, totals), each.used);
+    }
+    return;
+  }
   for (const auto& [allowance, amount] : demand_of(pod).amounts) {
     allowance->used -= std::min(amount, allowance->used);
   }

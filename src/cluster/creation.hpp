@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Whether a pod would be created at all: suspended Jobs, LimitRanges and ResourceQuotas.
+// Whether a pod would be created at all: suspended Jobs, and the admission plugins that refuse
+// pods.
 #pragma once
 
 #include <optional>
@@ -27,7 +28,8 @@ bool is_to_be_created(const SnapshotPod& pod);
 
 // Admits copies of pods and keeps track of the quota that they use. Refers to the snapshot and to
 // the pods that it is given. Not thread-safe.
-// Source: the admission plugins LimitRanger and ResourceQuota, and pkg/quota/v1/evaluator/core.
+// Source: the admission plugins LimitRanger, Priority, RuntimeClass and ResourceQuota, and
+// pkg/quota/v1/evaluator/core.
 class PodCreation {
  public:
   PodCreation(const Snapshot& snapshot, Semantics semantics);
@@ -42,8 +44,9 @@ class PodCreation {
   // scheduler would see it. The message says who refuses. The caller puts the pod on its node.
   std::optional<CreationRefusal> admit(const SnapshotPod& pod, const schedule::Pod& spec,
                                        schedule::Cluster& cluster);
-  // Frees the quota of such a pod.
-  void remove(const SnapshotPod& pod);
+  // Frees the quota of such a pod. `itself`: of the one in the input, which may lack defaults that
+  // a copy of it gets.
+  void remove(const SnapshotPod& pod, bool itself = false);
 
  private:
   // One resource of one quota, in thousandths.

@@ -4,6 +4,8 @@
 #include <utility>
 #include <vector>
 
+#include "kube/objects/pod_request.hpp"
+
 namespace tightfit {
 namespace {
 
@@ -49,10 +51,23 @@ schedule::Pod moved_pod(const schedule::Pod& pod) {
   return moved;
 }
 
-schedule::Pod replacement_pod(const SnapshotPod& pod, const schedule::Volumes& volumes) {
+std::optional<Pod> defaulted_resources(const Snapshot& snapshot, const SnapshotPod& pod) {
+  std::optional<Pod> spec;
+  for (const LimitRange& range : snapshot.limit_ranges) {
+    if (pod.is_new || range.namespace_name != pod.namespace_name) continue;
+    if (!spec) spec.emplace(pod.pod).status = {};
+    set_default_requests(*spec, snapshot.semantics, range.requests, range.limits);
+  }
+  return spec;
+}
+
+schedule::Pod replacement_pod(const Snapshot& snapshot, const SnapshotPod& pod,
+                              const schedule::Volumes& volumes) {
   schedule::Pod next = moved_pod(pod);
   next.terminating = next.preempted = false;
   next.start_time = 0;
+  if (const auto spec = defaulted_resources(snapshot, pod))
+    set_requests(*spec, snapshot.semantics, next);
   std::erase_if(next.claims, [&](const schedule::PodClaim& each) {
     if (!each.ephemeral) {
       return pod.state == PodState::kBound && lacks_volume(volumes, pod.namespace_name, each.name);

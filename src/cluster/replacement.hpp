@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -27,9 +28,14 @@ constexpr bool needs_node(PodFate fate) { return fate >= PodFate::kRecreated; }
 // Returns the pod itself without its node, as node autoscalers try it on other nodes.
 schedule::Pod moved_pod(const schedule::Pod& pod);
 
+// Returns the resources of the pod that a controller creates in place of this one, if its namespace
+// has LimitRanges. They give it their defaults, also if the pod is older than they are.
+std::optional<Pod> defaulted_resources(const Snapshot& snapshot, const SnapshotPod& pod);
+
 // Returns the pod that a controller creates in place of this one, or from this template. It has no
 // claims that are ephemeral, whose new volumes only limit its nodes, or that lacks_volume().
-schedule::Pod replacement_pod(const SnapshotPod& pod, const schedule::Volumes& volumes);
+schedule::Pod replacement_pod(const Snapshot& snapshot, const SnapshotPod& pod,
+                              const schedule::Volumes& volumes);
 
 // Whether the input lacks a claim of a running pod, or its volume. Both exist all the same.
 bool lacks_volume(const schedule::Volumes& volumes, std::string_view namespace_name,

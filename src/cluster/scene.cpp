@@ -144,8 +144,8 @@ void Scene::add_daemons(const SnapshotPod& pod) {
 }
 
 void Scene::add_running(const SnapshotPod& pod, schedule::NodeId node, bool stays) {
-  schedule::Pod& asked =
-      asked_.emplace_back(stays ? moved_pod(pod) : replacement_pod(pod, cluster().volumes()));
+  schedule::Pod& asked = asked_.emplace_back(
+      stays ? moved_pod(pod) : replacement_pod(snapshot(), pod, cluster().volumes()));
   asked.start_time = pod.start_time;  // preemption spares the older pods
   add({&pod, &asked, node, 0, stays}, 1);
 }

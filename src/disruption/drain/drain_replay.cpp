@@ -248,7 +248,7 @@ void DrainReplay::add_leaving(const SnapshotPod& pod, PodId id, const Eviction& 
   if (eviction.fate == PodFate::kStays) return;
   // A pod without a profile holds its node, so it is never placed.
   leaving_.push_back({&pod, eviction.fate, eviction.budget,
-                      replacement_pod(pod, cluster_.volumes()),
+                      replacement_pod(scene_.snapshot(), pod, cluster_.volumes()),
                       profile_of(configuration_, pod).value_or(0)});
   pods_[cluster_.pods()[id].node].push_back({&leaving_.back(), id});
 }

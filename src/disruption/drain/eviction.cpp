@@ -63,15 +63,14 @@ EvictionRules::EvictionRules(const Scene& scene, const Configuration& configurat
   find_refused_replacements();
 }
 
-// A quota may have been lowered, or a LimitRange added, since a pod was created.
+// A quota may have been lowered, a LimitRange added or a class deleted since a pod was created.
 void EvictionRules::find_refused_replacements() {
   const Snapshot& snapshot = scene_.snapshot();
-  if (snapshot.quotas.empty() && snapshot.limit_ranges.empty()) return;
   std::optional<PodCreation> creation;
   for (const SnapshotPod& pod : snapshot.pods) {
     if (pod.state != PodState::kBound || !needs_node(fate_of(pod))) continue;
     if (!creation) creation.emplace(snapshot, configuration_.profiles.front().semantics);
-    creation->remove(pod);
+    creation->remove(pod, /*itself=*/true);
     if (const auto refusal = creation->create(pod)) {
       refused_[&pod] = refusal->message;
       creation.reset();  // the pod stays, and keeps its quota

@@ -42,7 +42,7 @@ enum class HoldReason : std::uint8_t {
   kProtected,     // detail: the annotation
   kHostPath,      // detail: the volume
   kLocalVolume,   // detail: its claim
-  kNotRecreated,  // detail: the ResourceQuota or LimitRange that refuses the replacement
+  kNotRecreated,  // detail: why the API server refuses the replacement
   kNotSimulated,  // detail: what the pod needs
   kUnreachable,   // no kubelet confirms that its pods have stopped
   kInvalidName,

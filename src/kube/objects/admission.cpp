@@ -72,11 +72,12 @@ void Admission::set_priority(const AdmissionFields& fields, bool created, Snapsh
   const std::string& name = fields.priority_class;
   const bool is_built_in = name.starts_with("system-");
   if (name == "system-cluster-critical") pod.priority = 2'000'000'000;
-  if (name == "system-node-critical") pod.priority = 2'000'001'000;
+  if (name == kNodeCritical) pod.priority = 2'000'001'000;
   const auto found = priority_classes_.find(name);
   const PriorityClass* own = found != priority_classes_.end() ? &found->second : nullptr;
   if (name.empty() && !created && default_priority_) own = &*default_priority_;
-  if (own == nullptr && !name.empty() && !is_built_in) {
+  const bool is_refused = !created && priority_classes_.contains(kNodeCritical);
+  if (own == nullptr && !name.empty() && !is_built_in && !is_refused) {
     pod.unmodelled.push_back(
         {"DefaultPreemption", "PriorityClass " + name + ", which is not in the input"});
   }
@@ -114,6 +115,24 @@ void Admission::admit(const AdmissionFields& fields, bool created, Semantics sem
   if (pod.workload_kind == "DaemonSet") tolerate_as_daemon(fields.host_network, pod.tolerations);
   tolerate(kNotReady, TaintEffect::kNoExecute, pod.tolerations);
   tolerate(kUnreachable, TaintEffect::kNoExecute, pod.tolerations);
+}
+
+bool is_of_eks_or_gke(const SnapshotNode& node) {
+  // A redacted snapshot keeps only the labels.
+  return node.kubelet_version.find("-eks-") != std::string::npos ||
+         node.kubelet_version.find("-gke.") != std::string::npos ||
+         std::ranges::any_of(node.labels, [](const schedule::Label& label) {
+           return label.key == "eks.amazonaws.com/nodegroup" ||
+                  label.key == "cloud.google.com/gke-nodepool";
+         });
+}
+
+void tolerate_extended_resources(schedule::Pod& pod) {
+  for (const auto& [name, amount] : pod.filter_request.scalars) {
+    if (name.find('/') == name.npos || name.find("kubernetes.io/") != name.npos) continue;
+    const Toleration added{name, TolerationOperator::kExists, "", TaintEffect::kNoSchedule};
+    if (std::ranges::count(pod.tolerations, added) == 0) pod.tolerations.push_back(added);
+  }
 }
 
 }  // namespace tightfit

@@ -61,4 +61,12 @@ class Admission {
   std::map<std::string, std::vector<LimitRange>> limit_ranges_;
 };
 
+// Every cluster has this PriorityClass, so an input with it lists all of them.
+inline constexpr char kNodeCritical[] = "system-node-critical";
+
+// The API servers of EKS and GKE also run the admission plugin ExtendedResourceToleration, which
+// lets a pod tolerate the taints that are named after the extended resources that it requests.
+bool is_of_eks_or_gke(const SnapshotNode& node);
+void tolerate_extended_resources(schedule::Pod& pod);
+
 }  // namespace tightfit

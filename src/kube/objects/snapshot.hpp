@@ -4,7 +4,9 @@
 #include <cstddef>
 #include <cstdint>
 #include <deque>
+#include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -80,6 +82,7 @@ struct SnapshotPod : schedule::Pod {  // of a template: with the workload's name
   bool suspended = false;     // of a Job or CronJob with spec.suspend
   bool has_deadline = false;  // activeDeadlineSeconds
   std::string priority_class{};
+  std::string runtime_class{};
 
   // If it runs cluster-autoscaler: the image, and those of kAutoscalerFlags as "name=value".
   std::string autoscaler_image{};
@@ -166,7 +169,11 @@ struct Snapshot {
   bool lacks_device_classes = false;  // and these may provide extended resources
   std::vector<LimitRange> limit_ranges;
   std::vector<ResourceQuota> quotas;
+  std::set<std::string> priority_classes;
+  std::map<std::string, schedule::Labels>
+      runtime_selectors;  // the nodeSelector of each RuntimeClass
   std::vector<NodePool> node_pools;
+  Semantics semantics = kDefaultSemantics;  // by which the requests of its pods were computed
   InputRecord record;
   KindsPresent present;
   std::vector<UnreadableObject> unreadable;  // each one also has a warning
@@ -177,15 +184,15 @@ struct Snapshot {
 // The kinds of objects that an answer may depend on, as kubectl names them. If the API server lacks
 // one of them, kubectl prints nothing at all. So the kinds of devices, which came with Kubernetes
 // 1.34 and later, are not among them, and are read on their own from a live cluster.
-#define TIGHTFIT_CLUSTER_KINDS                \
-  "nodes,pods,svc,deploy,ds,rs,sts,rc,ns,"    \
-  "pdb,limits,quota,pc,pvc,pv,sc,"            \
-  "csinodes,csidrivers,csistoragecapacities," \
-  "volumeattachments,runtimeclasses"
-inline constexpr std::string_view kClusterKinds = TIGHTFIT_CLUSTER_KINDS;
+// A custom resource can take over a short name, so only the command that people type has them.
+inline constexpr std::string_view kClusterKinds =
+    "nodes,pods,services,deployments.apps,daemonsets.apps,replicasets.apps,statefulsets.apps,"
+    "replicationcontrollers,namespaces,poddisruptionbudgets,limitranges,resourcequotas,"
+    "priorityclasses,persistentvolumeclaims,persistentvolumes,storageclasses,csinodes,csidrivers,"
+    "csistoragecapacities,volumeattachments,runtimeclasses";
 inline constexpr std::string_view kDumpCommand =
-    "kubectl get " TIGHTFIT_CLUSTER_KINDS " -A -o json > cluster.json";
-#undef TIGHTFIT_CLUSTER_KINDS
+    "kubectl get nodes,pods,svc,deploy,ds,rs,sts,rc,ns,pdb,limits,quota,pc,pvc,pv,sc,csinodes,"
+    "csidrivers,csistoragecapacities,volumeattachments,runtimeclasses -A -o json > cluster.json";
 inline constexpr std::string_view kDeviceDumpCommand =
     "kubectl get deviceclasses,resourceslices,resourceclaims,resourceclaimtemplates -A -o json > "
     "devices.json";

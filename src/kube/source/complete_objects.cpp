@@ -203,6 +203,7 @@ void ObjectReader::add_pod(ReadObject object, bool listed) {
   const bool created = !is_template && (object.created || listed || !object.pod.node_name.empty());
   SnapshotPod& pod = snapshot_.pods.emplace_back(std::move(object.pod));
   pod.is_new = !created;
+  pod.runtime_class = object.admission.runtime_class;
   if (created) pod.pod.refused_fields.clear();  // a newer API server knows them
   const bool complete = object.admission.has_priority || object.admission.priority_class.empty();
   if (created && complete) {
@@ -237,6 +238,8 @@ void ObjectReader::find_replica_set(const NewPod& added) {
 }
 
 void ObjectReader::complete_pods() {
+  snapshot_.semantics = semantics_;
+  const bool tolerates = std::ranges::any_of(snapshot_.nodes, is_of_eks_or_gke);
   for (SnapshotPod* pod : std::exchange(stored_pods_, {})) {
     set_default_requests(pod->pod, semantics_);
     set_requests(pod->pod, semantics_, *pod);
@@ -255,6 +258,7 @@ void ObjectReader::complete_pods() {
           {"NodeResourcesFit", "LimitRanges", schedule::UnmodelledUse::Needs::kKind});
     }
     set_requests(pod.pod, semantics_, pod);
+    if (tolerates && !added.created) tolerate_extended_resources(pod);
   }
   new_pods_.clear();
   mark_pinned_pods(snapshot_);

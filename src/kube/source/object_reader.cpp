@@ -393,10 +393,12 @@ bool ObjectReader::add(ReadObject object, TextPosition position, bool listed) {
       break;
     case ObjectKind::kPriorityClass:
       snapshot_.present.priority_classes = true;
+      snapshot_.priority_classes.insert(object.priority_class.name);
       admission_.add(std::move(object.priority_class));
       break;
     case ObjectKind::kRuntimeClass:
       snapshot_.present.runtime_classes = true;
+      snapshot_.runtime_selectors[object.runtime_class.name] = object.runtime_class.node_selector;
       admission_.add(std::move(object.runtime_class));
       break;
     case ObjectKind::kDeviceClass:

@@ -190,7 +190,8 @@ const schedule::Pod& ClusterState::spec_of(WorkloadIndex workload, std::uint32_t
   const auto node = static_cast<NodeId>(ordinal);
   auto& spec = specs_[{workload, revision, has_node ? cluster_.node(node).name : ordinal}];
   if (spec == nullptr) {
-    schedule::Pod made = make_spec(owner, revision, ordinal, cluster_.volumes());
+    schedule::Pod made =
+        make_spec(scene_->snapshot(), owner, revision, ordinal, cluster_.volumes());
     if (has_node) pin_to_node(made, std::string(cluster_.node_name(node)));
     spec = std::make_shared<const schedule::Pod>(std::move(made));
   }
@@ -420,7 +421,7 @@ void ClusterState::erase(PodIndex index) {
   unused_.push_back(index);
   mark_dirty(pod.workload);
   if (!existed) return;
-  creation_.remove(*pod.source);
+  creation_.remove(*pod.source, pod.in_input);
   // Its quota, or its room for a pod with a nodeName, is free now.
   std::erase_if(refusing_, [&](WorkloadIndex other) { return workloads_[other].refused == 0; });
   for (const WorkloadIndex other : refusing_) {

@@ -76,9 +76,10 @@ const SnapshotPod& source_of(const LiveWorkload& workload, std::uint32_t revisio
   return own != workload.facts->members.end() ? *own->second : source;
 }
 
-schedule::Pod make_spec(const LiveWorkload& workload, std::uint32_t revision, std::int64_t ordinal,
+schedule::Pod make_spec(const Snapshot& snapshot, const LiveWorkload& workload,
+                        std::uint32_t revision, std::int64_t ordinal,
                         const schedule::Volumes& volumes) {
-  schedule::Pod pod = replacement_pod(source_of(workload, revision, ordinal), volumes);
+  schedule::Pod pod = replacement_pod(snapshot, source_of(workload, revision, ordinal), volumes);
   if (workload.kind == WorkloadKind::kStatefulSet) {
     give_identity(*workload.facts, ordinal, volumes, pod);
   } else if (workload.kind == WorkloadKind::kDaemonSet && !pinned_node(pod).empty()) {

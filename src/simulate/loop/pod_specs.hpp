@@ -15,7 +15,8 @@ const SnapshotPod& source_of(const LiveWorkload& workload, std::uint32_t revisio
                              std::int64_t ordinal);
 
 // The new pod, without a node. That of a DaemonSet is not yet pinned to one.
-schedule::Pod make_spec(const LiveWorkload& workload, std::uint32_t revision, std::int64_t ordinal,
+schedule::Pod make_spec(const Snapshot& snapshot, const LiveWorkload& workload,
+                        std::uint32_t revision, std::int64_t ordinal,
                         const schedule::Volumes& volumes);
 
 }  // namespace tightfit::loop
