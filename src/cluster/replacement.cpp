@@ -85,6 +85,18 @@ bool lacks_volume(const schedule::Volumes& volumes, std::string_view namespace_n
   return found == nullptr || (!found->lost && volumes.volume(found->volume_name) == nullptr);
 }
 
+bool attaches_to_one_node(const schedule::Volumes& volumes, std::string_view namespace_name,
+                          std::string_view claim) {
+  const auto* const found = volumes.claim(namespace_name, claim);
+  const auto* const volume = found != nullptr ? volumes.volume(found->volume_name) : nullptr;
+  if (volume == nullptr || volume->access_modes.empty()) return false;
+  return std::ranges::none_of(volume->access_modes,
+                              [](const std::string& mode) { return mode.ends_with("Many"); }) &&
+         std::ranges::any_of(volumes.objects().attachments, [&](const auto& each) {
+           return each.volume_name == volume->name || each.attacher == volume->csi_driver;
+         });
+}
+
 bool provisions(const schedule::StorageClass& storage_class) {
   const std::string& provisioner = storage_class.provisioner;
   return !provisioner.empty() && provisioner != "kubernetes.io/no-provisioner";

@@ -41,6 +41,12 @@ schedule::Pod replacement_pod(const Snapshot& snapshot, const SnapshotPod& pod,
 bool lacks_volume(const schedule::Volumes& volumes, std::string_view namespace_name,
                   std::string_view claim);
 
+// Whether the claim's volume can be on one node only, so that a pod on another one cannot start. It
+// takes a VolumeAttachment in the input to tell that its driver attaches at all.
+// Source: IsMultiAttachAllowed of pkg/volume/util.
+bool attaches_to_one_node(const schedule::Volumes& volumes, std::string_view namespace_name,
+                          std::string_view claim);
+
 // Whether the class can create volumes. Otherwise a claim needs one that is free.
 bool provisions(const schedule::StorageClass& storage_class);
 

@@ -4,7 +4,7 @@
 import json
 import unittest
 
-from small_cluster import main, node, pod, run, said, thing, workload
+from small_cluster import main, meta, node, pod, run, said, thing, workload
 
 BARE = [{"name": "main", "image": "app:1"}]
 GPU = "nvidia.com/gpu"
@@ -77,6 +77,29 @@ class Admission(unittest.TestCase):
             for manifest, fits in (workload("infer", limits={GPU: "1"}), places), (workload("infer"), False):
                 text = said([gpus], "explain", "deployment/infer", "-f", "new", new=json.dumps(manifest))
                 self.assertEqual("untolerated taint" not in text, fits, text)
+
+
+class Start(unittest.TestCase):
+    def outcome(self, mode="ReadWriteOnce", attached=True, others="bc", **spec):
+        volumes = [{"name": "data", "persistentVolumeClaim": {"claimName": "data"}}]
+        claim = thing("v1", "PersistentVolumeClaim", "data", spec={"volumeName": "disk", "accessModes": [mode]}, status={"phase": "Bound"})
+        items = [*map(node, "a" + others), pod("chat-1", "a", volumes=volumes),
+                 meta(claim, annotations={"pv.kubernetes.io/bind-completed": "yes"}),
+                 thing("v1", "PersistentVolume", "disk", "", spec={"accessModes": [mode], "csi": {"driver": "block.test", "volumeHandle": "1"}})]
+        if attached:
+            source = {"attacher": "block.test", "nodeName": "a", "source": {"persistentVolumeName": "disk"}}
+            items.append(thing("storage.k8s.io/v1", "VolumeAttachment", "disk", "", spec=source))
+        manifest = workload("chat", cpu="2", volumes=volumes)
+        manifest["spec"].update(spec)
+        return update(items, manifest)
+
+    def test_a_volume_on_another_node_stalls_an_update_that_surges(self):
+        self.assertIn("stalls at 0 of 1 pod: the volume of claim data is ReadWriteOnce, and attached to another node", self.outcome())
+
+    def test_otherwise_it_finishes(self):
+        for change in ({"mode": "ReadWriteMany"}, {"attached": False}, {"others": ""}, {"strategy": {"type": "Recreate"}},
+                       {"strategy": {"rollingUpdate": {"maxUnavailable": 1}}}):
+            self.assertIn("deployment/chat finishes", self.outcome(**change), change)
 
 
 if __name__ == "__main__":

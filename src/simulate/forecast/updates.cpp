@@ -129,6 +129,11 @@ Stall explain_stall(loop::EventLoop& events, loop::WorkloadIndex index) {
     return {fmt::format("it waits for a pod on node {}, which is not ready", node.name),
             "Repair or delete that node."};
   }
+  if (const std::string_view claim = state.awaited_claim(*first); !claim.empty()) {
+    return {
+        fmt::format("the volume of claim {} is ReadWriteOnce, and attached to another node", claim),
+        ""};
+  }
   return {fmt::format("it waits for pod {}, which is not Ready", pod.source->name),
           "Make that pod Ready, or delete it."};
 }

@@ -294,6 +294,24 @@ void ClusterState::note_volumes(const LivePod& pod) {
   }
 }
 
+std::string_view ClusterState::awaited_claim(PodIndex index) const {
+  const LivePod& pod = pods_[index];
+  const LiveWorkload& workload = workloads_[pod.workload];
+  if (workload.kind == WorkloadKind::kStatefulSet) return {};  // it has claims of its own
+  for (const schedule::PodClaim& claim : pod.spec->claims) {
+    const auto holds = [&](PodIndex other) {
+      const LivePod& holder = pods_[other];
+      return holder.node != kNoNode && holder.node != pod.node && !unattached_.contains(other) &&
+             std::ranges::count(holder.spec->claims, claim) > 0;
+    };
+    if (std::ranges::any_of(workload.pods, holds) &&
+        attaches_to_one_node(cluster_.volumes(), pod.spec->namespace_name, claim.name)) {
+      return claim.name;
+    }
+  }
+  return {};
+}
+
 void ClusterState::set_timer(PodIndex index) {
   const LivePod& pod = pods_[index];
   if (!is_reachable(pod.node)) return;  // no kubelet starts or stops it
@@ -303,6 +321,11 @@ void ClusterState::set_timer(PodIndex index) {
   };
   Millis delay = 0;
   if (pod.phase == Phase::kStarting) {
+    if (!awaited_claim(index).empty()) {
+      unattached_.insert(index);
+      return;
+    }
+    unattached_.erase(index);
     delay = varied(timing_.start);
   } else if (pod.phase == Phase::kTerminating) {
     const std::int64_t grace = std::clamp<std::int64_t>(pod.source->grace_seconds, 0, 1'000'000);
@@ -392,6 +415,11 @@ void ClusterState::take_off_node(PodIndex index) {
   indexes_[pod.id] = kNoIndex;
   changes_.freed.push_back(std::exchange(pod.node, kNoNode));
   changes_.moved.push_back(pod.spec);
+  if (unattached_.erase(index) > 0 || pod.spec->claims.empty()) return;
+  for (const PodIndex other : std::set(unattached_)) {
+    if (pods_[other].workload == pod.workload && pods_[other].phase == Phase::kStarting)
+      set_timer(other);
+  }
 }
 
 void ClusterState::unbind(PodIndex index) {

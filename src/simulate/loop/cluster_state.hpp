@@ -112,6 +112,9 @@ class ClusterState {
                                std::int64_t ordinal);
   // Why a pod is kRefused.
   const CreationRefusal& refusal(PodIndex pod) const { return refusals_.at(pod); }
+  // The claim that keeps a pod from starting, since another pod of its workload has the volume on
+  // another node; "" if there is none.
+  std::string_view awaited_claim(PodIndex index) const;
   // The name of the node that LivePod::origin ran on.
   const std::string& origin_node(std::uint32_t origin) const;
 
@@ -181,6 +184,7 @@ class ClusterState {
   std::vector<std::shared_ptr<const schedule::Pod>> outdated_specs_;
   std::unordered_map<PodIndex, CreationRefusal> refusals_;
   std::set<WorkloadIndex> refusing_;
+  std::set<PodIndex> unattached_;  // starting pods that have an awaited_claim(), and no timer
   Pending pending_;
   std::priority_queue<Timer, std::vector<Timer>, std::greater<>> timers_;
   std::vector<WorkloadIndex> dirty_;
