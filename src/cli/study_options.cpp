@@ -3,8 +3,6 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
-
 #include "base/time.hpp"
 #include "cli/log.hpp"
 #include "cli/text_file.hpp"

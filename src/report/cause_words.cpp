@@ -3,8 +3,6 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
-
 #include "explain/causes.hpp"
 #include "report/explain_words.hpp"
 

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "report/suggestion_report.hpp"
 
-#include <fmt/ranges.h>
-
 #include <algorithm>
 
 #include "report/crowding_text.hpp"

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "disruption/autoscaler/scale_down.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <set>
 #include <tuple>

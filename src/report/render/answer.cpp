@@ -4,8 +4,6 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include <functional>
-
 #include "base/text.hpp"
 #include "kube/source/input_gaps.hpp"
 #include "report/render/page.hpp"
