@@ -17,6 +17,15 @@ profiles:
         disabled:
           - name: NodeResourcesFit
     pluginConfig:
+      # It scores the placements of pod groups, by these resources.
+      - name: NodeResourcesFit
+        args:
+          scoringStrategy:
+            type: MostAllocated
+            resources:
+              - name: cpu
+              - name: memory
+              - name: nvidia.com/gpu
       - name: TightFit
         args:
           apiVersion: tightfit.dev/v1alpha1

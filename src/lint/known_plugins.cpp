@@ -189,6 +189,12 @@ bool scores(const FitArgs& fit) {
   return fit.profile == nullptr || score_weights(fit.profile->plugins).count(fit.plugin) != 0;
 }
 
+bool scores_only_placements(const FitArgs& fit, const Findings& findings) {
+  if (scores(fit) || score_weights(fit.profile->plugins).count("TightFit") == 0) return false;
+  const Value* type = field(fit.strategy, "type", findings);
+  return type != nullptr && type->text == strategy_name(ScoringStrategyType::kMostAllocated);
+}
+
 std::string_view scheduler_of(const FitArgs& fit) {
   return fit.profile == nullptr ? std::string_view("default-scheduler") : fit.profile->name;
 }

@@ -324,7 +324,8 @@ void lint_plugin_args(const RuleInput& input) {
     if (fit.profile == nullptr) return;
     if (!fit.profile->plugins.enables(fit.plugin)) {
       check_disabled_fit(input, fit, of_disabled);
-    } else if (fit.strategy != nullptr && !scores(fit)) {
+    } else if (fit.strategy != nullptr && !scores(fit) &&
+               !scores_only_placements(fit, input.findings())) {
       report_unused_strategy(input, fit);
     }
   });

@@ -355,6 +355,8 @@ void lint_cluster_resources(const RuleInput& input) {
   });
   if (input.options.cluster->nodes == 0) return;
   for_each_strategy(input, [&](const FitArgs& fit) {
+    // A policy lists its GPU there too, and only TightFit's arguments tell whether DRA provides it.
+    if (scores_only_placements(fit, input.findings())) return;
     const FieldPath strategy = fit.path.child("scoringStrategy");
     for_each_name(input, fit.strategy, "resources", strategy, kNeverScored,
                   [&](const ResourceName& at) { check_nodes(input, fit, at); });

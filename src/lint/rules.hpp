@@ -38,6 +38,10 @@ void for_each_strategy(const RuleInput& input, const std::function<void(const Fi
 // Whether the plugin of the arguments scores.
 bool scores(const FitArgs& fit);
 
+// Whether these are NodeResourcesFit's arguments for the placements of pod groups, in a profile
+// whose nodes TightFit scores. Placements are always scored by MostAllocated.
+bool scores_only_placements(const FitArgs& fit, const Findings& findings);
+
 // The name that pods give as their schedulerName to be placed by it.
 std::string_view scheduler_of(const FitArgs& fit);
 
