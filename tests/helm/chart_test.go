@@ -4,17 +4,11 @@
 package helm
 
 import (
-	"bytes"
-	"maps"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 
-	"helm.sh/helm/v3/pkg/chart/loader"
-	"helm.sh/helm/v3/pkg/chartutil"
-	"helm.sh/helm/v3/pkg/engine"
 	"helm.sh/helm/v3/pkg/lint"
 	v1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -33,29 +27,8 @@ const (
 func render(values string) (string, error) { return renderIn("kube-system", values) }
 
 func renderIn(namespace, values string) (string, error) {
-	loaded, err := loader.Load(chart)
-	if err != nil {
-		return "", err
-	}
-	given, err := chartutil.ReadValues([]byte(values))
-	if err != nil {
-		return "", err
-	}
-	all, err := chartutil.ToRenderValues(loaded, given, chartutil.ReleaseOptions{Name: "tightfit-scheduler", Namespace: namespace}, nil)
-	if err != nil {
-		return "", err
-	}
-	files, err := engine.Render(loaded, all)
-	if err != nil {
-		return "", err
-	}
-	var text strings.Builder
-	for _, name := range slices.Sorted(maps.Keys(files)) {
-		if strings.HasSuffix(name, ".yaml") && strings.TrimSpace(files[name]) != "" {
-			text.WriteString("---\n" + strings.TrimPrefix(strings.TrimSpace(files[name]), "---\n") + "\n")
-		}
-	}
-	return text.String(), nil
+	files, err := release{namespace: namespace, values: values}.render()
+	return files.documents(), err
 }
 
 // objects reads documents, strictly if client-go knows their kind.
@@ -108,18 +81,10 @@ func TestKustomizeBase(t *testing.T) {
 		// kustomize puts a hash of the content in the ConfigMap's name. This restarts the pods, as the
 		// checksum does in the chart.
 		lines := slices.DeleteFunc(strings.SplitAfter(want, "\n"), func(line string) bool {
-			return strings.Contains(line, "checksum/config") || strings.TrimSpace(line) == "annotations:"
+			return strings.Contains(line, "checksum/config") || line == "      annotations:\n"
 		})
 		want = strings.Join(lines, "")
-		path := filepath.Join(base, name)
-		if os.Getenv("UPDATE") != "" {
-			if err := os.WriteFile(path, []byte(want), 0o644); err != nil {
-				t.Fatal(err)
-			}
-		}
-		if got, err := os.ReadFile(path); err != nil || !bytes.Equal(got, []byte(want)) {
-			t.Errorf("%s is not what the chart says (%v): run UPDATE=1 go test", path, err)
-		}
+		wantGenerated(t, filepath.Join(base, name), want)
 	}
 }
 

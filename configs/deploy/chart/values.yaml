@@ -13,7 +13,31 @@ lease: ""
 # Keeps a drain from evicting the last ready replica.
 podDisruptionBudget: true
 
-# A KubeSchedulerConfiguration; check it with `tightfit validate`. This one packs.
+# Which new pods are sent to this scheduler, besides those that name it. Needs MutatingAdmissionPolicy.
+# Two schedulers can overfill a node, so route all pods that share a pool of nodes.
+routing:
+  # none, all, namespaces (those with the label tightfit.dev/scheduler=SCHEDULER_NAME) or resources.
+  pods: none
+  # For `resources`: pods that request one of these. If empty: gpuResource.
+  resources: []
+  # For `resources`: also pods with a resource claim, whatever its devices are.
+  resourceClaims: false
+
+# A ready-made policy for the first profile of `config`: pack-nodes, best-fit, headroom-80, pack-gpus
+# or pack-gpus-spread-cpu.
+policy: ""
+# The name of that profile. If empty: as in `config`. Each release needs its own.
+schedulerName: ""
+gpuResource: nvidia.com/gpu
+# The DeviceClass that counts as gpuResource. If empty: gpu.nvidia.com for nvidia.com/gpu, else none.
+gpuDeviceClass: ""
+# For best-fit and pack-gpus: what your largest nodes have, such as {cpu: 96, memory: 768Gi, gpu: 8}.
+largestNode: {}
+# For best-fit and the GPU policies: node labels that pods require, such as nvidia.com/gpu.product.
+scarceNodeLabels: []
+
+# A KubeSchedulerConfiguration; check it with `tightfit validate`. This one ignores GPUs and does not
+# spread replicas: in a trial it put 23 of 30 on one node. Prefer a `policy`.
 # percentageOfNodesToScore is 100 unless you set it or a profile is named default-scheduler.
 config:
   profiles:
@@ -48,7 +72,11 @@ resources:
   requests:
     cpu: 100m
     memory: 128Mi
+# The most that the cluster will have, such as {nodes: 500, pods: 15000}. Sets resources.requests.memory.
+clusterSize: {}
 priorityClassName: system-cluster-critical
+# Outside kube-system: gives its requests the priority that the API server gives kube-scheduler's.
+flowSchemas: true
 nodeSelector: {}
 tolerations: []
 # Without a podAntiAffinity here, the replicas prefer different nodes.
@@ -58,6 +86,10 @@ affinity: {}
 serviceMonitor:
   enabled: false
   interval: 30s
+  labels: {}
+# Alerts, for the same operator. They need serviceMonitor.
+prometheusRule:
+  enabled: false
   labels: {}
 # A ConfigMap that Grafana's sidecar finds.
 dashboard:

@@ -15,6 +15,8 @@ spec:
     metadata:
       labels:
         app.kubernetes.io/name: tightfit-scheduler
+        # No release routes the pods of another.
+        tightfit.dev/scheduler: default-scheduler
     spec:
       serviceAccountName: tightfit-scheduler
       priorityClassName: system-cluster-critical
@@ -49,16 +51,33 @@ spec:
           ports:
             - name: https
               containerPort: 10259
+          # The timings are kubeadm's: a scheduler that is busy must not be killed.
+          startupProbe:
+            httpGet:
+              scheme: HTTPS
+              path: /livez
+              port: https
+            initialDelaySeconds: 10
+            periodSeconds: 10
+            timeoutSeconds: 15
+            failureThreshold: 24
           livenessProbe:
             httpGet:
               scheme: HTTPS
               path: /livez
               port: https
+            initialDelaySeconds: 10
+            periodSeconds: 10
+            timeoutSeconds: 15
+            failureThreshold: 8
           readinessProbe:
             httpGet:
               scheme: HTTPS
               path: /readyz
               port: https
+            periodSeconds: 1
+            timeoutSeconds: 15
+            failureThreshold: 3
           resources:
             requests:
               cpu: 100m
@@ -95,6 +114,8 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata:
   name: tightfit-scheduler
+  annotations:
+    tightfit.dev/scheduler-names: "tightfit"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole

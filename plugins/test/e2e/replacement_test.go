@@ -17,18 +17,8 @@ import (
 	"tightfit.dev/plugins/internal/controlplane/kubectl"
 )
 
-// chartNamespace is where the replacement is installed: not beside the cluster's Lease.
+// chartNamespace is where the chart is installed: not beside the cluster's Lease.
 const chartNamespace = "tightfit"
-
-// installReplacement applies the chart with values-replacement.yaml, and returns its pods' configuration and account.
-func installReplacement(t *testing.T) string {
-	t.Helper()
-	applyObjects(t, writeFile(t, "namespace.yaml", "{apiVersion: v1, kind: Namespace, metadata: {name: "+chartNamespace+"}}"))
-	applyObjects(t, "testdata/replacement.yaml")
-	config, err := client.CoreV1().ConfigMaps(chartNamespace).Get(t.Context(), account+"-config", metav1.GetOptions{})
-	must(t, err)
-	return fmt.Sprintf("%s\nclientConnection: {kubeconfig: %q}\n", config.Data["scheduler-config.yaml"], kubeconfigOfAccount(t, chartNamespace))
-}
 
 func TestReplacementFromAnotherNamespace(t *testing.T) {
 	liveCluster(t, controllers.Options{})
@@ -39,7 +29,7 @@ func TestReplacementFromAnotherNamespace(t *testing.T) {
 	})
 	inOrder(t, nodes, createNode)
 	theirs := startStaticPod(t, inTree, kubeadmHost(t))
-	config := installReplacement(t)
+	config := installChart(t, "replacement.yaml")
 	if strings.Contains(config, "percentageOfNodesToScore: 100") {
 		t.Error("the replacement scores all nodes")
 	}

@@ -35,6 +35,9 @@ const (
 var servedPaths = []string{"/healthz", "/livez", "/readyz", "/configz", "/metrics", "/metrics/slis",
 	"/metrics/resources", "/debug/pprof/heap"}
 
+// readyPath is what start waits for.
+var readyPath = "/readyz"
+
 const noElection = "{leaderElect: false}"
 
 // configuration is a KubeSchedulerConfiguration for our control plane, with more top-level fields.
@@ -61,6 +64,7 @@ func writeFile(t *testing.T, name, text string) string {
 
 // scheduler is a running executable.
 type scheduler struct {
+	pid  int
 	url  string
 	http *http.Client
 	log  *bytes.Buffer // complete after stop and kill
@@ -94,6 +98,7 @@ func startWithFlags(t *testing.T, executable string, flags ...string) *scheduler
 		close(ended)
 	}()
 	s := &scheduler{
+		pid:  command.Process.Pid,
 		url:  fmt.Sprintf("https://127.0.0.1:%d", port),
 		http: &http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}},
 		log:  log,
@@ -113,7 +118,7 @@ func startWithFlags(t *testing.T, executable string, flags ...string) *scheduler
 			return false, fmt.Errorf("%s ended:\n%s", command, log)
 		default:
 		}
-		_, err := s.get(ctx, "/readyz")
+		_, err := s.get(ctx, readyPath)
 		return err == nil, nil
 	})
 	return s

@@ -37,7 +37,9 @@ func TestOlderAPIServers(t *testing.T) {
 				}
 			}
 			t.Run("static pod", func(t *testing.T) { binds(t, startStaticPod(t, ours, kubeadmHost(t)), "", 4) })
-			t.Run("replacement", func(t *testing.T) { binds(t, start(t, ours, installReplacement(t), "--tightfit-cycle=native"), "", 4) })
+			t.Run("replacement", func(t *testing.T) {
+				binds(t, start(t, ours, installChart(t, "replacement.yaml"), "--tightfit-cycle=native"), "", 4)
+			})
 			t.Run("second scheduler", func(t *testing.T) {
 				const folder = root + "/configs/deploy/second-scheduler/"
 				applyObjects(t, folder+"scheduler.yaml")

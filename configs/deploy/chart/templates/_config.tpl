@@ -1,10 +1,3 @@
-{{- /* Not empty if a profile takes the pods of the cluster's own scheduler. */ -}}
-{{- define "tightfit.isReplacement" -}}
-{{- range .Values.config.profiles | default (list dict) }}
-{{- if eq (.schedulerName | default "default-scheduler") "default-scheduler" }}true{{ end }}
-{{- end }}
-{{- end }}
-
 {{- /* The configuration's leaderElection. Flags go first, as they do in kube-scheduler, and then the values.
 Schedulers for the same pods must share a Lease, and those for different pods must not. */ -}}
 {{- define "tightfit.leaderElection" -}}
@@ -39,7 +32,7 @@ Schedulers for the same pods must share a Lease, and those for different pods mu
 
 {{- /* The whole KubeSchedulerConfiguration. What the values say goes first. */ -}}
 {{- define "config" -}}
-{{- $config := deepCopy .Values.config -}}
+{{- $config := include "tightfit.scheduling" . | fromYaml -}}
 {{- if not (or (include "tightfit.isReplacement" .) (hasKey $config "percentageOfNodesToScore")) -}}
   {{- $_ := set $config "percentageOfNodesToScore" 100 -}}
 {{- end -}}

@@ -24,6 +24,8 @@ spec:
     metadata:
       labels:
         app.kubernetes.io/name: {{ .Release.Name }}
+        # No release routes the pods of another.
+        tightfit.dev/scheduler: default-scheduler
       annotations:
         checksum/config: {{ include "config" . | sha256sum }}
     spec:
@@ -82,17 +84,35 @@ spec:
           ports:
             - name: https
               containerPort: 10259
+          # The timings are kubeadm's: a scheduler that is busy must not be killed.
+          startupProbe:
+            httpGet:
+              scheme: HTTPS
+              path: /livez
+              port: https
+            initialDelaySeconds: 10
+            periodSeconds: 10
+            timeoutSeconds: 15
+            failureThreshold: 24
           livenessProbe:
             httpGet:
               scheme: HTTPS
               path: /livez
               port: https
+            initialDelaySeconds: 10
+            periodSeconds: 10
+            timeoutSeconds: 15
+            failureThreshold: 8
           readinessProbe:
             httpGet:
               scheme: HTTPS
-              path: /readyz
+              {{- /* A standby that delays its cache would never be Ready, and no rollout would end. */}}
+              path: /readyz{{ if $config.delayCacheUntilActive }}?exclude=sched-handler-sync{{ end }}
               port: https
-          resources: {{- toYaml .Values.resources | nindent 12 }}
+            periodSeconds: 1
+            timeoutSeconds: 15
+            failureThreshold: 3
+          resources: {{- include "tightfit.resources" . | nindent 12 }}
           volumeMounts:
             - name: config
               mountPath: /etc/tightfit

@@ -1,19 +1,4 @@
 {{- if .Values.serviceMonitor.enabled }}
-apiVersion: v1
-kind: Service
-metadata:
-  name: {{ .Release.Name }}
-  namespace: {{ .Release.Namespace }}
-  labels:
-    app.kubernetes.io/name: {{ .Release.Name }}
-spec:
-  clusterIP: None
-  selector:
-    app.kubernetes.io/name: {{ .Release.Name }}
-  ports:
-    - name: https
-      port: 10259
----
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
 metadata:

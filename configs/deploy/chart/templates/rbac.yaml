@@ -1,4 +1,6 @@
-{{- $lease := (include "config" . | fromYaml).leaderElection -}}
+{{- $lease := include "tightfit.leaderElection" . | fromYaml -}}
+{{- $name := include "tightfit.clusterWideName" . -}}
+{{- $leaseRole := print (ternary .Release.Name $name (eq $lease.resourceNamespace .Release.Namespace)) "-lease" -}}
 # The permissions of kube-scheduler, from the cluster's own roles, and one for the Lease.
 apiVersion: v1
 kind: ServiceAccount
@@ -10,7 +12,11 @@ metadata:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata:
-  name: {{ $.Release.Name }}{{ $suffix }}
+  name: {{ $name }}{{ $suffix }}
+  {{- if not $suffix }}
+  annotations:
+    tightfit.dev/scheduler-names: {{ include "tightfit.schedulerNames" $ | quote }}
+  {{- end }}
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -24,7 +30,7 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  name: {{ .Release.Name }}-authentication-reader
+  name: {{ $name }}-authentication-reader
   namespace: kube-system
 roleRef:
   apiGroup: rbac.authorization.k8s.io
@@ -38,7 +44,7 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
-  name: {{ .Release.Name }}-lease
+  name: {{ $leaseRole }}
   namespace: {{ $lease.resourceNamespace }}
 rules:
   # system:kube-scheduler may create Leases, but use only the one named kube-scheduler.
@@ -50,12 +56,12 @@ rules:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  name: {{ .Release.Name }}-lease
+  name: {{ $leaseRole }}
   namespace: {{ $lease.resourceNamespace }}
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
-  name: {{ .Release.Name }}-lease
+  name: {{ $leaseRole }}
 subjects:
   - kind: ServiceAccount
     name: {{ .Release.Name }}

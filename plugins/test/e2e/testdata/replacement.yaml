@@ -31,6 +31,8 @@ spec:
     metadata:
       labels:
         app.kubernetes.io/name: tightfit-scheduler
+        # No release routes the pods of another.
+        tightfit.dev/scheduler: default-scheduler
       annotations:
         checksum/config: d6fce33f8ed148e1c05e4a0ca35064a9a2053bf4654589c27a16a843febf8c21
     spec:
@@ -73,16 +75,33 @@ spec:
           ports:
             - name: https
               containerPort: 10259
+          # The timings are kubeadm's: a scheduler that is busy must not be killed.
+          startupProbe:
+            httpGet:
+              scheme: HTTPS
+              path: /livez
+              port: https
+            initialDelaySeconds: 10
+            periodSeconds: 10
+            timeoutSeconds: 15
+            failureThreshold: 24
           livenessProbe:
             httpGet:
               scheme: HTTPS
               path: /livez
               port: https
+            initialDelaySeconds: 10
+            periodSeconds: 10
+            timeoutSeconds: 15
+            failureThreshold: 8
           readinessProbe:
             httpGet:
               scheme: HTTPS
               path: /readyz
               port: https
+            periodSeconds: 1
+            timeoutSeconds: 15
+            failureThreshold: 3
           resources:
             requests:
               cpu: 100m
@@ -95,6 +114,54 @@ spec:
         - name: config
           configMap:
             name: tightfit-scheduler-config
+---
+apiVersion: flowcontrol.apiserver.k8s.io/v1
+kind: FlowSchema
+metadata:
+  name: tightfit-scheduler.tightfit-leader-election
+spec:
+  matchingPrecedence: 150
+  priorityLevelConfiguration:
+    name: leader-election
+  distinguisherMethod:
+    type: ByUser
+  rules:
+    - subjects:
+        - kind: ServiceAccount
+          serviceAccount:
+            name: tightfit-scheduler
+            namespace: tightfit
+      resourceRules:
+        - apiGroups: [coordination.k8s.io]
+          resources: [leases]
+          verbs: [get, create, update]
+          namespaces: ["*"]
+---
+apiVersion: flowcontrol.apiserver.k8s.io/v1
+kind: FlowSchema
+metadata:
+  name: tightfit-scheduler.tightfit-workload-high
+spec:
+  matchingPrecedence: 850
+  priorityLevelConfiguration:
+    name: workload-high
+  distinguisherMethod:
+    type: ByNamespace
+  rules:
+    - subjects:
+        - kind: ServiceAccount
+          serviceAccount:
+            name: tightfit-scheduler
+            namespace: tightfit
+      resourceRules:
+        - apiGroups: ["*"]
+          resources: ["*"]
+          verbs: ["*"]
+          namespaces: ["*"]
+          clusterScope: true
+      nonResourceRules:
+        - nonResourceURLs: ["*"]
+          verbs: ["*"]
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -118,7 +185,9 @@ metadata:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata:
-  name: tightfit-scheduler
+  name: tightfit-scheduler.tightfit
+  annotations:
+    tightfit.dev/scheduler-names: "default-scheduler"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -131,7 +200,7 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata:
-  name: tightfit-scheduler-volumes
+  name: tightfit-scheduler.tightfit-volumes
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -144,7 +213,7 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  name: tightfit-scheduler-authentication-reader
+  name: tightfit-scheduler.tightfit-authentication-reader
   namespace: kube-system
 roleRef:
   apiGroup: rbac.authorization.k8s.io
@@ -158,7 +227,7 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
-  name: tightfit-scheduler-lease
+  name: tightfit-scheduler.tightfit-lease
   namespace: kube-system
 rules:
   # system:kube-scheduler may create Leases, but use only the one named kube-scheduler.
@@ -170,12 +239,12 @@ rules:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  name: tightfit-scheduler-lease
+  name: tightfit-scheduler.tightfit-lease
   namespace: kube-system
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
-  name: tightfit-scheduler-lease
+  name: tightfit-scheduler.tightfit-lease
 subjects:
   - kind: ServiceAccount
     name: tightfit-scheduler

@@ -1,0 +1,81 @@
+{{- /* The configuration without leader election: `config`, with `schedulerName` and `policy` in its first profile. */ -}}
+{{- define "tightfit.scheduling" -}}
+{{- $config := deepCopy .Values.config -}}
+{{- if or .Values.policy .Values.schedulerName -}}
+  {{- $_ := set $config "profiles" ($config.profiles | default (list dict)) -}}
+{{- end -}}
+{{- with .Values.schedulerName -}}
+  {{- $_ := set (first $config.profiles) "schedulerName" . -}}
+{{- end -}}
+{{- if .Values.policy -}}
+  {{- $profile := first $config.profiles -}}
+  {{- /* A template cannot tell given values from those of values.yaml, so this is the checksum of that profile. */ -}}
+  {{- $own := pick $profile "plugins" "pluginConfig" -}}
+  {{- if and $own (ne (toJson $own | adler32sum) "3645540060") -}}
+    {{- fail "policy: it would replace the plugins and pluginConfig of config.profiles[0]; remove them, or the policy" -}}
+  {{- end -}}
+  {{- $policy := include "tightfit.policy" . | fromYaml -}}
+  {{- range $field := list "plugins" "pluginConfig" -}}
+    {{- $_ := set $profile $field (get (first $policy.profiles) $field) -}}
+  {{- end -}}
+  {{- range $field, $value := $policy -}}
+    {{- if not (hasKey $config $field) }}{{ $_ := set $config $field $value }}{{ end -}}
+  {{- end -}}
+{{- else if or .Values.largestNode .Values.scarceNodeLabels -}}
+  {{- fail "policy: largestNode and scarceNodeLabels need one, such as pack-gpus" -}}
+{{- end -}}
+{{- toYaml $config -}}
+{{- end }}
+
+{{- define "tightfit.gpuResource" -}}
+{{- .Values.gpuResource | default "nvidia.com/gpu" -}}
+{{- end }}
+
+{{- /* The file that `policy` names, with the cluster's GPU, sizes and labels. */ -}}
+{{- define "tightfit.policy" -}}
+{{- $text := .Files.Get (printf "policies/%s.yaml" .Values.policy) -}}
+{{- if not $text -}}
+  {{- $names := list -}}
+  {{- range $path, $_ := .Files.Glob "policies/*.yaml" }}{{ $names = append $names (base $path | trimSuffix ".yaml") }}{{ end -}}
+  {{- fail (printf "policy: must be one of %s, got %q" (sortAlpha $names | join ", ") .Values.policy) -}}
+{{- end -}}
+{{- $gpu := include "tightfit.gpuResource" . -}}
+{{- $policy := replace "nvidia.com/gpu" $gpu $text | fromYaml -}}
+{{- $args := dict -}}
+{{- range (first $policy.profiles).pluginConfig -}}
+  {{- if eq .name "TightFit" }}{{ $args = .args }}{{ end -}}
+{{- end -}}
+{{- range $resource := dig "scoringStrategy" "resources" list $args -}}
+  {{- $size := get ($.Values.largestNode | default dict) (ternary "gpu" $resource.name (eq $resource.name $gpu)) -}}
+  {{- if and $size (hasKey $resource "largestNode") }}{{ $_ := set $resource "largestNode" $size }}{{ end -}}
+{{- end -}}
+{{- if and .Values.gpuDeviceClass $args.deviceClasses -}}
+  {{- $_ := set (first $args.deviceClasses) "name" .Values.gpuDeviceClass -}}
+{{- else if ne $gpu "nvidia.com/gpu" -}}
+  {{- $_ := unset $args "deviceClasses" -}}
+{{- end -}}
+{{- with .Values.scarceNodeLabels -}}
+  {{- if not $args -}}
+    {{- fail (printf "scarceNodeLabels: %s has no TightFitArgs; choose best-fit or pack-gpus" $.Values.policy) -}}
+  {{- end -}}
+  {{- $_ := set $args "scarceNodeLabels" . -}}
+{{- end -}}
+{{- toYaml $policy -}}
+{{- end }}
+
+{{- /* The names of all profiles, with commas between them. */ -}}
+{{- define "tightfit.schedulerNames" -}}
+{{- range $i, $profile := (include "tightfit.scheduling" . | fromYaml).profiles | default (list dict) -}}
+  {{- if $i }},{{ end }}{{ $profile.schedulerName | default "default-scheduler" -}}
+{{- end -}}
+{{- end }}
+
+{{- /* The first profile's name, which routed pods get. */ -}}
+{{- define "tightfit.schedulerName" -}}
+{{- include "tightfit.schedulerNames" . | splitList "," | first -}}
+{{- end }}
+
+{{- /* Not empty if a profile takes the pods of the cluster's own scheduler. */ -}}
+{{- define "tightfit.isReplacement" -}}
+{{- if include "tightfit.schedulerNames" . | splitList "," | has "default-scheduler" }}true{{ end -}}
+{{- end }}

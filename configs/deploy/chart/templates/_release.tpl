@@ -1,0 +1,25 @@
+{{- /* The name of objects outside the release's namespace. Releases in two namespaces may have one name. */ -}}
+{{- define "tightfit.clusterWideName" -}}
+{{- .Release.Name }}{{ if ne .Release.Namespace "kube-system" }}.{{ .Release.Namespace }}{{ end -}}
+{{- end }}
+
+{{- /* routing.pods, or nothing if no pod is routed. `helm upgrade --reuse-values` may leave newer values unset. */ -}}
+{{- define "tightfit.routedPods" -}}
+{{- $pods := (.Values.routing).pods | default "none" -}}
+{{- if ne $pods "none" }}{{ $pods }}{{ end -}}
+{{- end }}
+
+{{- /* The resources that routing.pods=resources looks for, as a list in JSON and CEL. */ -}}
+{{- define "tightfit.routedResources" -}}
+{{- .Values.routing.resources | default (list (include "tightfit.gpuResource" .)) | toJson -}}
+{{- end }}
+
+{{- /* The container's resources. The README has the measurement behind the memory request. */ -}}
+{{- define "tightfit.resources" -}}
+{{- $resources := deepCopy (.Values.resources | default dict) -}}
+{{- with .Values.clusterSize -}}
+  {{- $mebibytes := add 128 (div (add (mul 128 .nodes) (mul 50 .pods) 1023) 1024) -}}
+  {{- $resources = mergeOverwrite $resources (dict "requests" (dict "memory" (printf "%dMi" $mebibytes))) -}}
+{{- end -}}
+{{- toYaml $resources -}}
+{{- end }}

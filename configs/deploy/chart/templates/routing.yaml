@@ -1,0 +1,86 @@
+{{- with $pods := include "tightfit.routedPods" . }}
+{{- $name := include "tightfit.clusterWideName" $ }}
+{{- $scheduler := include "tightfit.schedulerName" $ }}
+{{- if eq $scheduler "default-scheduler" }}
+  {{- fail "routing.pods: the profile default-scheduler gets all pods without routing; set it to none" }}
+{{- end }}
+{{- /* Without a cluster, as in `helm template`, Helm knows no kinds, not even Pod. */}}
+{{- $served := $.Capabilities.APIVersions }}
+{{- $version := "admissionregistration.k8s.io/v1" }}
+{{- if $served.Has (print $version "/MutatingAdmissionPolicy") }}
+{{- else if $served.Has (print $version "beta1/MutatingAdmissionPolicy") }}
+  {{- $version = print $version "beta1" }}
+{{- else if or ($served.Has "v1/Pod") (semverCompare "<1.36.0-0" $.Capabilities.KubeVersion.Version) }}
+  {{- fail "routing.pods: the cluster does not serve MutatingAdmissionPolicy, which is on from Kubernetes 1.36; set it to none, and route with Kyverno as configs/deploy/README.md shows" }}
+{{- end }}
+apiVersion: {{ $version }}
+kind: MutatingAdmissionPolicy
+metadata:
+  name: {{ $name }}
+spec:
+  # A pod that cannot be routed goes to the cluster's scheduler.
+  failurePolicy: Ignore
+  reinvocationPolicy: IfNeeded
+  paramKind:
+    apiVersion: discovery.k8s.io/v1
+    kind: EndpointSlice
+  matchConstraints:
+    resourceRules:
+      - apiGroups: [""]
+        apiVersions: [v1]
+        operations: [CREATE]
+        resources: [pods]
+    namespaceSelector:
+      matchExpressions:
+        - key: kubernetes.io/metadata.name
+          operator: NotIn
+          values: {{ list "kube-system" $.Release.Namespace | uniq | toJson }}
+        - key: tightfit.dev/scheduler
+          {{- if eq $pods "namespaces" }}
+          operator: In
+          values: [{{ quote $scheduler }}]
+          {{- else }}
+          operator: NotIn
+          values: [default-scheduler]
+          {{- end }}
+    objectSelector:
+      matchExpressions:
+        - key: tightfit.dev/scheduler
+          operator: NotIn
+          values: [default-scheduler]
+  matchConditions:
+    - name: waits-for-the-default-scheduler
+      expression: object.spec.schedulerName == "default-scheduler" && !has(object.spec.nodeName)
+    - name: not-of-a-daemonset
+      expression: '!object.metadata.?ownerReferences.orValue([]).exists(o, o.kind == "DaemonSet")'
+    {{- if eq $pods "resources" }}
+    - name: requests-a-resource
+      expression: >-
+        (object.spec.containers + object.spec.?initContainers.orValue([])).exists(c,
+        {{ include "tightfit.routedResources" $ }}.exists(name,
+        name in c.?resources.?requests.orValue({}) || name in c.?resources.?limits.orValue({})))
+        {{- if $.Values.routing.resourceClaims }}
+        || has(object.spec.resourceClaims)
+        {{- end }}
+    {{- end }}
+    - name: a-replica-is-ready
+      expression: params.?endpoints.orValue([]).exists(e, e.?conditions.?ready.orValue(false))
+  mutations:
+    - patchType: JSONPatch
+      jsonPatch:
+        expression: >-
+          [JSONPatch{op: "replace", path: "/spec/schedulerName", value: {{ quote $scheduler }}}]
+---
+apiVersion: {{ $version }}
+kind: MutatingAdmissionPolicyBinding
+metadata:
+  name: {{ $name }}
+spec:
+  policyName: {{ $name }}
+  paramRef:
+    namespace: {{ $.Release.Namespace }}
+    selector:
+      matchLabels:
+        kubernetes.io/service-name: {{ $.Release.Name }}
+    parameterNotFoundAction: Allow
+{{- end }}
