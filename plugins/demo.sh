@@ -10,20 +10,23 @@ source "$root/tests/support/setup.sh"
 
 usage() {
   cat <<'TEXT'
-usage: bash plugins/demo.sh [--keep] [--config FILE]
+usage: bash plugins/demo.sh [--details] [--keep] [--config FILE]
 
-Shows tightfit at work, in four parts:
+Shows tightfit at work, in five parts:
   1. the library scores the two nodes of the Kubernetes bin-packing page
      (the first minute; needs no Go);
   2. a kube-scheduler with tightfit in it scores the same nodes on an API server;
   3. it and the in-tree kube-scheduler each place 510 pods of a real trace on 203
      nodes, with three strategies; both must agree;
   4. tightfit-autoscaler scales a Deployment under a changing load, and
-     kube-controller-manager's autoscaler says what it would do.
+     kube-controller-manager's autoscaler says what it would do;
+  5. the same pods with kube-scheduler's default, its MostAllocated and our
+     policy pack-gpus: nodes used, and GPU pods left Pending.
 
+  --details      also show the arithmetic of scores, and how full the nodes are
   --keep         leave the cluster up at the end, until Ctrl-C, and print its kubeconfig
   --config FILE  a KubeSchedulerConfiguration of your own in place of the three shipped
-                 ones: drop-in, with one profile (default-scheduler)
+                 ones: drop-in, with one profile (default-scheduler); leaves out part 5
   --help         this text
 
 Missing Debian packages are installed with apt-get as root (or by sudo without a
@@ -38,6 +41,7 @@ TEXT
 }
 
 options=()
+details=0
 wrong() {
   printf 'error: %s\n' "$1" >&2
   usage >&2
@@ -46,6 +50,10 @@ wrong() {
 while [[ "$#" -gt 0 ]]; do
   case "$1" in
     --keep) options+=(--keep) ;;
+    --details)
+      details=1
+      options+=(--details)
+      ;;
     --config)
       [[ "$#" -gt 1 ]] || wrong "--config needs a file"
       [[ -f "$2" && -r "$2" ]] || wrong "$2 is not a readable file"
@@ -91,12 +99,12 @@ build_example() {
 # Prints the calculation for each node of the example's JSON, next to that of the Kubernetes page,
 # which truncates each resource's score to an integer from 0 to 10 and rounds their weighted mean.
 show_arithmetic() {
-  awk '
+  awk -v details="$details" '
     function number(text, key) {
       return match(text, "\"" key "\":[0-9]+") ? substr(text, RSTART + length(key) + 3, RLENGTH - length(key) - 3) + 0 : 0
     }
     {
-      printf "   node %d%32s%s\n", NR, "the scheduler", "             the page"
+      if (details) printf "   node %d%32s%s\n", NR, "the scheduler", "             the page"
       count = split($0, part, /\{"name":"/)
       sum = weights = 0
       for (i = 2; i <= count; i++) {
@@ -104,10 +112,14 @@ show_arithmetic() {
         sub(/".*/, "", name)
         score = number(part[i], "score")
         weight = number(part[i], "weight")
-        printf "     %-14s %3d %% taken  %3d x %d = %3d  %12d x %d = %2d\n", name, number(part[i], "utilization"),
+        if (details) printf "     %-14s %3d %% taken  %3d x %d = %3d  %12d x %d = %2d\n", name, number(part[i], "utilization"),
           score, weight, number(part[i], "term"), int(score / 10), weight, int(score / 10) * weight
         sum += int(score / 10) * weight
         weights += weight
+      }
+      if (!details) {
+        printf "   node %d scores %d; on the page, %d\n", NR, number(part[1], "score"), int(sum / weights + 0.5)
+        next
       }
       all = number(part[1], "weightedSum")
       printf "     %-14s %11s  %3d / %d = %.1f %12d / %d = %.1f\n", "mean", "", all, weights, all / weights, sum, weights, sum / weights

@@ -75,8 +75,8 @@ expect '^usage: '
 
 start --keep
 await '^The cluster stays up' "$scratch/stdout"
-expect '^ +score +60 +5$'
-expect '^ +score +69 +7$'
+expect '^ +node 1 scores 60; on the page, 5$'
+expect '^ +node 2 scores 69; on the page, 7$'
 expect 'tightfit-scheduler scored node-1 60$'
 expect 'tightfit-scheduler scored node-2 69$'
 for strategy in LeastAllocated RequestedToCapacityRatio MostAllocated; do
@@ -84,6 +84,15 @@ for strategy in LeastAllocated RequestedToCapacityRatio MostAllocated; do
 done
 expect '^4\. A Deployment under a changing load'
 expect '^ +1\.5 cpu +2 to 5 +cpu is at 150 % +(5|-)$'
+[[ "$(sed '/^5\. /,$d' "$scratch/stdout" | wc -l)" -le 48 ]] || fail "more than two screens before the last part"
+# Nodes used and GPU pods Pending, in both clusters.
+read -r -a default < <(sed -n 's/^ *kube-scheduler, default//p' "$scratch/stdout")
+read -r -a stock < <(sed -n 's/^ *kube-scheduler, MostAllocated//p' "$scratch/stdout")
+read -r -a ours < <(sed -n 's/^ *tightfit-scheduler, pack-gpus//p' "$scratch/stdout")
+for i in 0 2; do
+  ((ours[i] > 0 && ours[i] <= stock[i] && stock[i] < default[i] && ours[i + 1] <= default[i + 1])) ||
+    fail "the policy gains nothing: ${ours[*]} against ${stock[*]} and ${default[*]}"
+done
 if LC_ALL=C grep -q $'[\r\033]' "$scratch/stdout" "$scratch/stderr"; then fail "control characters outside a terminal"; fi
 if LC_ALL=C.UTF-8 grep -nE '^.{81,}' "$scratch/stdout" | grep -v KUBECONFIG; then fail "lines longer than 80 columns"; fi
 if grep -vE '\.\.\.$|: done, [0-9:]+$' "$scratch/stderr"; then fail "stderr has more than progress"; fi
@@ -100,8 +109,10 @@ bash "$root/plugins/demo.sh" --config "$root/configs/examples/broken.yaml" >"$sc
 grep -q 'configs/examples/broken.yaml:10:19: ' "$scratch/stderr" || fail "stderr does not say where the configuration is wrong"
 
 # The next demo removes everything that a killed one leaves, including keys.
-start
-await 'our scheduler places' "$scratch/stderr"
+start --details
+await '^ +why openb-pod' "$scratch/stdout"
+expect '^ +score +60 +5$'
+expect '^ +score +69 +7$'
 kill -KILL "$demo"
 wait "$demo" || true
 demo=""

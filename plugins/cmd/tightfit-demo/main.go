@@ -36,6 +36,7 @@ func main() {
 	flag.StringVar(&options.Configs, "configs", "", "the repository's `folder` configs")
 	flag.StringVar(&options.Config, "config", "", "a KubeSchedulerConfiguration `file` in place of the three shipped ones")
 	flag.BoolVar(&options.Keep, "keep", false, "leave the cluster up until Ctrl-C")
+	flag.BoolVar(&options.Details, "details", false, "also show each placement and explain a score")
 	flag.Parse()
 	if flag.NArg() > 0 || options.Scheduler == "" || options.InTree == "" || options.Configs == "" {
 		fmt.Fprintln(os.Stderr, "tightfit-demo: --scheduler, --in-tree and --configs are needed, and no further arguments")

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package demo lets our kube-scheduler and the in-tree one place the same pods with its own API server. It
-// prints where the pods went, why, and whether both agree.
+// prints where the pods went, why, and whether both agree. It ends with what a policy gains.
 package demo
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -25,10 +26,11 @@ var ErrDiffers = errors.New("our scheduler and the in-tree one differ: see above
 // Options of Run.
 type Options struct {
 	Scheduler, InTree string // the executables
-	Autoscaler        string // the same; "" leaves out the last part
+	Autoscaler        string // the same; "" leaves out its part
 	Configs           string // the folder configs/ of the repository
 	Config            string // a KubeSchedulerConfiguration in place of the three shipped ones, or ""
 	Keep              bool   // leave everything up at the end until the context ends
+	Details           bool   // also show each placement and explain a score
 	Out               io.Writer
 	Progress          io.Writer
 	// Terminal says that Progress is one. Width is that of Out in characters, Unicode whether it can
@@ -45,8 +47,7 @@ type strategy struct {
 	shown         string // the path as it is printed
 }
 
-// strategies are those of configs/scheduler, or the one that the options name. The last one stays
-// up with Keep.
+// strategies are those of configs/scheduler, or the one that the options name, which stays up with Keep.
 func (o Options) strategies() []strategy {
 	if o.Config != "" {
 		return []strategy{{filepath.Base(o.Config), "a configuration of your own", o.Config, o.Config}}
@@ -127,8 +128,7 @@ func Run(ctx context.Context, options Options) (err error) {
 		return err
 	}
 	if d.Keep {
-		all := d.strategies()
-		d.printKeep(all[len(all)-1])
+		d.printKeep(cmp.Or(d.Config, "configs/"+contenders[len(contenders)-1].file))
 		<-ctx.Done()
 	}
 	return nil
@@ -139,12 +139,14 @@ func (d *demo) show(ctx context.Context) error {
 	if err := d.showPage(ctx); err != nil {
 		return err
 	}
-	fmt.Fprintf(d.Out, "\n3. %d nodes and %d pods of a production GPU cluster\n   (configs/examples/openb)\n\n%s\n", len(d.nodes), len(d.pods), addedSettings)
+	fmt.Fprintf(d.Out, "\n3. tightfit-scheduler against kube-scheduler: %d nodes and %d pods of a\n"+
+		"   production GPU cluster (configs/examples/openb)\n", len(d.nodes), len(d.pods))
+	if d.Details {
+		fmt.Fprintf(d.Out, "\n%s\n", addedSettings)
+	}
 	var rows []summaryRow
-	strategies := d.strategies()
-	for i, s := range strategies {
-		last := i == len(strategies)-1
-		row, err := d.showStrategy(ctx, s, d.Keep && last)
+	for _, s := range d.strategies() {
+		row, err := d.showStrategy(ctx, s, d.Keep && d.Config != "")
 		if err != nil {
 			return fmt.Errorf("%s: %w", s.name, err)
 		}
@@ -156,10 +158,15 @@ func (d *demo) show(ctx context.Context) error {
 			return ErrDiffers
 		}
 	}
-	if d.Autoscaler == "" {
+	if d.Autoscaler != "" {
+		if err := d.showAutoscaling(ctx); err != nil {
+			return err
+		}
+	}
+	if d.Config != "" {
 		return nil
 	}
-	return d.showAutoscaling(ctx)
+	return d.showGain(ctx)
 }
 
 // showPage shows the documented example in a running scheduler.

@@ -66,8 +66,10 @@ func TestReportKeepsTo80Columns(t *testing.T) {
 	d.printAgreement(all, shadow{comparisons: 999_999}, loggedPods)
 	for _, s := range (Options{}).strategies() {
 		d.printSummary([]summaryRow{{s, use, all, shadow{comparisons: 999_999}}})
-		d.printKeep(s)
+		d.printKeep(s.shown)
 	}
+	packings := []packing{{199, 100}, {132, 0}, {129, 0}}
+	d.printGain([]trial{{nodes, packings}, {nodes, packings}}, len(pods))
 	for line := range strings.Lines(out.String()) {
 		if n := utf8.RuneCountInString(strings.TrimSuffix(line, "\n")); n > 80 {
 			t.Errorf("%d columns: %s", n, line)

@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"strconv"
 
 	"github.com/dustin/go-humanize"
@@ -58,12 +59,16 @@ func (d *demo) showStrategy(ctx context.Context, s strategy, keep bool) (summary
 	}
 	row.agreement = compare(ours, inTree)
 	d.progress.end()
-	fmt.Fprintf(d.Out, "\n%s: %s\n  %s\n", s.name, s.meaning, s.shown)
-	row.usage = d.printPlacement(ours, d.nodes, d.pods)
-	if err := d.explainChoice(s, ours); err != nil {
+	details := d.screen
+	if !d.Details {
+		details.Writer = io.Discard
+	}
+	fmt.Fprintf(details, "\n%s: %s\n  %s\n", s.name, s.meaning, s.shown)
+	row.usage = details.printPlacement(ours, d.nodes, d.pods)
+	if err := d.explainChoice(details, s, ours); err != nil {
 		return row, err
 	}
-	d.printAgreement(row.agreement, row.shadow, loggedPods)
+	details.printAgreement(row.agreement, row.shadow, loggedPods)
 	if keep {
 		return row, nil
 	}
@@ -121,7 +126,7 @@ func (d *demo) bind(ctx context.Context, pods []item) (map[string]string, error)
 
 // explainChoice prints the clearest of the logged placements. It checks that the library's explanations have
 // the same scores as the scheduler's log.
-func (d *demo) explainChoice(s strategy, o outcome) error {
+func (d *demo) explainChoice(to screen, s strategy, o outcome) error {
 	choices := o.choices(d.pods, d.nodes)
 	if len(choices) == 0 {
 		return errors.New("no pod had two feasible nodes and logged scores")
@@ -147,14 +152,14 @@ func (d *demo) explainChoice(s strategy, o outcome) error {
 	if err != nil {
 		return err
 	}
-	d.printChoice(c, chosen, next)
+	to.printChoice(c, chosen, next)
 	return nil
 }
 
 func (d *demo) printSummary(rows []summaryRow) {
 	const format = "%-24s %5s %8s  %9s  %13s  %s\n"
-	fmt.Fprintf(d.Out, "\n"+format, "", "nodes", "pods fit", "bindings", "scores", "shadow")
-	fmt.Fprintf(d.Out, format, "", "used", "nowhere", "equal", "equal", "mismatches")
+	fmt.Fprintf(d.Out, "\n"+format, "", "nodes", "pods", "bindings", "scores", "shadow")
+	fmt.Fprintf(d.Out, format, "", "used", "Pending", "equal", "equal", "mismatches")
 	for _, r := range rows {
 		fmt.Fprintf(d.Out, format, r.name, strconv.Itoa(r.nodesUsed), strconv.Itoa(r.nowhere),
 			fmt.Sprintf("%d/%d", r.equalBindings, r.bindings),
@@ -163,7 +168,7 @@ func (d *demo) printSummary(rows []summaryRow) {
 	}
 }
 
-func (d *demo) printKeep(s strategy) {
+func (d *demo) printKeep(config string) {
 	fmt.Fprintf(d.Out, `
 The cluster stays up until Ctrl-C, with tightfit-scheduler on
 %s.
@@ -172,5 +177,5 @@ No kubelet runs, so bound pods stay Pending. Try:
   kubectl get nodes
   kubectl get pods -o wide
   kubectl run try --image=registry.k8s.io/pause && kubectl get pod try -o wide
-`, s.shown, d.kubeconfig)
+`, config, d.kubeconfig)
 }
