@@ -55,25 +55,33 @@ func (q baseQuery) ofPod(pod *v1.Pod) (int64, error) {
 	if q.container == "" {
 		if amount, found := q.ofWholePod(pod); found {
 			return amount.MilliValue(), nil
-		} else if q.basis == basisRequest && resourcehelpers.IsPodLevelRequestsSet(pod) {
+		} else if !since138 && q.basis == basisRequest && resourcehelpers.IsPodLevelRequestsSet(pod) {
 			return 0, fmt.Errorf("nothing in pod %s requests %s", pod.Name, q.resource)
 		}
 	}
-	sum := int64(0)
-	for _, container := range lastingContainers(pod) {
+	sum, containers := int64(0), lastingContainers(pod)
+	for _, container := range containers {
 		if q.container != "" && q.container != container.Name {
 			continue
 		}
 		amount, found := q.ofContainer(container)
-		if !found {
+		var extra resource.Quantity // what the container can use of its pod's extra resources
+		var hasExtra bool
+		if q.basis == basisRequest {
+			extra, hasExtra = extraOf(pod, container.Name).Limits[q.resource]
+		}
+		if !found && !hasExtra {
 			return 0, fmt.Errorf("container %s of pod %s has no %s %s", container.Name, pod.Name, q.resource, q.what())
 		}
 		if sum += amount.MilliValue(); q.container != "" {
-			return sum, nil
+			return sum + extra.MilliValue(), nil
 		}
 	}
 	if q.container != "" {
 		return 0, fmt.Errorf("pod %s has no container %s", pod.Name, q.container)
+	}
+	if since138 && q.basis == basisRequest {
+		sum += extraRequest(pod, containers, q.resource)
 	}
 	return sum, nil
 }
@@ -102,11 +110,15 @@ func (q baseQuery) what() string {
 
 // ofWholePod returns the amount that is set for the pod as a whole.
 func (q baseQuery) ofWholePod(pod *v1.Pod) (resource.Quantity, bool) {
+	if pod.Spec.Resources == nil {
+		return resource.Quantity{}, false
+	}
 	if q.basis != basisRequest {
-		if pod.Spec.Resources == nil {
-			return resource.Quantity{}, false
-		}
 		amount, found := pod.Spec.Resources.Limits[q.resource]
+		return amount, found
+	}
+	if since138 { // without the overhead, and without the containers for a resource that it lacks
+		amount, found := pod.Spec.Resources.Requests[q.resource]
 		return amount, found
 	}
 	if !resourcehelpers.IsPodLevelRequestsSet(pod) {

@@ -18,9 +18,11 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
+	utilfeature "k8s.io/apiserver/pkg/util/feature"
 	"k8s.io/client-go/kubernetes/scheme"
 	typedcore "k8s.io/client-go/kubernetes/typed/core/v1"
 	"k8s.io/client-go/tools/record"
+	featuregatetesting "k8s.io/component-base/featuregate/testing"
 	"k8s.io/component-base/version"
 	"k8s.io/kubernetes/pkg/controller/podautoscaler"
 	"k8s.io/kubernetes/pkg/controller/podautoscaler/metrics"
@@ -291,6 +293,9 @@ func TestEqualAfterClockWasSet(t *testing.T) {
 
 func wantEqual(t *testing.T, run func(context.Context, *world), autoscalers, rounds int) {
 	t.Helper()
+	if since138 { // the pods have extra resources, which only an API server with this gate stores
+		featuregatetesting.SetFeatureGateDuringTest(t, utilfeature.DefaultFeatureGate, "DRANodeAllocatableResources", true)
+	}
 	builtin := play(t, runBuiltin, autoscalers, rounds)
 	ours := play(t, run, autoscalers, rounds)
 	changes, different := 0, 0

@@ -17,7 +17,11 @@ func trim(object any) (any, error) {
 			NodeName: of.Spec.NodeName, Resources: of.Spec.Resources, Overhead: of.Spec.Overhead,
 			Containers: trimContainers(of.Spec.Containers), InitContainers: trimContainers(of.Spec.InitContainers),
 		}
-		of.Status = v1.PodStatus{Phase: of.Status.Phase, StartTime: of.Status.StartTime, Conditions: readyOnly(of.Status.Conditions)}
+		status := v1.PodStatus{Phase: of.Status.Phase, StartTime: of.Status.StartTime, Conditions: readyOnly(of.Status.Conditions)}
+		if since138 {
+			extraField(&status).Set(extraField(&of.Status))
+		}
+		of.Status = status
 	case *appsv1.Deployment:
 		trimMeta(&of.ObjectMeta)
 		of.Spec = appsv1.DeploymentSpec{Replicas: of.Spec.Replicas, Selector: of.Spec.Selector}

@@ -240,6 +240,9 @@ func newPod(of *workload, now time.Time, ready bool) *v1.Pod {
 	if chance(300, "no request", pod.Name) {
 		delete(pod.Spec.Containers[1].Resources.Requests, v1.ResourceCPU)
 	}
+	if since138 {
+		addRequestsOf138(pod, of.name)
+	}
 	return pod
 }
 

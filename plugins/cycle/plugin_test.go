@@ -25,6 +25,7 @@ import (
 
 	"tightfit.dev/plugins/cycleargs"
 	"tightfit.dev/plugins/internal/engine"
+	"tightfit.dev/plugins/internal/release"
 )
 
 func node(name string) *v1.Node {
@@ -125,7 +126,7 @@ func TestReservedRoom(t *testing.T) {
 	s.create(t, node("empty"), node("half-full"), resident)
 	reserve(t, s, "later", "3500m", "empty", 10)
 	s.run(t)
-	if len(s.Profiles[v1.DefaultSchedulerName].NominatedPodsForNode("empty")) == 0 {
+	if len(release.NominatedPods(s.Profiles[v1.DefaultSchedulerName], "empty")) == 0 {
 		t.Skip("this release of Kubernetes keeps no room for pods with gates")
 	}
 	want := map[string]string{"resident": "half-full", "equal": "half-full", "greater": "empty", "later": ""}

@@ -50,7 +50,13 @@ func (p *Spread) compareStates(ctx context.Context, upstream inTree) (err error)
 	counted, filled := prepare(nodes, nodes), prepare(nil, []fwk.NodeInfo{emptyNode{nodes[0]}})
 	for key, fill := range map[fwk.StateKey]func(*counts){
 		hardCounts: func(c *counts) { c.fillHard(0, map[string]bool{"a": true, "b": true, "c": true}, perZone) },
-		softCounts: func(c *counts) { c.fillSoft(0, perZone) },
+		softCounts: func(c *counts) {
+			for i, constraint := range c.constraints {
+				if countsPods(constraint.selector) {
+					c.fillSoft(i, perZone)
+				}
+			}
+		},
 	} {
 		found := countsIn(filled, key)
 		if found == nil {
@@ -65,13 +71,16 @@ func (p *Spread) compareStates(ctx context.Context, upstream inTree) (err error)
 	return nil
 }
 
-// sampleCluster has one node in each zone, with that many replicas, and one more replica that is spread over zones.
+// sampleCluster has one node in each zone, with that many replicas, and one more replica that is spread over zones,
+// also by the empty selector.
 func sampleCluster(perZone map[string]int) (pod *v1.Pod, nodes []fwk.NodeInfo) {
 	pod = &v1.Pod{ObjectMeta: metav1.ObjectMeta{Labels: map[string]string{"app": "sample"}}}
 	for _, action := range []v1.UnsatisfiableConstraintAction{v1.DoNotSchedule, v1.ScheduleAnyway} {
 		pod.Spec.TopologySpreadConstraints = append(pod.Spec.TopologySpreadConstraints, v1.TopologySpreadConstraint{
 			MaxSkew: 1, TopologyKey: v1.LabelTopologyZone, WhenUnsatisfiable: action, LabelSelector: &metav1.LabelSelector{MatchLabels: pod.Labels}})
 	}
+	pod.Spec.TopologySpreadConstraints = append(pod.Spec.TopologySpreadConstraints, v1.TopologySpreadConstraint{
+		MaxSkew: 1, TopologyKey: v1.LabelTopologyZone, WhenUnsatisfiable: v1.ScheduleAnyway, LabelSelector: &metav1.LabelSelector{}})
 	for zone, replicas := range perZone {
 		node := framework.NewNodeInfo()
 		node.SetNode(&v1.Node{ObjectMeta: metav1.ObjectMeta{Name: zone, Labels: map[string]string{v1.LabelTopologyZone: zone}}})

@@ -15,6 +15,7 @@ import (
 	"k8s.io/kubernetes/pkg/scheduler/framework/plugins/podtopologyspread"
 
 	"tightfit.dev/plugins/internal/pluginargs"
+	"tightfit.dev/plugins/internal/release"
 )
 
 // SpreadName is the name of Spread in the registry and in configurations.
@@ -185,12 +186,15 @@ func (p *Spread) complete(constraints []constraint) bool {
 	return true
 }
 
-// groupOf is the pods that count for any of the constraints. An empty selector matches all pods, but
-// PodTopologySpread counts none for it, until 1.37.
+// countsPods reports whether PodTopologySpread counts the pods that a selector matches. An empty one matches all,
+// but counts none before 1.38.
+func countsPods(selector labels.Selector) bool { return release.Since138 || !selector.Empty() }
+
+// groupOf is the pods that count for any of the constraints.
 func (p *Spread) groupOf(pod *v1.Pod, constraints ...constraint) *group {
 	var selectors []labels.Selector
 	for _, constraint := range constraints {
-		if !constraint.selector.Empty() {
+		if countsPods(constraint.selector) {
 			selectors = append(selectors, constraint.selector)
 		}
 	}

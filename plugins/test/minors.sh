@@ -10,10 +10,11 @@ Builds the scheduler and (from 1.36 on) the autoscaler against other minors of K
 and tests them there: unit tests, upstream's own tests of that minor, and a share of the differential tests. Without
 MINOR against each that has a module file (plugins/kubernetes-MINOR.mod).
 
-  --bindings  adds the end-to-end test of the bindings, with the API server of that minor
+  --bindings  adds the end-to-end tests of the bindings, with the API server of that minor
   --help      this text
 
-Needs the library (cmake --preset release, targets tightfit, tightfit_hpa, quantity_reader and decisions).
+Needs the library (cmake --preset release, targets tightfit, tightfit_hpa, quantity_reader, decisions
+and device_answers).
 Exit status: 0 all passed, 1 something failed, 2 wrong arguments.
 TEXT
 }
@@ -50,9 +51,10 @@ bin="$(mktemp -d)"
 trap 'rm -rf "$bin"' EXIT
 
 # test_minor MINOR: tests everything with one minor.
-test_minor() {
-  local -x GOFLAGS="${GOFLAGS:--buildvcs=false -trimpath} -vet=off -modfile=$plugins/kubernetes-$1.mod -tags=kubernetes_${1//./_}"
-  local ldflags version packages
+test_minor() (
+  export GOFLAGS="${GOFLAGS:--buildvcs=false -trimpath} -vet=off"
+  settings="$(./kubernetes-env.sh "$1")"
+  eval "$settings"
   ldflags="$(internal/loader/ldflags.sh)"
   ./build.sh "$1" "$bin"
   version="$("$bin/tightfit-scheduler" --version)"
@@ -62,7 +64,7 @@ test_minor() {
     return 1
   fi
   # Our packages that it and the autoscaler consist of, and the library's reader.
-  local roots=(./cmd/tightfit-scheduler ./internal/loader)
+  roots=(./cmd/tightfit-scheduler ./internal/loader)
   if [[ "$1" != 1.35 ]]; then roots+=(./cmd/tightfit-autoscaler); fi
   packages="$(go list -deps "${roots[@]}" | grep '^tightfit\.dev/plugins/')"
   mapfile -t packages <<<"$packages"
@@ -70,10 +72,14 @@ test_minor() {
   test/differential/run.sh --decisions 12000 --own 0 --native 12000 --otherpods 6000 --scores 300000 --loader 3000 --quantities 30000
   test/upstream/run.sh
   test/upstreamotherpods/run.sh
-  if [[ -n "$bindings" ]]; then
-    go test -count=1 -v -timeout=20m -ldflags "$ldflags" -run '^TestBindings' ./test/e2e
+  if [[ "$1" > 1.36 ]]; then # these are written for the default gates and the tests of 1.37 and later
+    go test -count=1 -v ./test/differential/devices
+    test/upstreamhpa/run.sh
   fi
-}
+  if [[ -n "$bindings" ]]; then
+    go test -count=1 -v -timeout=20m -ldflags "$ldflags" -run '^Test(Bindings|EngineAgrees)' ./test/e2e
+  fi
+)
 
 for minor in "${minors[@]}"; do
   test_minor "$minor"

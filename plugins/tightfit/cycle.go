@@ -9,7 +9,9 @@ import (
 	fwk "k8s.io/kube-scheduler/framework"
 	"k8s.io/kubernetes/pkg/scheduler/framework"
 
+	"tightfit.dev/plugins/internal/devices"
 	"tightfit.dev/plugins/internal/pressure"
+	"tightfit.dev/plugins/internal/release"
 )
 
 // stateKey is the key under which PreScore stores the cycle.
@@ -25,13 +27,15 @@ type cycle struct {
 	// fallback, if not empty, is why NodeResourcesFit scores this cycle.
 	fallback   string
 	by         *strategy
-	podRequest []int64
+	podRequest []int64                 // on nodes without extra resources
+	extra      *release.ExtraResources // nil: the pod requests the same on all nodes
+	claimed    []devices.Request       // what the pod claims of devices
 	devices    deviceCounts
 	pressures  *pressure.Table // nil without scarceNodeLabels
 	// upstreams means that NodeResourcesFit gives this pod the same scores.
 	upstreams bool
-	// alone means that there is no batch, because there are few nodes, or because the cycle belongs to a pod
-	// group: then the snapshot's nodes change in place without a new generation.
+	// alone means that there is no batch, because there are few nodes, because the request differs by node, or because
+	// the cycle belongs to a pod group: then the snapshot's nodes change in place without a new generation.
 	alone bool
 	nodes []fwk.NodeInfo // until the batch is done
 

@@ -41,8 +41,8 @@ func mayBeDevices(resource fitargs.Resource) bool {
 }
 
 // requests is what a pod requests for scoring, with the devices that count as resources, and all that it claims.
-func (d dra) requests(pod *v1.Pod) (requests v1.ResourceList, claimed []devices.Request) {
-	requests = PodRequests(pod)
+func (d dra) requests(rules *requestRules, pod *v1.Pod) (requests v1.ResourceList, claimed []devices.Request) {
+	requests = rules.of(pod)
 	if d.manager != nil {
 		claimed = devices.Claimed(d.manager, d.counter, pod)
 	}
@@ -80,8 +80,8 @@ func (d dra) counts(ctx context.Context, s *strategy, pod *v1.Pod, requests v1.R
 }
 
 // reportUncounted counts a pod whose scores lack the devices of a class that is not listed.
-func (d dra) reportUncounted(ctx context.Context, c *cycle, claimed []devices.Request) {
-	for _, request := range claimed {
+func (d dra) reportUncounted(ctx context.Context, c *cycle) {
+	for _, request := range c.claimed {
 		if !d.counter.Lists(request.Class) {
 			devices.Uncounted(ctx, devices.ReasonClaim, request.Class)
 			break

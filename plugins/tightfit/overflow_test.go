@@ -13,6 +13,8 @@ import (
 	"k8s.io/klog/v2/textlogger"
 	"k8s.io/kubernetes/pkg/scheduler/apis/config"
 	"k8s.io/kubernetes/pkg/scheduler/framework"
+
+	"tightfit.dev/plugins/internal/release"
 )
 
 func TestOverflowIsNamed(t *testing.T) {
@@ -34,6 +36,9 @@ func TestOverflowIsNamed(t *testing.T) {
 		{math.MaxInt64, math.MinInt64, 1, sumsWrapped},
 	} {
 		got := overflow([]int64{1, test.allocatable}, []int64{1, test.allocated}, []int64{1, test.podRequest})
+		if release.Since138 {
+			test.want = noOverflow
+		}
 		if got != test.want {
 			t.Errorf("%+v: got %q", test, got)
 		}
@@ -41,15 +46,20 @@ func TestOverflowIsNamed(t *testing.T) {
 }
 
 // The scheduler adds requests up in int64 when it counts a node's pods. TightFit gets the wrapped sum and
-// must give every node a score from 0 to 100; NodeResourcesFit's arithmetic wraps again.
+// must give every node a score from 0 to 100; NodeResourcesFit's arithmetic wraps again. From 1.38 on the sum
+// saturates, and both agree.
 func TestSumsThatHaveWrapped(t *testing.T) {
 	setShadow(t, ShadowOptions{Fraction: 1, LogLimit: 10})
+	wantSum, wantDiffer := int64(math.MinInt64), 1
+	if release.Since138 {
+		wantSum, wantDiffer = math.MaxInt64, 0
+	}
 	for _, strategy := range []config.ScoringStrategyType{config.LeastAllocated, config.MostAllocated} {
 		b := newBench(t, args(strategy, "cpu", "memory"), nil, nodes(40))
 		for _, name := range []string{"first", "second"} {
 			place(t, pod(name, "1", "4611686018427387904", "0"), b.nodes()[3])
 		}
-		if sum := b.nodes()[3].(*framework.NodeInfo).NonZeroRequested.Memory; sum != math.MinInt64 {
+		if sum := b.nodes()[3].(*framework.NodeInfo).NonZeroRequested.Memory; sum != wantSum {
 			t.Fatalf("two times 2^62 bytes are %d", sum)
 		}
 		var log bytes.Buffer
@@ -67,8 +77,8 @@ func TestSumsThatHaveWrapped(t *testing.T) {
 				differ++
 			}
 		}
-		if n := strings.Count(log.String(), `overflow="`+sumsWrapped+`"`); differ != 1 || n != 1 {
-			t.Errorf("%s: %d scores differ, the log blames wrapped sums for %d, want 1:\n%s", strategy, differ, n, &log)
+		if n := strings.Count(log.String(), `overflow="`+sumsWrapped+`"`); differ != wantDiffer || n != wantDiffer {
+			t.Errorf("%s: %d scores differ, the log blames wrapped sums for %d, want %d:\n%s", strategy, differ, n, wantDiffer, &log)
 		}
 	}
 }

@@ -36,6 +36,7 @@ type Plugin struct {
 	strategies []*strategy   // of the rules, in their order, then that of all other pods
 	shadow     *shadow.Check // nil when off
 	handle     fwk.Handle
+	requests   requestRules
 	dra        dra
 	tracker    *pressure.Tracker // nil without scarceNodeLabels
 	closed     sync.Once
@@ -69,7 +70,7 @@ func NewWithFeatures(ctx context.Context, args runtime.Object, handle fwk.Handle
 	}
 	registerMetrics()
 	release.Report()
-	p := &Plugin{strategies: strategies, handle: handle, tracker: newTracker(loaded), untested: !release.Tested()}
+	p := &Plugin{strategies: strategies, handle: handle, requests: newRequestRules(features), tracker: newTracker(loaded), untested: !release.Tested()}
 	p.dra = newDRA(loaded, handle, features.EnableDRAExtendedResource)
 	for _, s := range strategies {
 		s.devices = deviceColumnsOf(s.resources, p.dra.counter)
@@ -102,7 +103,7 @@ func (p *Plugin) PreScore(ctx context.Context, state fwk.CycleState, pod *v1.Pod
 		}
 	} else {
 		c.nodes = nodes
-		if p.untested || release.InPodGroupCycle(state) {
+		if p.untested || c.extra != nil || release.InPodGroupCycle(state) {
 			c.alone = true
 		} else if len(nodes) < fewNodes {
 			c.alone = true
@@ -119,8 +120,13 @@ func (p *Plugin) newCycle(ctx context.Context, state fwk.CycleState, pod *v1.Pod
 	if err != nil {
 		return nil, err
 	}
-	requests, claimed := p.dra.requests(pod)
-	c := &cycle{by: p.strategies[p.choose(pod, requests)], pressures: pressures}
+	requests, claimed := p.dra.requests(&p.requests, pod)
+	c := &cycle{by: p.strategies[p.choose(pod, requests)], claimed: claimed, pressures: pressures}
+	if p.requests.byNode && state != nil {
+		if c.extra = release.ExtraResourcesIn(state); c.extra != nil {
+			c.upstream.state = state.Clone() // NodeResourcesFit reads them there, too
+		}
+	}
 	c.podRequest = c.by.resources.amounts(requests)
 	c.upstreams = c.by.upstreams && !slices.ContainsFunc(c.by.devices, func(d deviceColumn) bool { return c.podRequest[d.column] != 0 })
 	if counts := p.dra.counts(ctx, c.by, pod, requests); len(c.by.devices) > 0 {
@@ -130,12 +136,12 @@ func (p *Plugin) newCycle(ctx context.Context, state fwk.CycleState, pod *v1.Pod
 	case c.by.scorer == nil:
 		c.fallback = fallbackNoResources
 	case p.untested && c.upstreams:
-		// Its scores may depend on what other plugins have stored, as those of 1.38 do on DynamicResources.
+		// Its scores may depend on what other plugins have stored.
 		c.fallback, c.upstream.state, c.upstream.nodes = fallbackUntested, state.Clone(), nodes
 	case p.dra.onlyUpstreamCounts(c.by, c.podRequest):
 		c.fallback = fallbackDRA
 	}
-	p.dra.reportUncounted(ctx, c, claimed)
+	p.dra.reportUncounted(ctx, c)
 	return c, nil
 }
 
@@ -172,7 +178,7 @@ func (p *Plugin) resourceScore(ctx context.Context, c *cycle, pod *v1.Pod, node 
 	if c.fallback != "" {
 		return c.upstream.score(ctx, c.by.fit, pod, node)
 	}
-	score, err := p.score(ctx, c, node)
+	score, err := p.score(ctx, c, pod, node)
 	if err != nil {
 		p.countFailure(ctx, err)
 		return c.upstream.score(ctx, c.by.fit, pod, node)
@@ -206,12 +212,12 @@ func (p *Plugin) cycleOf(state fwk.CycleState) *cycle {
 	return c
 }
 
-func (p *Plugin) score(ctx context.Context, c *cycle, node fwk.NodeInfo) (uint8, error) {
+func (p *Plugin) score(ctx context.Context, c *cycle, pod *v1.Pod, node fwk.NodeInfo) (uint8, error) {
 	if score, ok := p.batch(ctx, c).score(node); ok {
 		return score, nil
 	}
 	singleScores.Inc()
-	return c.by.scorer.node(node, c.podRequest, c.devices)
+	return c.by.scorer.node(node, p.requestOn(c, pod, node), c.devices)
 }
 
 // batch is the scores of all nodes of the cycle. The second call computes it, because the scheduler asks for
@@ -284,7 +290,7 @@ func (p *Plugin) SignPod(ctx context.Context, pod *v1.Pod) ([]fwk.SignFragment, 
 	if len(p.strategies) == 1 || !status.IsSuccess() {
 		return fragments, status
 	}
-	requests, _ := p.dra.requests(pod)
+	requests, _ := p.dra.requests(&p.requests, pod)
 	return append(fragments, fwk.SignFragment{Key: Name + ".rule", Value: p.choose(pod, requests)}), status
 }
 

@@ -13,6 +13,7 @@ import (
 	st "k8s.io/kubernetes/pkg/scheduler/testing"
 
 	"tightfit.dev/plugins/fitargs"
+	"tightfit.dev/plugins/internal/release"
 )
 
 func list(pairs ...string) map[v1.ResourceName]string {
@@ -34,6 +35,10 @@ func scoring(names ...string) resources {
 func TestPodRequest(t *testing.T) {
 	scored := scoring("cpu", "memory", "ephemeral-storage", gpu, "hugepages-2Mi", "nowhere")
 	const mi = 1 << 20
+	podLevel := []int64{1000, 5 * mi, 0, 0, 0, 0}
+	if release.Since138 {
+		podLevel = []int64{4000, 9 * mi, 0, 0, 0, 0}
+	}
 	overhead := v1.ResourceList{"cpu": resource.MustParse("250m"), gpu: resource.MustParse("1")}
 	for _, test := range []struct {
 		name string
@@ -52,8 +57,8 @@ func TestPodRequest(t *testing.T) {
 		{"sidecar beside it", st.MakePod().Req(list("cpu", "1", "memory", "5Mi")).SidecarReq(list("cpu", "3", "memory", "1Mi")),
 			[]int64{4000, 6 * mi, 0, 0, 0, 0}},
 		{"overhead", st.MakePod().Req(list("cpu", "1", "memory", "5Mi")).Overhead(overhead), []int64{1250, 5 * mi, 0, 1, 0, 0}},
-		{"pod-level requests do not count", st.MakePod().Req(list("cpu", "1", "memory", "5Mi")).PodLevelResourceRequests(list("cpu", "4", "memory", "9Mi")),
-			[]int64{1000, 5 * mi, 0, 0, 0, 0}},
+		{"pod-level requests count from 1.38 on", st.MakePod().Req(list("cpu", "1", "memory", "5Mi")).PodLevelResourceRequests(list("cpu", "4", "memory", "9Mi")),
+			podLevel},
 	} {
 		if got := scored.amounts(PodRequests(test.pod.Obj())); !slices.Equal(got, test.want) {
 			t.Errorf("%s: got %v, want %v", test.name, got, test.want)

@@ -50,7 +50,7 @@ func (p *Plugin) expected(ctx context.Context, c *cycle, pod *v1.Pod, node fwk.N
 	if c.upstreams {
 		return c.upstream.score(ctx, c.by.fit, pod, node)
 	}
-	score, err := c.by.scorer.node(node, c.podRequest, c.devices)
+	score, err := c.by.scorer.node(node, p.requestOn(c, pod, node), c.devices)
 	return int64(score), fwk.AsStatus(err)
 }
 
@@ -58,12 +58,13 @@ func (p *Plugin) logMismatch(ctx context.Context, c *cycle, pod *v1.Pod, node fw
 	allocatable, allocated := make([]int64, len(c.by.resources)), make([]int64, len(c.by.resources))
 	c.by.resources.readAny(node, allocatable, allocated)
 	c.devices.add(node, allocatable, allocated)
-	explanation, err := c.by.scorer.explain(allocatable, allocated, c.podRequest)
+	podRequest := p.requestOn(c, pod, node)
+	explanation, err := c.by.scorer.explain(allocatable, allocated, podRequest)
 	if err != nil {
 		explanation = err.Error()
 	}
 	klog.FromContext(ctx).Error(status.AsError(), "Score differs from that of NodeResourcesFit", "plugin", Name,
 		"pod", klog.KObj(pod), "node", klog.KObj(node.Node()), "tightfitScore", ours, "nodeResourcesFitScore", theirs,
-		"overflow", overflow(allocatable, allocated, c.podRequest), "resources", c.by.resources.names(), "podRequest", c.podRequest, "allocatable", allocatable, "allocated", allocated,
+		"overflow", overflow(allocatable, allocated, podRequest), "resources", c.by.resources.names(), "podRequest", podRequest, "allocatable", allocatable, "allocated", allocated,
 		"explanation", explanation)
 }

@@ -16,7 +16,9 @@ import (
 	"k8s.io/kubernetes/pkg/scheduler/apis/config"
 	st "k8s.io/kubernetes/pkg/scheduler/testing"
 
+	"tightfit.dev/plugins/internal/release"
 	"tightfit.dev/plugins/internal/shadow"
+	"tightfit.dev/plugins/test/differential/testcluster"
 )
 
 func setShadow(t *testing.T, options ShadowOptions) {
@@ -53,17 +55,24 @@ func TestShadowComparesTheSample(t *testing.T) {
 	}
 }
 
-// Kubernetes 1.37 overflows on a node of more than 81.92 Pi of memory; the library does not.
-func overflowing(t *testing.T) *bench {
+// mismatching has one node whose scores differ, and returns the logged cause. Before 1.38, Kubernetes overflows on a
+// node of more than 81.92 Pi of memory; the library does not. Later ones are made to score one more resource.
+func mismatching(t *testing.T) (b *bench, cause string) {
 	all := nodes(40)
-	all[3] = st.MakeNode().Name("node-3").Capacity(map[v1.ResourceName]string{"cpu": "4", "memory": "90Pi"}).Obj()
-	return newBench(t, args(config.LeastAllocated, "cpu", "memory"), nil, all)
+	all[3] = st.MakeNode().Name("node-3").Capacity(map[v1.ResourceName]string{"cpu": "4", "memory": "90Pi", "ephemeral-storage": "1Gi"}).Obj()
+	b = newBench(t, args(config.LeastAllocated, "cpu", "memory"), nil, all)
+	if !release.Since138 {
+		return b, productsWrap
+	}
+	b.theirs = testcluster.Upstream(t, b.ctx, args(config.LeastAllocated, "cpu", "memory", "ephemeral-storage"), b.ours.handle)
+	b.ours.strategies[0].fit = b.theirs
+	return b, noOverflow
 }
 
 func TestShadowMismatch(t *testing.T) {
 	for _, useUpstream := range []bool{false, true} {
 		setShadow(t, ShadowOptions{Fraction: 1, UseUpstream: useUpstream, LogLimit: 2})
-		b := overflowing(t)
+		b, cause := mismatching(t)
 		var log bytes.Buffer
 		ctx := klog.NewContext(context.Background(), textlogger.NewLogger(textlogger.NewConfig(textlogger.Output(&log))))
 		p := pod("a", "1", "1Gi", "0")
@@ -93,7 +102,7 @@ func TestShadowMismatch(t *testing.T) {
 			t.Errorf("%d mismatches logged, want 2 of 3:\n%s", n, log.String())
 		}
 		for _, part := range []string{`pod="default/a"`, `node="node-3"`, "tightfitScore=87", "nodeResourcesFitScore=",
-			"overflow=\"" + productsWrap + "\"", "podRequest=[1000", "allocatable=[4000", "allocated=[0", "explanation=", "weightedSum"} {
+			"overflow=\"" + cause + "\"", "podRequest=[1000", "allocatable=[4000", "allocated=[0", "explanation=", "weightedSum"} {
 			if !strings.Contains(log.String(), part) {
 				t.Errorf("%s is not logged:\n%s", part, log.String())
 			}

@@ -114,7 +114,7 @@ def main():
         inside(image, "test -s /etc/ssl/certs/ca-certificates.crt && cat /etc/kubernetes/scheduler.conf >/dev/null")
         version = inside(image, "kube-scheduler --version", stdout=subprocess.PIPE).stdout
         print(version, end="")
-        if not re.search(rf"^tightfit .*\nKubernetes v{arguments['KUBERNETES']}\.\d+\n$", version):
+        if not re.search(rf"^tightfit .*\nKubernetes v{arguments['KUBERNETES']}\.\d+(-[\w.]+)?\n$", version):
             sys.exit("container_test: the versions are not as they should be")
         # As the second scheduler's Deployment.
         deployment = (ROOT / "configs/deploy/second-scheduler/scheduler.yaml").read_text()

@@ -20,6 +20,7 @@ import (
 	testclock "k8s.io/utils/clock/testing"
 
 	"tightfit.dev/plugins/fitargs"
+	"tightfit.dev/plugins/test/slicelister"
 	"tightfit.dev/plugins/test/twins"
 )
 
@@ -28,16 +29,13 @@ type cluster struct {
 	fwk.SharedDRAManager
 	classes classList
 	slices  []*resourceapi.ResourceSlice
+	lister  fwk.ResourceSliceLister // of slices
 	tracker tracker
 }
 
 func (c *cluster) DeviceClasses() fwk.DeviceClassLister     { return c.classes }
-func (c *cluster) ResourceSlices() fwk.ResourceSliceLister  { return c }
+func (c *cluster) ResourceSlices() fwk.ResourceSliceLister  { return c.lister }
 func (c *cluster) ResourceClaims() fwk.ResourceClaimTracker { return &c.tracker }
-
-func (c *cluster) ListWithDeviceTaintRules() ([]*resourceapi.ResourceSlice, error) {
-	return c.slices, nil
-}
 
 type classList []*resourceapi.DeviceClass
 
@@ -87,6 +85,7 @@ func class(name, expression string) *resourceapi.DeviceClass {
 // open returns a cluster with four GPUs on the node a.
 func open(t *testing.T) (*cluster, *Counter) {
 	c := &cluster{classes: classList{twins.Empty(twins.Claims).Class}, slices: []*resourceapi.ResourceSlice{twins.Slice("a", 4)}}
+	c.lister = slicelister.New(&c.slices)
 	counter := Open(c, []fitargs.DeviceClass{{Name: twins.Driver, Resource: twins.GPU}, {Name: "also", Resource: twins.GPU}, {Name: "nic", Resource: "example.com/nic"}})
 	t.Cleanup(counter.Close)
 	return c, counter
@@ -129,7 +128,15 @@ func TestCountsOfANode(t *testing.T) {
 		}, []Amount{{4, 2}, {}}},
 		"shares": {func(c *cluster, _ *resourceapi.ResourceSliceSpec) {
 			id := structured.MakeDeviceID(twins.Driver, "a", "gpu-2")
-			c.tracker.state.AllocatedSharedDeviceIDs = sets.New(structured.MakeSharedDeviceID(id, new(types.UID("1"))), structured.MakeSharedDeviceID(id, new(types.UID("2"))))
+			switch shares := any(&c.tracker.state.AllocatedSharedDeviceIDs).(type) {
+			case *sets.Set[structured.SharedDeviceID]:
+				*shares = sets.New(structured.MakeSharedDeviceID(id, new(types.UID("1"))), structured.MakeSharedDeviceID(id, new(types.UID("2"))))
+			case *sets.Set[structured.DeviceID]: // from 1.38 on
+				*shares = sets.New(id)
+			}
+		}, []Amount{{4, 1}, {}}},
+		"consumed capacity": {func(c *cluster, _ *resourceapi.ResourceSliceSpec) {
+			c.tracker.state.AggregatedCapacity = structured.ConsumedCapacityCollection{structured.MakeDeviceID(twins.Driver, "a", "gpu-2"): nil}
 		}, []Amount{{4, 1}, {}}},
 		"a node for each device": {func(_ *cluster, s *resourceapi.ResourceSliceSpec) {
 			s.NodeName, s.PerDeviceNodeSelection = nil, new(true)

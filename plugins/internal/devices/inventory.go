@@ -26,11 +26,17 @@ type inventory struct {
 	selectors  selectors
 
 	classes []*resourceapi.DeviceClass // of listed; nil: it does not exist
-	members map[*resourceapi.ResourceSlice][]member
+	slices  map[any]*knownSlice        // by the address under which the scheduler lists them
 
 	layout  *layout
 	devices map[structured.DeviceID]member
 	idle    []Amount // while nothing is allocated
+}
+
+// knownSlice is a ResourceSlice and those of its devices that count.
+type knownSlice struct {
+	*resourceapi.ResourceSlice
+	members []member
 }
 
 // member is a device of a node that matches at least one class.
@@ -57,7 +63,7 @@ func (v *inventory) update(ctx context.Context, manager fwk.SharedDRAManager) er
 			return fmt.Errorf("DeviceClass %s: %w", listed.Name, err)
 		}
 		if class != v.classes[i] {
-			v.classes[i], v.members, v.devices = class, nil, nil
+			v.classes[i], v.slices, v.devices = class, nil, nil
 		}
 		exists = exists || class != nil
 	}
@@ -68,33 +74,37 @@ func (v *inventory) update(ctx context.Context, manager fwk.SharedDRAManager) er
 	if err != nil {
 		return fmt.Errorf("ResourceSlices: %w", err)
 	}
-	all, ok := any(list).([]*resourceapi.ResourceSlice) // 1.38 lists another type
-	if !ok {
-		return fmt.Errorf("this release of Kubernetes lists ResourceSlices as %T", list)
-	}
-	isNew := func(slice *resourceapi.ResourceSlice) bool { _, known := v.members[slice]; return !known }
-	if len(all) == len(v.members) && !slices.ContainsFunc(all, isNew) {
+	return followSlices(ctx, v, list)
+}
+
+// followSlices is generic because the type of the list depends on the minor: see published.
+func followSlices[T any](ctx context.Context, v *inventory, list []*T) error {
+	isNew := func(listed *T) bool { return v.slices[listed] == nil }
+	if len(list) == len(v.slices) && !slices.ContainsFunc(list, isNew) {
 		return nil
 	}
-	members := make(map[*resourceapi.ResourceSlice][]member, len(all))
-	for _, slice := range all {
-		if isNew(slice) {
-			members[slice] = v.membersOf(ctx, slice)
-		} else {
-			members[slice] = v.members[slice]
+	all, byAddress := make([]*knownSlice, len(list)), make(map[any]*knownSlice, len(list))
+	for i, listed := range list {
+		if all[i] = v.slices[listed]; all[i] == nil {
+			slice, err := published(listed)
+			if err != nil {
+				return err
+			}
+			all[i] = &knownSlice{slice, v.membersOf(ctx, slice, listed)}
 		}
+		byAddress[listed] = all[i]
 	}
-	v.members = members
+	v.slices = byAddress
 	v.arrange(usable(all))
 	return nil
 }
 
-func (v *inventory) membersOf(ctx context.Context, slice *resourceapi.ResourceSlice) (members []member) {
+func (v *inventory) membersOf(ctx context.Context, slice *resourceapi.ResourceSlice, listed any) (members []member) {
 	for i := range slice.Spec.Devices {
-		device := &slice.Spec.Devices[i]
+		device, selected := &slice.Spec.Devices[i], CELDevice(listed, i)
 		found := member{node: ptr.Deref(device.NodeName, ptr.Deref(slice.Spec.NodeName, "")), tainted: slices.ContainsFunc(device.Taints, blocks)}
 		for _, class := range v.classes {
-			if class == nil || !v.selectors.match(ctx, class, slice.Spec.Driver, device) {
+			if class == nil || !v.selectors.match(ctx, class, device.Name, selected) {
 				continue
 			}
 			if found.node == "" {
@@ -121,8 +131,8 @@ func blocks(taint resourceapi.DeviceTaint) bool {
 }
 
 // usable returns the slices that devices are allocated from: the newest generation of each pool, if it is complete.
-func usable(all []*resourceapi.ResourceSlice) (found []*resourceapi.ResourceSlice) {
-	pools := map[[2]string][]*resourceapi.ResourceSlice{}
+func usable(all []*knownSlice) (found []*knownSlice) {
+	pools := map[[2]string][]*knownSlice{}
 	for _, slice := range all {
 		key := [2]string{slice.Spec.Driver, slice.Spec.Pool.Name}
 		switch pool := pools[key]; {
@@ -141,11 +151,11 @@ func usable(all []*resourceapi.ResourceSlice) (found []*resourceapi.ResourceSlic
 }
 
 // arrange adds up the devices of these slices by node.
-func (v *inventory) arrange(from []*resourceapi.ResourceSlice) {
+func (v *inventory) arrange(from []*knownSlice) {
 	v.layout = &layout{offsets: map[string]int{}, resources: v.resources}
 	v.devices, v.idle = make(map[structured.DeviceID]member, len(v.devices)), nil
 	for _, slice := range from {
-		for _, device := range v.members[slice] {
+		for _, device := range slice.members {
 			if _, twice := v.devices[device.id]; twice {
 				continue
 			}
@@ -179,7 +189,7 @@ func (v *inventory) count(allocated *structured.AllocatedState) *Counts {
 	for id := range allocated.AllocatedDevices {
 		use(id)
 	}
-	shared := sets.New[structured.DeviceID]()
+	shared := sets.KeySet(allocated.AggregatedCapacity) // in 1.35, only these have the shares of bound claims
 	for share := range allocated.AllocatedSharedDeviceIDs {
 		shared.Insert(structured.DeviceID{Driver: share.Driver, Pool: share.Pool, Device: share.Device})
 	}

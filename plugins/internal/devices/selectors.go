@@ -16,15 +16,15 @@ import (
 // selectors evaluates the selectors of classes with upstream's CEL.
 type selectors struct{ compiled *cel.Cache }
 
-// match reports whether the device belongs to the class. If a selector fails, it does not.
-func (s *selectors) match(ctx context.Context, class *resourceapi.DeviceClass, driver string, device *resourceapi.Device) bool {
+// match reports whether the device of that name belongs to the class. If a selector fails, it does not.
+func (s *selectors) match(ctx context.Context, class *resourceapi.DeviceClass, name string, device cel.Device) bool {
 	for _, selector := range class.Spec.Selectors {
 		if selector.CEL == nil {
 			continue
 		}
-		matches, err := s.evaluate(ctx, selector.CEL.Expression, celDevice(driver, device))
+		matches, err := s.evaluate(ctx, selector.CEL.Expression, device)
 		if err != nil {
-			logOnce(ctx, "Devices for which a selector fails are not counted", class.Name, "device", device.Name, "err", err)
+			logOnce(ctx, "Devices for which a selector fails are not counted", class.Name, "device", name, "err", err)
 		}
 		if err != nil || !matches {
 			return false
@@ -32,16 +32,6 @@ func (s *selectors) match(ctx context.Context, class *resourceapi.DeviceClass, d
 	}
 	return true
 }
-
-func celDevice(driver string, device *resourceapi.Device) cel.Device {
-	made := cel.Device{Driver: driver, AllowMultipleAllocations: device.AllowMultipleAllocations}
-	assign(&made.Attributes, device.Attributes)
-	assign(&made.Capacity, device.Capacity)
-	return made
-}
-
-// assign lets the package compile with 1.38, whose types differ. There, inventory.update fails before it gets here.
-func assign[T any](to *T, value any) { *to = value.(T) }
 
 func (s *selectors) evaluate(ctx context.Context, expression string, device cel.Device) (bool, error) {
 	if s.compiled == nil {

@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math"
 	"reflect"
 	"slices"
 	"testing"
@@ -42,6 +43,9 @@ func newConfig(t testing.TB, objects ...runtime.Object) engine.Config {
 	if err := scheme.Scheme.Convert(versioned, &loaded, nil); err != nil {
 		t.Fatal(err)
 	}
+	// The engine does not look at it, and from 1.38 on it needs a whole scheduler.
+	multiPoint := &loaded.Profiles[0].Plugins.MultiPoint
+	multiPoint.Enabled = slices.DeleteFunc(multiPoint.Enabled, func(p config.Plugin) bool { return p.Name == "DefaultPreemption" })
 	ctx, cancel := context.WithCancel(context.Background())
 	t.Cleanup(cancel)
 	client := fake.NewClientset(objects...)
@@ -202,7 +206,8 @@ func TestFollowsTheLabelsOfNamespaces(t *testing.T) {
 	}
 }
 
-// Quantities above an int64 become amounts below 0 in kube-scheduler. They do no harm to other pods.
+// Quantities above an int64 become amounts below 0 in kube-scheduler, and from 1.38 on the largest one. They do no harm
+// to other pods.
 func TestAbsurdAmounts(t *testing.T) {
 	e := newEngine(t, newConfig(t))
 	e.SetNode(0, newNode(0, "8"))
@@ -210,7 +215,7 @@ func TestAbsurdAmounts(t *testing.T) {
 	absurd := newPod("absurd", "web")
 	absurd.Spec.Containers[0].Resources.Requests[v1.ResourceCPU] = resource.MustParse("9Ei")
 	absurd.Spec.Containers = append(absurd.Spec.Containers, absurd.Spec.Containers[0])
-	if amount := infoOf(t, absurd).CalculateResource().Resource.GetMilliCPU(); amount >= 0 {
+	if amount := infoOf(t, absurd).CalculateResource().Resource.GetMilliCPU(); amount >= 0 && amount != math.MaxInt64 {
 		t.Fatalf("kube-scheduler takes it for %d", amount)
 	}
 	if _, err := e.Decide(absurd); err != nil {

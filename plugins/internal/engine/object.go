@@ -15,6 +15,7 @@ import (
 	schedutil "k8s.io/kubernetes/pkg/scheduler/util"
 
 	"tightfit.dev/plugins/fitargs"
+	"tightfit.dev/plugins/internal/release"
 	"tightfit.dev/plugins/tightfit"
 )
 
@@ -89,7 +90,7 @@ func (f *flat) askingPod(pod *v1.Pod, features []string, selector labels.Selecto
 	}
 	f.placedPod(pod, onNode)
 	f.resources(requests)
-	if !requestsCPUAndMemory(spec) {
+	if !requestsCPUAndMemory(spec) || release.Since138 && hasStatus(&pod.Status) {
 		requests = framework.NewResource(tightfit.PodRequests(pod))
 	}
 	f.resources(requests)

@@ -44,12 +44,16 @@ var known = func() map[string]string {
 	return all
 }()
 
+// idle is a default plugin from 1.38 on. It does nothing for a pod without a node, and the engine takes no others.
+const idle = "DeferredPodScheduling"
+
 // indifferent are the features, by the beginning of their names, that change nothing for pods that the engine takes.
 var indifferent = []string{
 	"EnableDRA", "EnableDynamicResourceAllocation", "EnableVolume", "EnableStorageCapacityScoring",
 	"EnableAsyncPreemption", "EnablePodGroup", "EnableCompositePodGroup", "EnableGenericWorkload", "EnableGangScheduling",
 	"EnableTopologyAwareWorkloadScheduling", "EnableWorkloadAwarePreemption", "EnableSchedulingQueueHint",
-	"EnableInPlacePodVerticalScalingSchedulerPreemption",
+	"EnableInPlacePodVerticalScalingSchedulerPreemption", "EnableSchedulerPreQueueingHints",
+	"EnablePodLevelResourcesFixInitContainerLimits",
 }
 
 // changedFeatures are the feature gates that are not as they are by default, and that matter.
@@ -121,7 +125,7 @@ func unmodelled(plugins *config.Plugins) []string {
 	reasons := changedFeatures()
 	for _, set := range []config.PluginSet{plugins.PreFilter, plugins.Filter, plugins.PreScore, plugins.Score} {
 		for _, plugin := range set.Enabled {
-			if known[plugin.Name] == "" && !slices.Contains(reasons, plugin.Name) {
+			if known[plugin.Name] == "" && plugin.Name != idle && !slices.Contains(reasons, plugin.Name) {
 				reasons = append(reasons, plugin.Name)
 			}
 		}
@@ -137,7 +141,7 @@ func unmodelled(plugins *config.Plugins) []string {
 func (f *flat) plugins(set config.PluginSet) {
 	var all []string
 	for _, plugin := range set.Enabled {
-		if name := known[plugin.Name]; !slices.Contains(all, name) {
+		if name := known[plugin.Name]; plugin.Name != idle && !slices.Contains(all, name) {
 			all = append(all, name)
 		}
 	}

@@ -38,3 +38,13 @@ func NominatedPods(nominator fwk.PodNominator, node string) []fwk.PodInfo {
 		NominatedPodsForNode(klog.Logger, string) []fwk.PodInfo
 	}).NominatedPodsForNode(klog.Background(), node)
 }
+
+// Flag returns the field of a struct that only some minors have, or false.
+func Flag(of any, name string) bool {
+	field := reflect.ValueOf(of).FieldByName(name)
+	return field.IsValid() && field.Bool()
+}
+
+// SetFlag sets such a field to true, by a pointer to the struct.
+// REQUIRES: the linked minor has the field.
+func SetFlag(of any, name string) { reflect.ValueOf(of).Elem().FieldByName(name).SetBool(true) }

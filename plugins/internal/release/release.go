@@ -15,10 +15,13 @@ import (
 )
 
 // TestedMinors are those with whose code the plugins have been compared. Each has a module file.
-var TestedMinors = []string{"1.35", "1.36", "1.37"}
+var TestedMinors = []string{"1.35", "1.36", "1.37", "1.38"}
 
 // Minor is that of the linked kube-scheduler, such as "1.37". Only tests change it.
 var Minor = version.DefaultKubeBinaryVersion
+
+// Since138 reports whether the linked code has the rules that came with 1.38. Emulation does not change it.
+const Since138 = version.DefaultKubeBinaryVersion >= "1.38"
 
 // Tested reports whether Minor is one of TestedMinors. Another one may compile and yet have other rules, so the
 // plugins leave all that they can to upstream's code.

@@ -30,9 +30,9 @@ import (
 	corelisters "k8s.io/client-go/listers/core/v1"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/cache"
-	"k8s.io/kubernetes/pkg/controller/deployment"
-	"k8s.io/kubernetes/pkg/controller/replicaset"
 	metricsapi "k8s.io/metrics/pkg/apis/metrics/v1beta1"
+
+	"tightfit.dev/plugins/internal/controlplane/deployments"
 )
 
 // Window is the time that each sample averages over.
@@ -53,12 +53,11 @@ func Start(ctx context.Context, config *rest.Config, usage Usage) error {
 		return err
 	}
 	factory := informers.NewSharedInformerFactory(client, 0)
-	apps, pods := factory.Apps().V1(), factory.Core().V1().Pods()
-	deployments, err := deployment.NewDeploymentController(ctx, apps.Deployments(), apps.ReplicaSets(), pods, client)
+	pods := factory.Core().V1().Pods()
+	startDeployments, err := deployments.New(ctx, factory, client)
 	if err != nil {
 		return err
 	}
-	replicaSets := replicaset.NewReplicaSetController(ctx, apps.ReplicaSets(), pods, client, replicaset.BurstReplicas)
 	makeReady := func(object any) {
 		if pod := object.(*v1.Pod); pod.Status.Phase == v1.PodPending && pod.DeletionTimestamp == nil {
 			go start(ctx, client, pod.DeepCopy())
@@ -70,8 +69,7 @@ func Start(ctx context.Context, config *rest.Config, usage Usage) error {
 		return err
 	}
 	factory.Start(ctx.Done())
-	go deployments.Run(ctx, 2)
-	go replicaSets.Run(ctx, 2)
+	startDeployments(2)
 	return serveMetrics(ctx, config, client, &metricsServer{pods: pods.Lister(), usage: usage})
 }
 

@@ -64,19 +64,7 @@ func scheduleTwin(t *testing.T, source twins.Source, flags ...string) (bound, sc
 	}
 	inOrder(t, c.Nodes, createNode)
 	api := client.ResourceV1()
-	t.Cleanup(func() {
-		ctx, all := context.WithoutCancel(t.Context()), metav1.ListOptions{}
-		claims, err := api.ResourceClaims(namespace).List(ctx, all)
-		must(t, err)
-		for _, claim := range claims.Items { // no controller removes the scheduler's finalizer
-			claim.Finalizers = nil
-			_, err := api.ResourceClaims(namespace).Update(ctx, &claim, metav1.UpdateOptions{})
-			must(t, err)
-		}
-		must(t, api.ResourceClaims(namespace).DeleteCollection(ctx, metav1.DeleteOptions{}, all))
-		must(t, api.ResourceSlices().DeleteCollection(ctx, metav1.DeleteOptions{}, all))
-		must(t, api.DeviceClasses().DeleteCollection(ctx, metav1.DeleteOptions{}, all))
-	})
+	removeDevicesAfter(t)
 	if c.Class != nil {
 		_, err := api.DeviceClasses().Create(t.Context(), c.Class, metav1.CreateOptions{})
 		must(t, err)
@@ -116,4 +104,22 @@ func scheduleTwin(t *testing.T, source twins.Source, flags ...string) (bound, sc
 		scores[line[1]+" on "+line[2]] = line[3]
 	}
 	return bound, scores
+}
+
+// removeDevicesAfter removes all claims, slices and classes when the test ends.
+func removeDevicesAfter(t *testing.T) {
+	api := client.ResourceV1()
+	t.Cleanup(func() {
+		ctx, all := context.WithoutCancel(t.Context()), metav1.ListOptions{}
+		claims, err := api.ResourceClaims(namespace).List(ctx, all)
+		must(t, err)
+		for _, claim := range claims.Items { // no controller removes the scheduler's finalizer
+			claim.Finalizers = nil
+			_, err := api.ResourceClaims(namespace).Update(ctx, &claim, metav1.UpdateOptions{})
+			must(t, err)
+		}
+		must(t, api.ResourceClaims(namespace).DeleteCollection(ctx, metav1.DeleteOptions{}, all))
+		must(t, api.ResourceSlices().DeleteCollection(ctx, metav1.DeleteOptions{}, all))
+		must(t, api.DeviceClasses().DeleteCollection(ctx, metav1.DeleteOptions{}, all))
+	})
 }

@@ -17,6 +17,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	utilversion "k8s.io/apimachinery/pkg/util/version"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
 	"k8s.io/client-go/tools/clientcmd/api"
@@ -24,8 +25,14 @@ import (
 	"tightfit.dev/plugins/internal/release"
 )
 
+// olderMinor is that many minors before the linked one. Emulation reaches back three.
+func olderMinor(back uint) string {
+	return utilversion.MustParse(release.Minor).SubtractMinor(back).String()
+}
+
 func TestOlderAPIServers(t *testing.T) {
-	for _, minor := range []string{"1.34", "1.35", "1.36"} {
+	for back := uint(3); back > 0; back-- {
+		minor := olderMinor(back)
 		t.Run(minor, func(t *testing.T) {
 			olderCluster(t, minor)
 			binds := func(t *testing.T, s *scheduler, schedulerName string, nodes int) {
@@ -46,7 +53,7 @@ func TestOlderAPIServers(t *testing.T) {
 				config := fmt.Sprintf("%sclientConnection: {kubeconfig: %q}\n", textOf(t, folder+"scheduler-config.yaml"), kubeconfigOfAccount(t, system))
 				binds(t, start(t, ours, config), "tightfit", 1)
 			})
-			if minor != "1.34" {
+			if back != 3 {
 				return
 			}
 			t.Run("not up yet", func(t *testing.T) {

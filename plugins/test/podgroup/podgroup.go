@@ -19,7 +19,11 @@ func Supported() bool { return release.Minor != "1.35" }
 // NewState returns the state of one pod in such a cycle.
 func NewState() *framework.CycleState {
 	state := framework.NewCycleState()
-	reflect.ValueOf(state).MethodByName("SetPodGroupSchedulingCycle").Call([]reflect.Value{reflect.ValueOf(framework.NewCycleState())})
+	set := reflect.ValueOf(state).MethodByName("SetPodGroupCycleState")
+	if !set.IsValid() { // before 1.38
+		set = reflect.ValueOf(state).MethodByName("SetPodGroupSchedulingCycle")
+	}
+	set.Call([]reflect.Value{reflect.ValueOf(framework.NewCycleState())})
 	return state
 }
 

@@ -24,10 +24,11 @@ cp "$here/testdata/scorers.go" a/
 if [[ "$kubernetes" == *@v1.35.* ]]; then # its scorers are not told what was allocated before the pod
   sed -i -E 's/func\(requested, (allocated|_), /func(requested, /' a/scorers.go
 fi
+if grep -q 'leastRequestedScore(' a/least_allocated_test.go; then cp "$here/testdata/one_resource.go" a/; fi
 
 cp "$here/testdata/plugin_test.go" b/
 sed -i 's/\bNewFit(/newTightFit(/' b/least_allocated_test.go b/most_allocated_test.go b/requested_to_capacity_ratio_test.go
-sed -i '/^func [tT]estFitScore(/,/^}/s/\bNewFit(/newTightFit(/' b/fit_test.go
+sed -i '/^func [tT]estFitScore[A-Za-z]*(/,/^}/s/\bNewFit(/newTightFit(/' b/fit_test.go
 for file in least_allocated most_allocated requested_to_capacity_ratio fit; do
   grep -q 'newTightFit(' "b/${file}_test.go" || { echo "run.sh: ${file}_test.go does not call NewFit any more" >&2; exit 1; }
 done

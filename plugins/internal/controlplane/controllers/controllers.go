@@ -22,10 +22,10 @@ import (
 	"k8s.io/client-go/scale"
 	"k8s.io/client-go/util/flowcontrol"
 	"k8s.io/kubernetes/pkg/controller/daemon"
-	"k8s.io/kubernetes/pkg/controller/deployment"
 	"k8s.io/kubernetes/pkg/controller/disruption"
-	"k8s.io/kubernetes/pkg/controller/replicaset"
 	"k8s.io/kubernetes/pkg/controller/statefulset"
+
+	"tightfit.dev/plugins/internal/controlplane/deployments"
 )
 
 const workers = 4
@@ -49,11 +49,10 @@ func Start(ctx context.Context, config *rest.Config, options Options) error {
 	}
 	factory := informers.NewSharedInformerFactory(client, 0)
 	apps, core := factory.Apps().V1(), factory.Core().V1()
-	deployments, err := deployment.NewDeploymentController(ctx, apps.Deployments(), apps.ReplicaSets(), core.Pods(), client)
+	startDeployments, err := deployments.New(ctx, factory, client)
 	if err != nil {
-		return fmt.Errorf("deployment controller: %w", err)
+		return err
 	}
-	replicaSets := replicaset.NewReplicaSetController(ctx, apps.ReplicaSets(), core.Pods(), client, replicaset.BurstReplicas)
 	statefulSets := statefulset.NewStatefulSetController(ctx, core.Pods(), apps.StatefulSets(), core.PersistentVolumeClaims(),
 		apps.ControllerRevisions(), client)
 	daemonSets, err := daemon.NewDaemonSetsController(ctx, apps.DaemonSets(), apps.ControllerRevisions(), core.Pods(), core.Nodes(),
@@ -74,8 +73,7 @@ func Start(ctx context.Context, config *rest.Config, options Options) error {
 		return fmt.Errorf("kubelet: %w", err)
 	}
 	factory.Start(ctx.Done())
-	go deployments.Run(ctx, workers)
-	go replicaSets.Run(ctx, workers)
+	startDeployments(workers)
 	go statefulSets.Run(ctx, workers)
 	go daemonSets.Run(ctx, workers)
 	switch run := any(budgets.Run).(type) { // its signature depends on the minor of Kubernetes

@@ -6,6 +6,7 @@ package devices
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"flag"
 	"fmt"
@@ -23,6 +24,8 @@ import (
 	"k8s.io/dynamic-resource-allocation/cel"
 	"k8s.io/dynamic-resource-allocation/structured"
 	"k8s.io/utils/ptr"
+
+	"tightfit.dev/plugins/test/slicelister"
 )
 
 var caseCount = flag.Int("tightfit.allocations", 3000, "random clusters in which a pod's claims are allocated")
@@ -96,7 +99,11 @@ func (s scene) upstream(ctx context.Context, cache *cel.Cache) (outcomes []outco
 			state.AllocatedDevices.Insert(structured.MakeDeviceID(result.Driver, result.Pool, result.Device))
 		}
 	}
-	allocator, err := structured.NewAllocator(ctx, features, state, classes, s.slices, cache)
+	listed, err := slicelister.New(&s.slices).ListWithDeviceTaintRules()
+	if err != nil {
+		return nil, err
+	}
+	allocator, err := structured.NewAllocator(ctx, features, state, classes, listed, cache)
 	if err != nil {
 		return nil, err
 	}
@@ -196,6 +203,14 @@ func (r random) place() (name *string, all *bool, selector *v1.NodeSelector) {
 	return ptr.To(pick(r, "n0", "n0", "n1", "n2")), nil, nil
 }
 
+// consumesOne is read from JSON, because the type of its counters differs between minors.
+var consumesOne = func() (consumed []resourceapi.DeviceCounterConsumption) {
+	if err := json.Unmarshal([]byte(`[{"counterSet": "set", "counters": {"m": {"value": "1"}}}]`), &consumed); err != nil {
+		panic(err)
+	}
+	return consumed
+}()
+
 // pool is rarely incomplete, of two generations, or invalid.
 func (r random) pool(name string, large bool) (all []*resourceapi.ResourceSlice) {
 	count, serial := 1+r.IntN(3), 0
@@ -240,7 +255,7 @@ func (r random) pool(name string, large bool) (all []*resourceapi.ResourceSlice)
 				device.NodeName, device.AllNodes, device.NodeSelector = r.place()
 			}
 			if partitioned && r.oneIn(2) {
-				device.ConsumesCounters = []resourceapi.DeviceCounterConsumption{{CounterSet: "set", Counters: counters}}
+				device.ConsumesCounters = consumesOne
 			}
 			own.Devices = append(own.Devices, device)
 		}

@@ -18,6 +18,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/dynamic-resource-allocation/cel"
 	"k8s.io/utils/ptr"
+
+	counting "tightfit.dev/plugins/internal/devices"
+	"tightfit.dev/plugins/test/slicelister"
 )
 
 var (
@@ -35,14 +38,16 @@ type sample struct {
 // compare fails unless each sure answer is upstream's. It returns our letters: t, f, e or ?.
 func compare(t *testing.T, ask func([]any) (answer, string), expression string, samples []sample) string {
 	objects := []any{deviceClass("c", expression)}
+	var published []*resourceapi.ResourceSlice
 	for i, each := range samples {
-		objects = append(objects, resourceapi.ResourceSlice{
+		published = append(published, &resourceapi.ResourceSlice{
 			TypeMeta: typeOf("ResourceSlice"), ObjectMeta: metav1.ObjectMeta{Name: strconv.Itoa(i)},
 			Spec: resourceapi.ResourceSliceSpec{
 				Driver: each.driver, NodeName: ptr.To("n"), Devices: []resourceapi.Device{each.device},
 				Pool: resourceapi.ResourcePool{Name: fmt.Sprintf("%03d", i), ResourceSliceCount: 1},
 			},
 		})
+		objects = append(objects, published[i])
 	}
 	got, text := ask(objects)
 	letters := got.Classes["c"]
@@ -56,11 +61,12 @@ func compare(t *testing.T, ask func([]any) (answer, string), expression string, 
 	if compiled.Error != nil {
 		t.Fatalf("%s\nis %s here, but upstream says: %v", expression, letters, compiled.Error)
 	}
-	for i, each := range samples {
-		matches, _, err := compiled.DeviceMatches(t.Context(), cel.Device{
-			Driver: each.driver, AllowMultipleAllocations: each.device.AllowMultipleAllocations,
-			Attributes: each.device.Attributes, Capacity: each.device.Capacity,
-		})
+	listed, err := slicelister.New(&published).ListWithDeviceTaintRules()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for i, slice := range listed {
+		matches, _, err := compiled.DeviceMatches(t.Context(), counting.CELDevice(slice, 0))
 		want := strconv.FormatBool(matches)[0]
 		if err != nil {
 			want = 'e'

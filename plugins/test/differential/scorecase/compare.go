@@ -14,6 +14,8 @@ import (
 	"k8s.io/kubernetes/pkg/scheduler/apis/config"
 	"k8s.io/kubernetes/pkg/scheduler/framework"
 	schedutil "k8s.io/kubernetes/pkg/scheduler/util"
+
+	"tightfit.dev/plugins/internal/release"
 )
 
 // errInvalid marks a case that NodeResourcesFit does not accept.
@@ -23,14 +25,14 @@ var errInvalid = errors.New("not a case")
 func Fails(err error) bool { return err != nil && !errors.Is(err, errInvalid) }
 
 // compare compares our score with NodeResourcesFit's, or with the oracle's if the overflow rule applies. If
-// it does not apply, compare also compares the oracle with NodeResourcesFit.
+// it does not apply, or from 1.38 on, compare also compares the oracle with NodeResourcesFit.
 func (r *run) compare(resources []amounts, got, upstream int64) error {
 	exact, wraps := exactScore(r.strategy, resources), false
 	for _, a := range resources {
 		wraps = wraps || a.counts() && a.wraps()
 	}
 	switch {
-	case !wraps && upstream != exact:
+	case (!wraps || release.Since138) && upstream != exact:
 		return fmt.Errorf("NodeResourcesFit's score is %d, the oracle's %d, of %+v", upstream, exact, resources)
 	case got != exact:
 		return fmt.Errorf("got %d, want %d (NodeResourcesFit's score is %d), of %+v", got, exact, upstream, resources)
@@ -52,7 +54,9 @@ type reader struct {
 }
 
 var scoredRequests = resourcehelper.PodResourcesOptions{
-	SkipPodLevelResources: true,
+	SkipPodLevelResources:                          !release.Since138,
+	UseStatusResources:                             release.Since138,
+	InPlacePodLevelResourcesVerticalScalingEnabled: release.Since138,
 	NonMissingContainerRequests: v1.ResourceList{
 		v1.ResourceCPU:    resource.MustParse("100m"),
 		v1.ResourceMemory: resource.MustParse("200Mi"),

@@ -24,6 +24,8 @@ import (
 	"k8s.io/kubernetes/pkg/scheduler/framework/plugins/queuesort"
 	frameworkruntime "k8s.io/kubernetes/pkg/scheduler/framework/runtime"
 	"k8s.io/kubernetes/pkg/scheduler/metrics"
+
+	"tightfit.dev/plugins/test/slicelister"
 )
 
 // DRA is a cluster's dynamic resource allocation: extended resources, their device classes, and the resource
@@ -36,13 +38,11 @@ type DRA struct {
 }
 
 func (d *DRA) ResourceClaims() fwk.ResourceClaimTracker     { return noClaims{} }
-func (d *DRA) ResourceSlices() fwk.ResourceSliceLister      { return d }
+func (d *DRA) ResourceSlices() fwk.ResourceSliceLister      { return slicelister.New(&d.Slices) }
 func (d *DRA) DeviceClasses() fwk.DeviceClassLister         { return classLister{d} }
 func (d *DRA) DeviceClassResolver() fwk.DeviceClassResolver { return d }
 
 func (d *DRA) GetDeviceClass(name v1.ResourceName) *resourceapi.DeviceClass { return d.Classes[name] }
-
-func (d *DRA) ListWithDeviceTaintRules() ([]*resourceapi.ResourceSlice, error) { return d.Slices, nil }
 
 type classLister struct{ *DRA }
 

@@ -4,17 +4,18 @@ package upstream
 
 import (
 	"cmp"
+	"context"
 	"slices"
 
 	v1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
 	utilfeature "k8s.io/apiserver/pkg/util/feature"
+	extenderv1 "k8s.io/kube-scheduler/extender/v1"
 	fwk "k8s.io/kube-scheduler/framework"
 	"k8s.io/kubernetes/pkg/scheduler/apis/config"
 	"k8s.io/kubernetes/pkg/scheduler/framework"
 	"k8s.io/kubernetes/pkg/scheduler/framework/plugins/defaultpreemption"
 	"k8s.io/kubernetes/pkg/scheduler/framework/plugins/feature"
-	"k8s.io/kubernetes/pkg/scheduler/framework/preemption"
 
 	"tightfit.dev/plugins/test/differential/decisions/decision"
 )
@@ -44,10 +45,16 @@ func (r *run) preemption(state fwk.CycleState, pod *v1.Pod, visits []visit, fail
 	if len(candidates) == 0 {
 		return nil, "", nil
 	}
-	return victims(candidates), r.chosen(plugin.Evaluator, candidates, visits), nil
+	return victims(candidates), chosen(r.ctx, plugin.Evaluator.SelectCandidate, candidates, visits), nil
 }
 
-func victims(candidates []preemption.Candidate) []decision.Victims {
+// candidate is a node with its victims. Upstream's type for it has moved in 1.38.
+type candidate interface {
+	Name() string
+	Victims() *extenderv1.Victims
+}
+
+func victims[C candidate](candidates []C) []decision.Victims {
 	var all []decision.Victims
 	for _, candidate := range candidates {
 		one := decision.Victims{Node: candidate.Name(), Violations: candidate.Victims().NumPDBViolations}
@@ -62,8 +69,8 @@ func victims(candidates []preemption.Candidate) []decision.Victims {
 
 // chosen returns the node that upstream chooses. If the order of a Go map decides between equal nodes, it is
 // the first one checked.
-func (r *run) chosen(evaluator *preemption.Evaluator, candidates []preemption.Candidate, visits []visit) string {
-	best := evaluator.SelectCandidate(r.ctx, candidates)
+func chosen[C candidate](ctx context.Context, choose func(context.Context, []C) C, candidates []C, visits []visit) string {
+	best := choose(ctx, candidates)
 	place := func(node string) int {
 		return slices.IndexFunc(visits, func(v visit) bool { return v.node == node })
 	}
@@ -74,7 +81,7 @@ func (r *run) chosen(evaluator *preemption.Evaluator, candidates []preemption.Ca
 		}
 		// The chance that 40 tosses of a coin are all equal is 1 in 10^12.
 		for range 40 {
-			if evaluator.SelectCandidate(r.ctx, []preemption.Candidate{best, other}).Name() == other.Name() {
+			if choose(ctx, []C{best, other}).Name() == other.Name() {
 				first = other.Name()
 				break
 			}

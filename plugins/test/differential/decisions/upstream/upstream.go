@@ -230,7 +230,13 @@ func (r *run) turn() (next decision.Decision, random bool, err error) {
 }
 
 // startIndex is the index in the list of nodes where the next search begins. Only a private field has it.
-func (r *run) startIndex() int { return int(r.field("nextStartNodeIndex").Int()) }
+func (r *run) startIndex() int {
+	const name = "nextStartNodeIndex"
+	if algorithm := r.field("algorithm"); algorithm.IsValid() { // from 1.38 on
+		return int(algorithm.Elem().FieldByName(name).Int())
+	}
+	return int(r.field(name).Int())
+}
 
 // field returns a private field of the scheduler.
 func (r *run) field(name string) reflect.Value {
