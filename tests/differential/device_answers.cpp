@@ -88,11 +88,17 @@ Json answer(const tightfit::Snapshot& snapshot) {
 
 }  // namespace
 
-int main() {  // NOLINT(bugprone-exception-escape): the test fails either way
+// NOLINTNEXTLINE(bugprone-exception-escape): the test fails either way
+int main(int argc, char** argv) {
+  const auto semantics = tightfit::parse_semantics(argc == 2 ? argv[1] : "");
+  if (!semantics) {
+    std::cerr << "usage: device_answers SEMANTICS\n";
+    return 2;
+  }
   std::ios::sync_with_stdio(false);
   std::cin.tie(nullptr);
   for (std::string text; read_text(text);) {
-    const tightfit::Snapshot snapshot = tightfit::testing::read_text(text);
+    const tightfit::Snapshot snapshot = tightfit::testing::read_text(text, *semantics);
     if (snapshot.surroundings.devices == nullptr) {
       std::cerr << "no devices were read\n"
                 << tightfit::testing::lines(snapshot.errors)

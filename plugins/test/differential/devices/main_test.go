@@ -14,6 +14,7 @@ import (
 
 	resourceapi "k8s.io/api/resource/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/component-base/version"
 
 	"tightfit.dev/plugins/test/differential/asker"
 )
@@ -37,7 +38,7 @@ type outcome struct {
 
 // start returns a function that asks tightfit about a list of objects.
 func start(t *testing.T) func(objects []any) (answer, string) {
-	program, err := asker.Start(*executable)
+	program, err := asker.Start(*executable, "k8s-"+version.DefaultKubeBinaryVersion)
 	if err != nil {
 		t.Fatal(err)
 	}
