@@ -14,6 +14,7 @@ import (
 	"reflect"
 	"slices"
 	"strconv"
+	"strings"
 	"testing"
 
 	v1 "k8s.io/api/core/v1"
@@ -21,8 +22,12 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
+	utilfeature "k8s.io/apiserver/pkg/util/feature"
+	"k8s.io/component-base/version"
 	"k8s.io/dynamic-resource-allocation/cel"
 	"k8s.io/dynamic-resource-allocation/structured"
+	"k8s.io/kubernetes/pkg/scheduler/framework/plugins/dynamicresources"
+	plfeature "k8s.io/kubernetes/pkg/scheduler/framework/plugins/feature"
 	"k8s.io/utils/ptr"
 
 	"tightfit.dev/plugins/test/slicelister"
@@ -30,10 +35,17 @@ import (
 
 var caseCount = flag.Int("tightfit.allocations", 3000, "random clusters in which a pod's claims are allocated")
 
-// features are those that 1.37 enables by default.
-var features = structured.Features{
-	AdminAccess: true, PrioritizedList: true, PartitionableDevices: true, DeviceTaints: true,
-	DeviceBindingAndStatus: true, ConsumableCapacity: true,
+// features are those that the linked minor enables by default.
+var features = dynamicresources.AllocatorFeatures(plfeature.NewSchedulerFeaturesFromGates(utilfeature.DefaultFeatureGate))
+
+// withoutNames shortens a refusal that came with 1.38, whose words about claim and pool differ on both sides.
+func withoutNames(outcomes []outcome) {
+	const words = "asks for all devices, but resource pool"
+	for i := range outcomes {
+		if strings.Contains(outcomes[i].Verdict, words) {
+			outcomes[i].Verdict = words
+		}
+	}
 }
 
 type classList []*resourceapi.DeviceClass
@@ -154,6 +166,8 @@ func TestAllocationsEqualUpstream(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+		withoutNames(got.Nodes)
+		withoutNames(want)
 		if !reflect.DeepEqual(got.Nodes, want) {
 			t.Fatalf("case %d:\n got %q\nwant %q\n%s", i, got.Nodes, want, text)
 		}
@@ -162,8 +176,12 @@ func TestAllocationsEqualUpstream(t *testing.T) {
 		}
 	}
 	t.Logf("%d cases, %.1f%% not sure, the others equal on all nodes: %v", *caseCount, percent(unsure, *caseCount), verdicts)
-	if len(verdicts) != 4 || unsure == 0 || percent(unsure, *caseCount) > 10 {
-		t.Errorf("want four verdicts, and few but some cases that are not sure; got %v", slices.Collect(maps.Keys(verdicts)))
+	kinds := 4
+	if version.DefaultKubeBinaryVersion >= "1.38" {
+		kinds++
+	}
+	if len(verdicts) != kinds || unsure == 0 || percent(unsure, *caseCount) > 10 {
+		t.Errorf("want %d verdicts, and few but some cases that are not sure; got %v", kinds, slices.Collect(maps.Keys(verdicts)))
 	}
 }
 
