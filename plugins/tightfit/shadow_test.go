@@ -145,7 +145,7 @@ func TestShadowFlags(t *testing.T) {
 }
 
 func TestExplanationInTheLogIsJSON(t *testing.T) {
-	b := overflowing(t)
+	b, _ := mismatching(t)
 	text, err := b.ours.strategies[0].scorer.explain([]int64{4000, 90 << 50}, []int64{0, 0}, []int64{1000, 1 << 30})
 	if err != nil || !json.Valid([]byte(text)) {
 		t.Errorf("%s, %v", text, err)
