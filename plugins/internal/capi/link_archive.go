@@ -8,7 +8,7 @@ package capi
 
 /*
 #cgo LDFLAGS: ${SRCDIR}/../../../build/release/libtightfit.a
-#cgo linux LDFLAGS: -l:libyaml.a -l:libstdc++.a -lm
+#cgo linux LDFLAGS: -Wl,-Bstatic -lyaml -lstdc++ -Wl,-Bdynamic -lm
 #cgo !linux LDFLAGS: -lyaml -lc++
 */
 import "C"

@@ -8,7 +8,7 @@ package desk
 #cgo CFLAGS: -I${SRCDIR}/../../../include
 #cgo LDFLAGS: ${SRCDIR}/../../../build/release/libtightfit_hpa.a ${SRCDIR}/../../../build/release/libtightfit.a
 #cgo !linux LDFLAGS: -lyaml -lc++
-#cgo linux LDFLAGS: -l:libyaml.a -l:libstdc++.a -lm -static-libgcc -Wl,-z,relro -Wl,-z,now -Wl,-z,noexecstack
+#cgo linux LDFLAGS: -Wl,-Bstatic -lyaml -lstdc++ -Wl,-Bdynamic -lm -static-libgcc -Wl,-z,relro -Wl,-z,now -Wl,-z,noexecstack
 #include <tightfit/hpa.h>
 */
 import "C"

@@ -9,6 +9,6 @@ package loader
 #cgo CFLAGS: -I${SRCDIR}/../../../include
 #cgo LDFLAGS: ${SRCDIR}/../../../build/release/libtightfit.a
 #cgo !linux LDFLAGS: -lyaml
-#cgo linux LDFLAGS: -l:libyaml.a -Wl,--allow-multiple-definition
+#cgo linux LDFLAGS: -Wl,-Bstatic -lyaml -Wl,-Bdynamic -Wl,--allow-multiple-definition
 */
 import "C"

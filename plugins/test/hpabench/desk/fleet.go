@@ -8,7 +8,7 @@ package desk
 
 /*
 #cgo CFLAGS: -I${SRCDIR}/../../../../include
-#cgo LDFLAGS: ${SRCDIR}/../../../../build/release/libtightfit_hpa.a ${SRCDIR}/../../../../build/release/libtightfit.a -l:libyaml.a -lstdc++ -lm
+#cgo LDFLAGS: ${SRCDIR}/../../../../build/release/libtightfit_hpa.a ${SRCDIR}/../../../../build/release/libtightfit.a -Wl,-Bstatic -lyaml -Wl,-Bdynamic -lstdc++ -lm
 #include <tightfit/hpa.h>
 */
 import "C"
