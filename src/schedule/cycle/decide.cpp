@@ -10,8 +10,8 @@ namespace tightfit::schedule {
 
 namespace {
 
-// Filters nodes from the start index on until one more than wanted is feasible. Returns false on an
-// error.
+// Filters nodes from the start index on until one more than wanted is feasible, or from 1.38 on as
+// many as wanted. Returns false on an error.
 bool walk(const Cycle& cycle, NodeFilters& filters, std::size_t start, Account& account) {
   const std::vector<NodeId>& nodes = filters.only() ? *filters.only() : cycle.cluster.order();
   const std::size_t wanted =
@@ -23,6 +23,7 @@ bool walk(const Cycle& cycle, NodeFilters& filters, std::size_t start, Account& 
     if (!refusal) {
       if (account.feasible.size() == wanted) break;
       account.feasible.push_back(node);
+      if (account.feasible.size() == wanted && cycle.profile.semantics >= Semantics::k138) break;
       continue;
     }
     const bool failed = refusal->verdict.code == Code::kError;

@@ -87,8 +87,8 @@ bool NodeScan::prepare_claims() {
   return true;
 }
 
-// Fills feasible_. The search ends at the first feasible node too many. Returns how many nodes came
-// before it.
+// Fills feasible_. The search ends at the first feasible node too many, or from 1.38 on after the
+// last one that is wanted. Returns how many nodes came before that end.
 std::size_t NodeScan::search(std::size_t start, std::size_t wanted) {
   constexpr std::size_t kLeastAtOnce = 32;
   Cluster& cluster = cycle_->cluster;
@@ -106,6 +106,10 @@ std::size_t NodeScan::search(std::size_t start, std::size_t wanted) {
     left -= count;
   }
   const std::size_t nodes = cluster.node_count();
+  if (feasible_.size() >= wanted && cycle_->profile.semantics >= Semantics::k138) {
+    feasible_.resize(wanted);
+    return (cluster.places()[feasible_.back()] + nodes - start) % nodes + 1;
+  }
   if (feasible_.size() <= wanted) {
     return nodes;
   }

@@ -131,7 +131,8 @@ Decision NodeView::decide(Memory& memory) {
   alike_.clear();
   alike_groups_.clear();
   std::size_t evaluated = nodes;
-  if (feasible > wanted) {
+  const bool ends_at_last = cycle_.profile.semantics >= Semantics::k138;
+  if (feasible > wanted || (ends_at_last && feasible == wanted && wanted < nodes)) {
     feasible = wanted;
     evaluated = take_sample(start, wanted);
     memory.next_start = (start + evaluated) % nodes;
@@ -151,9 +152,11 @@ void NodeView::add_alike(NodeGroups::GroupId group, const NodeTally& tally) {
   alike_groups_.push_back({group, tally.top, tally.top_count});
 }
 
-// The search ends at the first feasible node too many. Returns how many nodes came before it.
+// The search ends at the first feasible node too many, or from 1.38 on after the last one that is
+// wanted. Returns how many nodes came before that end.
 std::size_t NodeView::take_sample(std::size_t start, std::size_t wanted) {
   tallies_.resize(groups_.size());
+  const bool ends_at_last = cycle_.profile.semantics >= Semantics::k138;
   const auto search = [&, tallies = tallies_.data(), allowed = allowed_.data()](std::size_t place,
                                                                                 std::size_t last) {
     for (; place < last; ++place) {
@@ -162,11 +165,12 @@ std::size_t NodeView::take_sample(std::size_t start, std::size_t wanted) {
       if (wanted == 0) break;
       --wanted;
       tallies[key.group()].add(key.worth());
+      if (wanted == 0 && ends_at_last) return place + 1;
     }
     return place;
   };
   std::size_t end = search(start, keys_.size());
-  if (end == keys_.size()) end += search(0, start);
+  if (end == keys_.size() && (wanted > 0 || !ends_at_last)) end += search(0, start);
   for (const NodeGroups::GroupId group : groups_.live()) {
     if (tallies_[group].nodes > 0) add_alike(group, std::exchange(tallies_[group], {}));
   }

@@ -128,7 +128,8 @@ std::optional<Decision> Scheduler::decide_among_named(const Pod& pod) {
   const NodeWorth worth(cycle, amounts_, scale_);
   if (!worth.is_judge() || !worth.only()) return std::nullopt;
   const std::vector<NodeId>& nodes = *worth.only();
-  if (wanted_nodes(profile_, nodes.size()) < nodes.size()) return std::nullopt;
+  const std::size_t wanted = anything_scores(profile_) ? wanted_nodes(profile_, nodes.size()) : 1;
+  if (wanted < nodes.size()) return std::nullopt;
 
   RelatedPods related(cycle, *relations, /*scores=*/false);
   related.look();

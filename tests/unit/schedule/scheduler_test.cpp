@@ -131,6 +131,15 @@ TEST(Scheduler, DecidesAsTheWholeCycleDoesWhereNodesAreSampled) {
   }
 }
 
+TEST(Scheduler, DecidesAsTheWholeCycleDoesWhereTheSampleEndsAtItsLastNode) {
+  Profile profile = whole_profile();
+  profile.semantics = Semantics::k138;
+  for (unsigned seed = 100; seed < 102; ++seed) {
+    compare({seed, 260, 300}, profile);
+    if (HasFatalFailure()) return;
+  }
+}
+
 TEST(Scheduler, DecidesAsTheWholeCycleDoesByOtherProfiles) {
   for (unsigned seed = 200; seed < 212; ++seed) {
     RandomObjects random(seed);
