@@ -72,7 +72,7 @@ test_minor() (
   test/differential/run.sh --decisions 12000 --own 0 --native 12000 --otherpods 6000 --scores 300000 --loader 3000 --quantities 30000
   test/upstream/run.sh
   test/upstreamotherpods/run.sh
-  if [[ "$1" > 1.36 ]]; then # these are written for the default gates and the tests of 1.37 and later
+  if ((${1#1.} >= 37)); then # these are written for the default gates and the tests of 1.37 and later
     go test -count=1 -v ./test/differential/devices
     test/upstreamhpa/run.sh
   fi
