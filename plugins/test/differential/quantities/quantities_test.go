@@ -52,7 +52,11 @@ func TestQuantitiesEqualUpstream(t *testing.T) {
 		done += len(some)
 	}
 	t.Logf("%d texts, 0 unexplained differences\n%s", *texts, count)
-	for _, name := range []string{"quantity", "no quantity: format", "no quantity: numeric", "no quantity: suffix", Hangs, Overflows, Wraps, RoundsUp} {
+	kinds := []string{"quantity", "no quantity: format", "no quantity: numeric", "no quantity: suffix", Hangs}
+	if !release.Since138 {
+		kinds = append(kinds, Overflows, Wraps, RoundsUp)
+	}
+	for _, name := range kinds {
 		if count[name] == 0 {
 			t.Errorf("no text of the kind %q", name)
 		}

@@ -13,6 +13,8 @@ import (
 
 	"gopkg.in/inf.v0"
 	"k8s.io/apimachinery/pkg/api/resource"
+
+	"tightfit.dev/plugins/internal/release"
 )
 
 // Reading is the value of a text. Error is "format", "numeric" or "suffix" if it is not a quantity.
@@ -80,14 +82,18 @@ func Upstream(text string) (want Reading, rules []string, err error) {
 	return want, slices.Compact(rules), nil
 }
 
-// hangs reports whether the exponent, of which the parser keeps 32 bits, is large.
+// hangs reports whether the exponent, of which the parser keeps 32 bits before 1.38, is large. From then on the
+// parser returns, but the exact value could not be computed here.
 func hangs(text string) bool {
 	at := strings.LastIndexAny(text, "eE")
 	if at < 0 {
 		return false
 	}
 	exponent, err := strconv.ParseInt(text[at+1:], 10, 64)
-	return err == nil && (int32(exponent) > 5000 || int32(exponent) < -5000)
+	if !release.Since138 {
+		exponent = int64(int32(exponent))
+	}
+	return err == nil && (exponent > 5000 || exponent < -5000)
 }
 
 func saturated(number *big.Int) int64 {
