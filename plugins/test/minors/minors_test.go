@@ -101,8 +101,7 @@ func TestTestedMinorsHaveModuleFiles(t *testing.T) {
 	for _, name := range slices.Backward(names(t)) {
 		want = append(want, read(t, name).minor())
 	}
-	// The newest minor has its module file while it is being compared.
-	if !slices.Equal(release.TestedMinors, want) && !slices.Equal(release.TestedMinors, want[:len(want)-1]) {
+	if !slices.Equal(release.TestedMinors, want) {
 		t.Errorf("release.TestedMinors is %v, the module files are for %v", release.TestedMinors, want)
 	}
 }

@@ -21,6 +21,19 @@ constexpr bool admin_access_blocks(Semantics semantics) {
   return semantics == Semantics::k134 || semantics == Semantics::k137;
 }
 
+// Whether upstream looks at a device before the node's first unusable pool. Pools come in the order
+// of their slices, and those with binding conditions last.
+bool precedes_unusable_pool(const Devices& devices, const NodeDevices& node, DeviceId device) {
+  const auto pool_of = [&](DeviceId id) {
+    return devices.slices[devices.devices[id].slice].pool_begin;
+  };
+  return pool_of(device) < node.unusable_slice &&
+         std::none_of(node.candidates.begin(), node.candidates.end(), [&](auto other) {
+           return devices.devices[other.device].has_binding_conditions &&
+                  pool_of(other.device) == pool_of(device);
+         });
+}
+
 void add_new(const std::vector<SelectorRequirement>& from, std::vector<SelectorRequirement>& to) {
   for (const SelectorRequirement& requirement : from) {
     if (std::find(to.begin(), to.end(), requirement) == to.end()) to.push_back(requirement);
@@ -76,6 +89,12 @@ DeviceAllocator::Step DeviceAllocator::check_requests() {
 
 DeviceAllocator::Step DeviceAllocator::count_all(const DeviceChoice& choice, std::int64_t& count) {
   if (node_->unusable_slice) {
+    for (const NodeDevices::Candidate candidate : node_->candidates) {
+      if (match(choice, candidate) == DeviceMatch::kError &&
+          precedes_unusable_pool(devices_, *node_, candidate.device)) {
+        return fail_selector(choice, candidate.device);
+      }
+    }
     const ResourceSlice& slice = devices_.slices[*node_->unusable_slice];
     fail(choice, "asks for all devices, but resource pool " + slice.driver + "/" + slice.pool +
                      " is being updated or invalid");
