@@ -11,6 +11,7 @@
 #include <tuple>
 #include <utility>
 
+#include "base/text.hpp"
 #include "document/scalar_parsers.hpp"
 #include "report/lint_report.hpp"
 #include "tightfit/tightfit.h"
@@ -50,13 +51,6 @@ std::vector<std::string> split(const std::string& text, char separator) {
     start = end + 1;
   }
   return words;
-}
-
-// Formats a bound without an exponent.
-std::string plain(double number) {
-  char text[32];
-  const auto end = std::to_chars(text, text + sizeof text, number, std::chars_format::fixed).ptr;
-  return {text, end};
 }
 
 }  // namespace
@@ -131,8 +125,8 @@ CLI::Option* within(CLI::Option* option, double lowest, double highest) {
       [lowest, highest](std::string& value) {
         const std::optional<double> number = parse_real(value);
         if (number && *number >= lowest && *number <= highest) return std::string();
-        return "must be a number from " + plain(lowest) + " to " + plain(highest) + ", got \"" +
-               value + "\"";
+        return "must be a number from " + plain_number(lowest) + " to " + plain_number(highest) +
+               ", got \"" + value + "\"";
       },
       ""));
 }

@@ -7,7 +7,6 @@
 #include <sys/ioctl.h>
 #include <unistd.h>
 
-#include <algorithm>
 #include <cerrno>
 #include <chrono>
 #include <csignal>
@@ -51,15 +50,10 @@ Log& log() {
 
 // The message in lines that fit on the terminal behind `level`, which the logger prints.
 std::string fitted(std::string_view level, std::string_view message) {
-  constexpr int kNarrowest = 40;
   const int width = terminal_width(STDERR_FILENO);
   if (width == 0) return visible_text(message);
-  std::string text;
-  const std::size_t room = static_cast<std::size_t>(std::max(width, kNarrowest)) - level.size();
-  for (const std::string& line : folded(visible_text(message), room, " ")) {
-    text += (text.empty() ? "" : "\n" + std::string(level.size(), ' ')) + line;
-  }
-  return text;
+  const std::string indent(level.size(), ' ');
+  return std::string(trimmed(wrapped(indent, std::string(message), width), " \n"));
 }
 
 }  // namespace

@@ -78,6 +78,10 @@ class Places(unittest.TestCase):
             self.assertNotRegex(done.stdout, "ot sure|note:")
             self.assertRegex(done.stderr, "^warning: not sure: .*volumes.*\nnote: rules of")
 
+    def test_a_page_has_no_paragraph_for_an_empty_line(self):
+        page = run([*cluster(), pod("big-1", cpu="9")], "simulate", "-o", "html").stdout
+        self.assertRegex(page, "Pods without a node</h2>\n<div")
+
     def test_unknown_flags_cannot_lift_an_annotation(self):
         keep = {"cluster-autoscaler.kubernetes.io/safe-to-evict": "false"}
         for blocker, decides in (meta(pod("db-0", "b", cpu="0"), annotations=keep), False), (pod("db-0", "b", cpu="0", volumes=LOGS), True):

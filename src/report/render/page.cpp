@@ -129,7 +129,7 @@ class BlockHtml {
     return element("h2", heading.text) + "\n";
   }
   std::string operator()(const Lines& lines) const {
-    const std::string text(trimmed(lines.text));
+    const std::string text(trimmed(lines.text, "\n"));
     return text.empty() ? "" : element("p", text) + "\n";
   }
   std::string operator()(const Table& table) const { return scrolled("scroll", table_html(table)); }
