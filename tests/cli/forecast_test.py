@@ -227,6 +227,13 @@ class Traces(unittest.TestCase):
             self.assertIn(says, done.stderr)
 
 
+class Evictions(unittest.TestCase):
+    def test_a_pod_that_tolerates_every_taint_is_evicted_once(self):
+        items = [node("a"), node("b"), pod("web-1", "a", cpu="100m", tolerations=[{"operator": "Exists"}]), pod("api-1", "b", cpu="3")]
+        end = document(items, "simulate", "--duration", "3h", "--rollout-interval", "0")["outcome"]["highest"]
+        self.assertEqual((end["evictions"], end["nodes"]), (1, 1))
+
+
 class Restarts(unittest.TestCase):
     def test_recorded_restarts(self):
         # Nodes in use after each restart, in each real run.

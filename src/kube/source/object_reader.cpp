@@ -434,12 +434,12 @@ bool ObjectReader::add(ReadObject object, TextPosition position, bool listed) {
       break;
     default:
       object.pod.place = place_of(position);
-      add_workload(std::move(object), position);
+      add_workload(std::move(object));
   }
   return true;
 }
 
-void ObjectReader::add_workload(ReadObject object, TextPosition position) {
+void ObjectReader::add_workload(ReadObject object) {
   add_controller(object);
   if (object.update) {
     UpdateStrategy& update = snapshot_.updates.emplace_back(*object.update);

@@ -165,7 +165,7 @@ class ObjectReader : public ObjectSink {
   // As in the API server, a claim that names no class gets the default class.
   void complete_claims(bool complete);
   void add_pod(ReadObject object, bool listed);
-  void add_workload(ReadObject object, TextPosition position);
+  void add_workload(ReadObject object);
   // Finds the ReplicaSet that the Deployment's pods belong to.
   void find_replica_set(const NewPod& added);
   void complete_pods();

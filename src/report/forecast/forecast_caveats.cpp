@@ -56,6 +56,9 @@ void doubt_scenario(const Forecaster& forecaster, Caveats& caveats) {
             update.manifest.pod->name, fmt::join(update.injected, ", ")));
   }
   doubt_changes(forecaster, caveats);
+  if (scenario.period && !snapshot.present.disruption_budgets) {
+    caveats.push_back({CaveatKind::kNotInInput, "PodDisruptionBudgets", kMayDiffer});
+  }
   if (scenario.period && scenario.loss.kind != NodeLoss::Kind::kNone) {
     assume(caveats, kMayBeWorse,
            "cluster-autoscaler is assumed to get new nodes where the lost ones were");
@@ -99,15 +102,18 @@ void doubt_other_schedulers(const Forecaster& forecaster,
     if (!std::ranges::all_of(configurations, places)) names.insert(pod.scheduler_name);
   };
   for (const Change& update : forecaster.updates()) check(*update.manifest.pod);
-  if (forecaster.scenario().loss.kind != NodeLoss::Kind::kNone) {
+  const Scenario& scenario = forecaster.scenario();
+  const bool loses = scenario.loss.kind != NodeLoss::Kind::kNone;
+  const bool only_stay = names.empty() && !loses;
+  if (loses || scenario.period || scenario.restarts.rounds > 0) {
     for (const SnapshotPod& pod : forecaster.measurer().scene().snapshot().pods) {
       if (pod.state == PodState::kBound && !belongs_to_node(pod)) check(pod);
     }
   }
   if (names.empty()) return;
   assume(caveats, kMayBeBetter,
-         fmt::format("no profile has the schedulerName {}, so such new pods count as Pending",
-                     fmt::join(names, " or ")));
+         fmt::format("no profile has the schedulerName {}, so such {}", fmt::join(names, " or "),
+                     only_stay ? "pods stay where they are" : "new pods count as Pending"));
 }
 
 // The template of a running StatefulSet, with the claims of its ordinals instead of each

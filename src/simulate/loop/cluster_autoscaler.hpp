@@ -61,6 +61,8 @@ class ClusterAutoscaler final : public PeriodicController {
     schedule::NodeId node = schedule::kNoNode;
     std::string group;
     Millis deadline = 0;
+    // Later pods are not evicted: one that tolerates the taint would come back for ever.
+    std::uint64_t last_serial = 0;
   };
 
   // In cluster_autoscaler.cpp.

@@ -209,13 +209,21 @@ void ClusterAutoscaler::scale_down(ClusterState& state) {
     state.set_taint(node, schedule::Taint{"ToBeDeletedByClusterAutoscaler", "",
                                           schedule::TaintEffect::kNoSchedule});
     draining_ = {node, groups_.group_of(node, live), state.now() + kMostEvictionTime};
+    for (const PodIndex index : leaving_pods(state, node))
+      draining_->last_serial = std::max(draining_->last_serial, state.pod(index).serial);
     drain(state);
   }
 }
 
 void ClusterAutoscaler::drain(ClusterState& state) {
   const schedule::NodeId node = draining_->node;
-  for (const PodIndex index : leaving_pods(state, node)) {
+  const auto to_evict = [&] {
+    std::vector<PodIndex> pods = leaving_pods(state, node);
+    std::erase_if(pods,
+                  [&](PodIndex pod) { return state.pod(pod).serial > draining_->last_serial; });
+    return pods;
+  };
+  for (const PodIndex index : to_evict()) {
     const LivePod& pod = state.pod(index);
     const LiveWorkload& workload = state.workload(pod.workload);
     // A budget allows what it did in the input, less the pods that have become unavailable since.
@@ -229,7 +237,7 @@ void ClusterAutoscaler::drain(ClusterState& state) {
       !state.nodes()[node].source->not_ready && std::ranges::any_of(rest, [&](schedule::PodId id) {
         return !state.pod(state.index_of(id)).is_active();
       });
-  if (leaving_pods(state, node).empty()) {
+  if (to_evict().empty()) {
     if (is_ending) return;
     draining_.reset();
     remove(state, node);
