@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "explain/not_considered.hpp"
 
-#include <unordered_set>
+#include <set>
 
 #include "explain/pod_answer.hpp"
+#include "kube/objects/workload_name.hpp"
 
 namespace tightfit {
 namespace {
@@ -31,17 +32,13 @@ Caveats not_considered(const SnapshotCluster& cluster, const std::vector<const S
   Caveats others;
   std::vector<Effects> devices;
   std::vector<Effects> volumes;
-  std::unordered_set<std::string> asked;  // one pod of each controller
+  std::set<WorkloadName> asked;  // one pod of each controller
   Placement placement;
   for (const SnapshotPod* pod : pods) {
     const SnapshotPod& source = *pod;
     const auto profile = profile_of(configuration, source);
     if (!profile) continue;
-    const bool is_new =
-        !source.controller || asked
-                                  .insert(source.namespace_name + "/" + source.controller->kind +
-                                          "/" + source.controller->name)
-                                  .second;
+    const bool is_new = !source.controller || asked.insert(controller_name(source)).second;
     if (!is_new && source.unmodelled.empty() && source.claims.empty() && source.devices == 0)
       continue;
     placement.pod = &source;

@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <array>
 #include <cstdlib>
 #include <map>
 #include <optional>
@@ -13,6 +12,7 @@
 #include <vector>
 
 #include "cluster/protection.hpp"
+#include "kube/objects/workload_name.hpp"
 #include "report/cluster_report.hpp"
 #include "report/crowding_text.hpp"
 #include "report/explain_words.hpp"
@@ -43,13 +43,11 @@ std::string protected_nodes_text(const Measurer& measurer, const SimulationRun& 
 
 // The most workloads that have all their pods on one node.
 std::int64_t most_on_one_node(const Scene& scene, const SimulationRun& run) {
-  std::map<std::array<std::string_view, 3>, std::optional<schedule::NodeId>> hosts;
+  std::map<WorkloadName, std::optional<schedule::NodeId>> hosts;
   for (std::size_t i = 0; i < run.nodes.size(); ++i) {
     const SnapshotPod& pod = *scene.pods()[i].source;
     if (run.nodes[i] == schedule::kNoNode || belongs_to_node(pod)) continue;
-    const std::string_view kind = pod.controller ? pod.controller->kind : pod.workload_kind;
-    const std::string_view name = pod.controller ? pod.controller->name : pod.name;
-    auto& host = hosts.try_emplace({pod.namespace_name, kind, name}, run.nodes[i]).first->second;
+    auto& host = hosts.try_emplace(controller_name(pod), run.nodes[i]).first->second;
     if (host != run.nodes[i]) host.reset();
   }
   std::vector<std::int64_t> workloads(scene.node_count());

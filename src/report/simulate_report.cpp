@@ -4,7 +4,6 @@
 #include <map>
 #include <span>
 #include <string>
-#include <unordered_map>
 #include <utility>
 
 #include "api/resource_list.hpp"
@@ -12,6 +11,7 @@
 #include "base/time.hpp"
 #include "core/policy.hpp"
 #include "hpa/autoscaler_model.hpp"
+#include "kube/objects/workload_name.hpp"
 #include "report/cluster_report.hpp"
 #include "report/explain_words.hpp"
 #include "report/render/document_text.hpp"
@@ -41,14 +41,11 @@ struct Group {
 
 std::vector<Group> placed_groups(const Scene& scene, const SimulationRun& run) {
   std::vector<Group> groups;
-  std::unordered_map<std::string, std::size_t> places;
+  std::map<WorkloadName, std::size_t> places;
   for (std::size_t i = 0; i < run.nodes.size(); ++i) {
     if (run.nodes[i] == schedule::kNoNode || !is_asked(scene, run, i)) continue;
     const SnapshotPod& pod = *scene.pods()[i].source;
-    std::string owner = pod.namespace_name + "/";
-    owner += pod.controller ? pod.controller->kind + "/" + pod.controller->name
-                            : pod.workload_kind + "/" + pod.name;
-    const auto [place, is_new] = places.emplace(std::move(owner), groups.size());
+    const auto [place, is_new] = places.emplace(controller_name(pod), groups.size());
     if (is_new) groups.push_back({&pod, {}});
     groups[place->second].nodes.push_back(run.nodes[i]);
   }
