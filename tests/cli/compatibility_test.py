@@ -70,8 +70,9 @@ class Compatibility(unittest.TestCase):
         self.assertEqual(sorted(released - interface.interface(BINARIES)), [])
 
     def test_stored_files_give_the_same_answers(self):
-        for folder, line in [(folder, line) for folder in (STORED, RELEASED / "stored-c137f250")
-                             for line in (folder / "commands.txt").read_text().splitlines()]:
+        lines = [(each, line) for each in (STORED, RELEASED / "stored-c137f250")
+                 for line in (each / "commands.txt").read_text().splitlines()]
+        for folder, line in lines:
             command, expected = line.split(" > ")
             with self.subTest(command):
                 done = run(command, folder)

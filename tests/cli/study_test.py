@@ -30,15 +30,15 @@ class PriceGate(unittest.TestCase):
 
 class EveryRun(unittest.TestCase):
     # The largest pod finds no room if both small ones come first: in 3 of 11 orders.
-    TIGHT = [node("a"), node("b"), *(pod(f"p{i}", host, cpu=cpu) for i, (host, cpu) in enumerate(["a3", "a1", "b2", "b1"]))]
+    TIGHT = (node("a"), node("b"), *(pod(f"p{i}", host, cpu=cpu) for i, (host, cpu) in enumerate(["a3", "a1", "b2", "b1"])))
 
     def gate(self, condition):
-        done = run(self.TIGHT, "compare", "default", "--orders", "11", "--fail-on", condition)
+        done = run(list(self.TIGHT), "compare", "default", "--orders", "11", "--fail-on", condition)
         return done.returncode, done.stderr.strip()
 
     def test_a_pass_on_the_median_says_so(self):
-        self.assertEqual(self.gate("podsLost > 0"), (0, "warning: podsLost > 0: passes on the median, but is true in 3 of 11 runs "
-                                                        "with default; 'podsLost > 0 in any run' would fail"))
+        self.assertEqual(self.gate("podsLost > 0"), (0, ("warning: podsLost > 0: passes on the median, but is true in 3 of 11 runs "
+                                                        "with default; 'podsLost > 0 in any run' would fail")))
 
     def test_in_any_run(self):
         self.assertEqual(self.gate("podsLost > 0 in any run"), (1, "error: podsLost > 0 in any run: podsLost is 1 with default"))
