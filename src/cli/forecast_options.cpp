@@ -144,8 +144,9 @@ Result<Scenario, Failure> ForecastOptions::make_scenario(const Scene& scene,
                     "auto has no use over time, where cluster-autoscaler adds nodes");
   }
   Period& period = scenario.period.emplace();
-  if (trace)
+  if (trace) {
     period.duration = trace->trace->changes.back().time - trace->trace->changes.front().time;
+  }
   period.trace = std::move(trace);
   RETURN_IF_FAILED(read_span("--duration", duration_, loop::kMinute, kLongestPeriod,
                              "from 1m to 92d", period.duration));

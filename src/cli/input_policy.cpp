@@ -38,8 +38,9 @@ std::string gate_problem(const Answer& answer, const Invocation& invocation) {
   for (const Caveat& caveat : answer.caveats) {
     if ((caveat.effect & answer.gate) == 0) continue;
     if (caveat.kind == CaveatKind::kNoPrice) return caveat.subject;
-    if (!invocation.assume_complete)
+    if (!invocation.assume_complete) {
       return caveat_sentences({caveat}).front() + "; --assume-complete accepts that";
+    }
   }
   return "";
 }

@@ -38,8 +38,9 @@ class StudyAnswer {
     if (!flags_.shard.empty()) return write_shard(comparison, {});
     if (flags_.compares) {
       if (flags_.scene.manifests.empty()) check_drains(measurer_, configurations_[0], comparison);
-      if (style_.format == OutputFormat::kCsv || style_.format == OutputFormat::kName)
+      if (style_.format == OutputFormat::kCsv || style_.format == OutputFormat::kName) {
         log_note(kNotAForecast);
+      }
     }
 
     const auto report = flags_.compares ? comparison_report : simulation_report;
@@ -57,8 +58,9 @@ class StudyAnswer {
         loop::LoadedCluster(scene_, inputs.options, measurer_.prices(), invocation_.semantics));
     if (!inputs.trace) return forecast(cluster, std::nullopt);
     const Result<ClusterTrace> trace = match_trace(cluster, *inputs.trace);
-    if (!trace.ok())
+    if (!trace.ok()) {
       return Failure{ExitCode::kUnreadable, {inputs.trace_file + ": " + trace.status().message}};
+    }
     return flags_.is_forecast() ? forecast(cluster, trace.value()) : follow(cluster, trace.value());
   }
 

@@ -15,8 +15,9 @@ std::vector<std::size_t> arrival_order(std::size_t pods, std::uint64_t seed) {
   if (seed == 0) return order;
   // std::shuffle gives different results in different standard libraries.
   std::mt19937_64 random(seed);
-  for (std::size_t left = pods; left > 1; --left)
+  for (std::size_t left = pods; left > 1; --left) {
     std::swap(order[left - 1], order[random() % left]);
+  }
   return order;
 }
 

@@ -366,8 +366,9 @@ void PodCreation::remove(const SnapshotPod& pod, bool itself) {
     if (allowances.empty()) return;
     const Container totals = totals_of_stored_pod(pod.pod, semantics_);
     for (Allowance& each : allowances) {
-      if (is_in_scope(*each.quota, pod, pod.pod))
+      if (is_in_scope(*each.quota, pod, pod.pod)) {
         each.used -= std::min(quota_use(each.hard->first, totals), each.used);
+      }
     }
     return;
   }

@@ -27,10 +27,14 @@ bool has_hard_spread(const schedule::Profile& profile, const schedule::Pod& pod)
       &schedule::TopologySpreadConstraint::do_not_schedule);
 }
 
-static const schedule::Profile& without_plugins() {
+namespace {
+
+const schedule::Profile& without_plugins() {
   static const schedule::Profile kProfile;
   return kProfile;
 }
+
+}  // namespace
 
 NodeRules::NodeRules(schedule::Cluster& cluster, const schedule::Profile* profile,
                      const schedule::Pod& pod)

@@ -15,6 +15,7 @@ void require_new_volume(const schedule::PersistentVolumeClaim& claim,
   const schedule::StorageClass* const storage_class = volumes.storage_class(claim.storage_class);
   if (storage_class == nullptr) return;
   std::vector<schedule::NodeSelectorTerm> terms;
+  terms.reserve(storage_class->allowed_topologies.size());
   for (const auto& topology : storage_class->allowed_topologies) terms.push_back({topology, {}});
   if (!terms.empty()) pod.volume_node_selectors.push_back(std::exchange(terms, {}));
 
@@ -22,8 +23,9 @@ void require_new_volume(const schedule::PersistentVolumeClaim& claim,
   if (driver == nullptr || !driver->tracks_capacity || volumes.objects().unknown.capacities) return;
   for (const schedule::StorageCapacity& each : volumes.objects().capacities) {
     const std::int64_t largest = each.largest_volume > 0 ? each.largest_volume : each.capacity;
-    if (each.storage_class != claim.storage_class || !each.nodes || largest < claim.request)
+    if (each.storage_class != claim.storage_class || !each.nodes || largest < claim.request) {
       continue;
+    }
     auto& wanted = terms.emplace_back().match_expressions = each.nodes->match_expressions;
     for (const auto& [key, value] : each.nodes->match_labels) {
       wanted.push_back({key, schedule::SelectorOperator::kIn, {value}});
@@ -66,8 +68,9 @@ schedule::Pod replacement_pod(const Snapshot& snapshot, const SnapshotPod& pod,
   schedule::Pod next = moved_pod(pod);
   next.terminating = next.preempted = false;
   next.start_time = 0;
-  if (const auto spec = defaulted_resources(snapshot, pod))
+  if (const auto spec = defaulted_resources(snapshot, pod)) {
     set_requests(*spec, snapshot.semantics, next);
+  }
   std::erase_if(next.claims, [&](const schedule::PodClaim& each) {
     if (!each.ephemeral) {
       return pod.state == PodState::kBound && lacks_volume(volumes, pod.namespace_name, each.name);

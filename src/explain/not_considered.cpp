@@ -13,8 +13,9 @@ namespace {
 void add_shared(const std::string& what, const std::vector<Effects>& effects, Caveats& caveats) {
   const std::string subject =
       what + " of " + std::to_string(effects.size()) + (effects.size() == 1 ? " pod" : " pods");
-  for (const Effects effect : effects)
+  for (const Effects effect : effects) {
     add_caveats(caveats, {{CaveatKind::kNotSimulated, subject, effect}});
+  }
 }
 
 }  // namespace
@@ -39,8 +40,9 @@ Caveats not_considered(const SnapshotCluster& cluster, const std::vector<const S
     const auto profile = profile_of(configuration, source);
     if (!profile) continue;
     const bool is_new = !source.controller || asked.insert(controller_name(source)).second;
-    if (!is_new && source.unmodelled.empty() && source.claims.empty() && source.devices == 0)
+    if (!is_new && source.unmodelled.empty() && source.claims.empty() && source.devices == 0) {
       continue;
+    }
     placement.pod = &source;
     placement.asked = source;
     placement.profile = &configuration.profiles[*profile];

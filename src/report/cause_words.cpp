@@ -39,8 +39,9 @@ std::vector<std::string> resized_requests(const Pod& pod) {
 Caveats pod_caveats(const SnapshotCluster& cluster, const Placement& placement,
                     const std::vector<Doubt>& doubts) {
   Effects rests_on = placement.placed() ? kAnyEffect : kMayBeBetter;
-  if (placement.placed() && (placement.kubelet || is_daemon(*placement.pod)))
+  if (placement.placed() && (placement.kubelet || is_daemon(*placement.pod))) {
     rests_on = kMayFitOtherwise;
+  }
   if (is_static(*placement.pod)) rests_on = 0;
   Caveats caveats;
   for (const Doubt& doubt : doubts) {

@@ -228,8 +228,9 @@ Answer node_answer_report(const NodeAnswer& answer, const NodeAutoscaling& autos
   Answer out;
   std::set<const SnapshotPod*> named;
   for (const Blocker& blocker : answer.blockers) {
-    if (blocker.pod != nullptr && named.insert(blocker.pod).second)
+    if (blocker.pod != nullptr && named.insert(blocker.pod).second) {
       out.name("pod/" + blocker.pod->name);
+    }
   }
   return out;
 }

@@ -38,8 +38,9 @@ func TestEveryFile(t *testing.T) {
 		if err != nil {
 			return err
 		}
-		// tests/helm, tests/install, plugins/autoscaler and plugins/test/e2e read these.
-		if name == "deploy/chart" || name == "deploy/kubeadm-config" || name == "release" || name == "examples/autoscaler" {
+		// tests/docs, tests/helm, tests/install, plugins/autoscaler and plugins/test/e2e read these.
+		if name == "deploy/chart" || name == "deploy/kubeadm-config" || name == "release" || name == "examples/autoscaler" ||
+			name == "examples/managed" {
 			return filepath.SkipDir
 		}
 		if filepath.Ext(path) != ".yaml" {

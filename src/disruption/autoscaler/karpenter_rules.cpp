@@ -48,8 +48,9 @@ std::optional<Blocker> check_pod(const ScaleDownFacts& facts, const SnapshotPod&
   const schedule::DisruptionBudget& budget = *budgets.front();
   const bool is_spared =
       budget.always_allow_unhealthy && pod.pod.status.ready == ReadyStatus::kFalse;
-  if (budgets.size() > 1 || (!is_spared && budget.disruptions_allowed <= 0))
+  if (budgets.size() > 1 || (!is_spared && budget.disruptions_allowed <= 0)) {
     return budget_blocker(pod, budgets);
+  }
   return check_eviction(pod, budgets);
 }
 

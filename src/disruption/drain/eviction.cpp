@@ -140,8 +140,9 @@ std::vector<std::string> EvictionRules::not_simulated(const SnapshotPod& pod,
     } else if (claim.ephemeral) {
       const auto* const own =
           volumes.storage_class(volumes.claim(pod.namespace_name, claim.name)->storage_class);
-      if (own == nullptr || !provisions(*own))
+      if (own == nullptr || !provisions(*own)) {
         needs.push_back("a new volume in place of that of " + claim.name);
+      }
     }
   }
   if (!pod.unmodelled.empty() || !pod.claims.empty() || pod.devices != 0 ||

@@ -127,8 +127,9 @@ SnapshotPod with_own_claims(const Forecaster& forecaster, const loop::Manifest& 
     if (!use.what.starts_with(kField) || members.empty()) return false;
     const std::string prefix = use.what.substr(kField.size()) + "-";
     const SnapshotPod& member = *members.begin()->second;
-    if (std::ranges::count(member.claims, schedule::PodClaim{prefix + member.name}) == 0)
+    if (std::ranges::count(member.claims, schedule::PodClaim{prefix + member.name}) == 0) {
       return false;
+    }
     for (std::int64_t i = 0; i < std::max<std::int64_t>(pod.replicas, std::ssize(members)); ++i) {
       const auto* const claim =
           volumes.claim(pod.namespace_name, fmt::format("{}{}-{}", prefix, pod.name, i));
@@ -157,8 +158,9 @@ Caveats forecast_caveats(const Forecaster& forecaster,
   std::vector<const SnapshotPod*> pods = forecaster.pods_to_place();
   std::deque<SnapshotPod> sets;
   for (const Change& change : forecaster.changes()) {
-    if (change.kind == ChangeKind::kNew || change.manifest.pod->workload_kind != "StatefulSet")
+    if (change.kind == ChangeKind::kNew || change.manifest.pod->workload_kind != "StatefulSet") {
       continue;
+    }
     std::ranges::replace(pods, change.manifest.pod,
                          &sets.emplace_back(with_own_claims(forecaster, change.manifest)));
   }

@@ -125,8 +125,9 @@ std::vector<std::string> caveat_sentences(const Caveats& caveats) {
     }
   }
   if (!left_out.empty()) sentences.push_back("this does not consider " + listed_names(left_out));
-  if (!absent.empty())
+  if (!absent.empty()) {
     sentences.push_back(fmt::format("the input has no {}", fmt::join(absent, ", ")));
+  }
   return sentences;
 }
 

@@ -101,8 +101,9 @@ std::string table_html(const Table& table) {
     out += "<tr>";
     for (std::size_t i = 0; i < row.size(); ++i) {
       std::string_view tag = row[i].text.size() > kLongText ? "td class=why" : "td";
-      if (columns[i].right)
+      if (columns[i].right) {
         tag = row[i].style == CellStyle::kBad ? "td class=\"n bad\"" : "td class=n";
+      }
       out += element(names_rows && i == 0 ? "th scope=row" : tag, row[i].text);
     }
     out += "</tr>\n";

@@ -244,8 +244,9 @@ void ClusterState::admit(PodIndex index) {
   }
   ++workload.admitted;
   set_phase(index, Phase::kPending);
-  if (names_its_node(source))
+  if (names_its_node(source)) {
     bind(index, cluster_.find_node(source.node_name).value_or(kNoNode), nullptr);
+  }
 }
 
 void ClusterState::retry_refused(WorkloadIndex workload) {
@@ -417,8 +418,9 @@ void ClusterState::take_off_node(PodIndex index) {
   changes_.moved.push_back(pod.spec);
   if (unattached_.erase(index) > 0 || pod.spec->claims.empty()) return;
   for (const PodIndex other : std::set(unattached_)) {
-    if (pods_[other].workload == pod.workload && pods_[other].phase == Phase::kStarting)
+    if (pods_[other].workload == pod.workload && pods_[other].phase == Phase::kStarting) {
       set_timer(other);
+    }
   }
 }
 

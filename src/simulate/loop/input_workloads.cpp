@@ -95,8 +95,9 @@ class Loader {
       return draft_of({pod.namespace_name, "Pod", name}, WorkloadKind::kDaemonSet);
     }
     std::string title = workload_title(own);
-    if (const auto known = loaded_.names.find(title); known != loaded_.names.end())
+    if (const auto known = loaded_.names.find(title); known != loaded_.names.end()) {
       return known->second;
+    }
     const WorkloadName top = workloads_.owner_of(pod);
     const bool is_known = top != own || is_built_in(*pod.controller) || own.kind == "DaemonSet";
     const WorkloadIndex index =

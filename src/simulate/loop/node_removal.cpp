@@ -70,8 +70,9 @@ bool ClusterAutoscaler::can_shrink(const std::string& group) const {
 bool ClusterAutoscaler::is_still_stuck(const ClusterState& state, schedule::Schedulers& schedulers,
                                        schedule::NodeId node) {
   const NodeStatus& status = statuses_[node];
-  if (has_expendable_pods_ || status.stuck == nullptr || state.now() >= status.stuck_until)
+  if (has_expendable_pods_ || status.stuck == nullptr || state.now() >= status.stuck_until) {
     return false;
+  }
   const auto profile = profile_of(configuration_, *status.stuck);
   if (!profile) return true;
   const schedule::Memory memory = schedulers.memory();
@@ -85,12 +86,14 @@ bool ClusterAutoscaler::is_still_stuck(const ClusterState& state, schedule::Sche
 std::vector<bool> ClusterAutoscaler::begin_trial(ClusterState& state) const {
   for (std::size_t i = 0; has_expendable_pods_ && i < state.pods().size(); ++i) {
     const LivePod& pod = state.pods()[i];
-    if (pod.node != schedule::kNoNode && autoscaling_.flags.ignores(*pod.spec))
+    if (pod.node != schedule::kNoNode && autoscaling_.flags.ignores(*pod.spec)) {
       state.cluster().remove_pod(pod.id);
+    }
   }
   std::vector<bool> closed;
-  for (const LiveNode& node : state.nodes())
+  for (const LiveNode& node : state.nodes()) {
     closed.push_back(node.source == nullptr || is_out_of_service(*node.source));
+  }
   return closed;
 }
 
@@ -209,8 +212,9 @@ void ClusterAutoscaler::scale_down(ClusterState& state) {
     state.set_taint(node, schedule::Taint{"ToBeDeletedByClusterAutoscaler", "",
                                           schedule::TaintEffect::kNoSchedule});
     draining_ = {node, groups_.group_of(node, live), state.now() + kMostEvictionTime};
-    for (const PodIndex index : leaving_pods(state, node))
+    for (const PodIndex index : leaving_pods(state, node)) {
       draining_->last_serial = std::max(draining_->last_serial, state.pod(index).serial);
+    }
     drain(state);
   }
 }
@@ -229,8 +233,9 @@ void ClusterAutoscaler::drain(ClusterState& state) {
     // A budget allows what it did in the input, less the pods that have become unavailable since.
     const std::int64_t down =
         std::min(workload.facts->running, workload.replicas) - workload.available;
-    if (pod.phase != Phase::kAvailable || can_evict(facts_.budgets.matching(*pod.source), down))
+    if (pod.phase != Phase::kAvailable || can_evict(facts_.budgets.matching(*pod.source), down)) {
       state.evict(index);
+    }
   }
   const std::vector<schedule::PodId>& rest = state.cluster().node(node).pods;
   const bool is_ending =

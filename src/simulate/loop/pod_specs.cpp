@@ -48,8 +48,10 @@ void give_identity(const WorkloadFacts& facts, std::int64_t ordinal,
       if (!is_claim_of(model, claim)) continue;
       std::string renamed = claim.name.substr(0, claim.name.size() - model.name.size()) + name;
       const auto* const known = volumes.claim(pod.namespace_name, renamed);
-      if (known == nullptr || (known->bound && lacks_volume(volumes, pod.namespace_name, renamed)))
+      if (known == nullptr ||
+          (known->bound && lacks_volume(volumes, pod.namespace_name, renamed))) {
         continue;
+      }
       pod.claims.push_back({std::move(renamed), false});
     }
   }

@@ -80,11 +80,13 @@ std::string eks_setting(std::string_view type, std::string_view device) {
 // Packing that needs no TightFit. It lists the device if pods can request it.
 Candidate in_tree_packing(const PolicySuggestion& cluster, TargetKind target) {
   const std::string device = cluster.only_claims ? "" : cluster.device;
-  if (target == TargetKind::kEks)
+  if (target == TargetKind::kEks) {
     return {"MostAllocated", "", eks_setting("MostAllocated", device)};
+  }
   Candidate made{"pack-nodes", "", filled_in("pack-nodes", cluster)};
-  if (!device.empty())
+  if (!device.empty()) {
     made.text += fmt::format("{0}- name: {1}\n{0}  weight: 1\n", "              ", device);
+  }
   return made;
 }
 
