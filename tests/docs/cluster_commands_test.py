@@ -54,9 +54,6 @@ class ClusterCommandsTest(unittest.TestCase):
             archive.add(shutil.which("tightfit", path=search_path()), f"{name}/bin/tightfit")
         self.assertIn("shop/web-7f would go to gpu-2", self.follow("docs/install.md"))
 
-    def test_deploy(self):
-        self.follow("configs/deploy/README.md")
-
     def test_dry_run_starts(self):
         """The autoscaler accepts its flags and files, and asks the server of the kubeconfig."""
         shutil.copy(EXAMPLES / "autoscaler/what-if.yaml", self.home)

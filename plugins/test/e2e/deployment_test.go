@@ -35,7 +35,7 @@ const (
 func TestDeployment(t *testing.T) {
 	emptyAfter(t)
 	folder := filepath.Join(root, "configs/deploy/second-scheduler")
-	applyObjects(t, filepath.Join(folder, "scheduler.yaml"))
+	followPage(t, "configs/deploy/README.md", "apply -k")
 	deployment, err := client.AppsV1().Deployments(system).Get(t.Context(), account, metav1.GetOptions{})
 	if err != nil {
 		t.Fatal(err)

@@ -10,8 +10,8 @@ import (
 	"path/filepath"
 )
 
-// Build writes an executable named kubectl into dir and returns its path. It has the commands get, patch, delete, rollout,
-// version, cordon, uncordon and drain. The working directory must be inside this module.
+// Build writes an executable named kubectl into dir and returns its path. It has the commands get, apply, patch, delete,
+// rollout, version, cordon, uncordon and drain. The working directory must be inside this module.
 func Build(ctx context.Context, dir string) (string, error) {
 	path := filepath.Join(dir, "kubectl")
 	build := exec.CommandContext(ctx, "go", "build", "-o", path, "tightfit.dev/plugins/internal/controlplane/kubectl/cmd")

@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 	"k8s.io/cli-runtime/pkg/genericclioptions"
 	"k8s.io/cli-runtime/pkg/genericiooptions"
+	"k8s.io/kubectl/pkg/cmd/apply"
 	deletion "k8s.io/kubectl/pkg/cmd/delete"
 	"k8s.io/kubectl/pkg/cmd/drain"
 	"k8s.io/kubectl/pkg/cmd/get"
@@ -25,7 +26,7 @@ func main() {
 	factory := util.NewFactory(util.NewMatchVersionFlags(flags))
 	streams := genericiooptions.IOStreams{In: os.Stdin, Out: os.Stdout, ErrOut: os.Stderr}
 	root.AddCommand(get.NewCmdGet(root.Use, factory, streams), patch.NewCmdPatch(factory, streams), version.NewCmdVersion(factory, streams),
-		deletion.NewCmdDelete(factory, streams), rollout.NewCmdRollout(root.Use, factory, streams),
+		apply.NewCmdApply(root.Use, factory, streams), deletion.NewCmdDelete(factory, streams), rollout.NewCmdRollout(root.Use, factory, streams),
 		drain.NewCmdCordon(factory, streams), drain.NewCmdUncordon(factory, streams), drain.NewCmdDrain(factory, streams))
 	util.CheckErr(root.Execute())
 }
