@@ -15,7 +15,9 @@ start_recipes "$@"
 for recipe in a b; do copy_package "$recipe" pkg/controller/podautoscaler; done
 
 # The methods that are replaced; the rest of the files stays.
-sed -i -E '/^func \(c \*ReplicaCalculator\) (Get|calcPlain|getUsageRatio|getReadyPods)/,/^}/d; /^\t("(context|math)"|autoscaling "|metav1 "|"k8s.io\/apimachinery\/pkg\/labels")/d' a/replica_calculator.go
+sed -i -E '/^func \(c \*ReplicaCalculator\) (Get|calcPlain|getUsageRatio|getReadyPods)/,/^}/d; /^\t("context"|autoscaling "|metav1 "|"k8s.io\/apimachinery\/pkg\/labels")/d' a/replica_calculator.go
+# Only some minors use this package in what stays.
+echo "var _ = math.Ceil" >>a/replica_calculator.go
 cp "$here/testdata/calculator.go" a/
 sed -i 's/^func (a \*HorizontalController) reconcileAutoscaler(/func (a *HorizontalController) builtinSync(/' b/horizontal.go
 grep -q 'builtinSync(' b/horizontal.go || { echo "run.sh: horizontal.go has no reconcileAutoscaler any more" >&2; exit 1; }
