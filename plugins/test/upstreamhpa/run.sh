@@ -25,9 +25,10 @@ cp "$here/testdata/sync_test.go" b/tightfit_test.go
 
 # What recipe B leaves out, because there is nothing of ours to see:
 #   TestScaleWithOneInvalidMetric/scale_up... looks for the words of an error, and the library has its own;
-#   TestConditionAmbiguousSelector... fill the controller's private list of selectors by hand
+#   TestConditionAmbiguousSelector... (from 1.38 on, cases of TestConditionSelectorValidation) fill the controller's private list of selectors by hand
 #   (TestEqualToBuiltin in package autoscaler has autoscalers that select the same pods).
 left_out='^TestScaleWithOneInvalidMetric$/^scale_up_with_one_invalid_metric$|^TestConditionAmbiguousSelector'
+left_out+='|^TestConditionSelectorValidation$/^ambiguous_selector'
 
 build=(-ldflags "-s -w $("$plugins/internal/loader/ldflags.sh")")
 subject="autoscaler, "

@@ -18,11 +18,15 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/component-base/version"
 	podutil "k8s.io/kubernetes/pkg/api/v1/pod"
 	metricsclient "k8s.io/kubernetes/pkg/controller/podautoscaler/metrics"
 
 	"tightfit.dev/plugins/internal/desk"
 )
+
+// minor is that of the linked controller, whose tests these are.
+var minor, _ = strconv.Atoi(version.DefaultKubeBinaryVersion[len("1."):])
 
 // shift is not 0 in the run that proves that the tests would notice.
 var shift, _ = strconv.Atoi(os.Getenv("TIGHTFIT_REPLICA_SHIFT"))
@@ -57,7 +61,7 @@ func tolerance(value float64) *resource.Quantity {
 
 func (q question) ask() (*desk.Metric, error) {
 	c := q.calculator
-	asked, err := desk.New(desk.Options{Minor: 37, Tolerance: 0.1, DownscaleStabilization: time.Minute,
+	asked, err := desk.New(desk.Options{Minor: uint32(minor), Tolerance: 0.1, DownscaleStabilization: time.Minute,
 		CPUInitializationPeriod: c.cpuInitializationPeriod, InitialReadinessDelay: c.delayOfInitialReadinessStatus})
 	if err != nil {
 		return nil, err
