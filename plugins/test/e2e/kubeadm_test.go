@@ -68,13 +68,22 @@ func textOf(t *testing.T, file string) string {
 	return string(text)
 }
 
+// scripts returns the blocks of shell commands in a page.
+func scripts(t *testing.T, page string) (blocks []string) {
+	t.Helper()
+	for _, match := range regexp.MustCompile("(?s)```sh\n(.*?)```").FindAllStringSubmatch(textOf(t, filepath.Join(root, page)), -1) {
+		blocks = append(blocks, match[1])
+	}
+	return blocks
+}
+
 // followPage runs the block of shell commands in a page that has the keyword, after replacements (old, new, ...).
 func followPage(t *testing.T, page, keyword string, replacements ...string) {
 	t.Helper()
 	useKubectl(t)
-	for _, block := range regexp.MustCompile("(?s)```sh\n(.*?)```").FindAllStringSubmatch(textOf(t, filepath.Join(root, page)), -1) {
-		if strings.Contains(block[1], keyword) {
-			shell := exec.CommandContext(t.Context(), "bash", "-euc", strings.NewReplacer(replacements...).Replace(block[1]))
+	for _, block := range scripts(t, page) {
+		if strings.Contains(block, keyword) {
+			shell := exec.CommandContext(t.Context(), "bash", "-euc", strings.NewReplacer(replacements...).Replace(block))
 			shell.Dir = root
 			if out, err := shell.CombinedOutput(); err != nil {
 				t.Fatalf("%s: %v:\n%s", page, err, out)

@@ -114,18 +114,9 @@ func TestSchedulerOfAnotherModule(t *testing.T) {
 	})
 }
 
-// scripts returns all blocks of shell commands in a page.
-func scripts(t *testing.T, page string) (all string) {
-	t.Helper()
-	for _, block := range regexp.MustCompile("(?ms)^```sh$(.*?)^```$").FindAllStringSubmatch(textOf(t, filepath.Join(root, page)), -1) {
-		all += block[1]
-	}
-	return all
-}
-
 // TestStepsOfThePage runs the commands of docs/own-scheduler.md exactly as written, in an empty folder.
 func TestStepsOfThePage(t *testing.T) {
-	steps := "set -e\n" + scripts(t, "docs/own-scheduler.md")
+	steps := "set -e\n" + strings.Join(scripts(t, "docs/own-scheduler.md"), "")
 	clone, err := filepath.Abs(root)
 	if err != nil {
 		t.Fatal(err)
