@@ -107,7 +107,7 @@ class DrainCommand final : public Command {
     }
     Caveats found = not_considered(scene.snapshot_cluster(), moved, configuration);
     if (!scene.snapshot().present.disruption_budgets && !rules_.disable_eviction) {
-      found.push_back({CaveatKind::kNotInInput, "PodDisruptionBudgets", kMayBeWorse});
+      found.push_back(missing_budgets(kMayBeWorse));
     }
     const bool evicts = std::ranges::any_of(plan.nodes, [](const DrainedNode& node) {
       return !node.moved.empty() || !node.deleted.empty();

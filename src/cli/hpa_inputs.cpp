@@ -159,15 +159,11 @@ Failure HpaInputs::not_found(const std::vector<hpa::AutoscalerObject>& known) co
                   : "no HorizontalPodAutoscaler is in the files; to make a file: " +
                         std::string(kAutoscalerCommand)}};
   }
-  constexpr std::size_t kShown = 5;
-  std::string text;
-  for (std::size_t i = 0; i < std::min(known.size(), kShown); ++i) {
-    text += (i == 0 ? "" : ", ") + hpa::full_name(known[i]);
-  }
-  if (known.size() > kShown) text += " and " + std::to_string(known.size() - kShown) + " more";
+  std::vector<std::string> names(known.size());
+  std::ranges::transform(known, names.begin(), [](auto& each) { return hpa::full_name(each); });
   return {ExitCode::kUnreadable,
           {"no HorizontalPodAutoscaler of that name or namespace; there " +
-           std::string(known.size() == 1 ? "is " : "are ") + text}};
+           std::string(known.size() == 1 ? "is " : "are ") + listed_names(names, 5)}};
 }
 
 void HpaInputs::read_live(const SnapshotInputs& inputs, hpa::ClusterReader& reader,

@@ -131,14 +131,9 @@ class ScoreCommand final : public Command {
   // Keeps only the first replica of each template.
   static std::vector<Scored> without_replicas(const std::vector<Scored>& all) {
     std::vector<Scored> kept;
-    std::map<std::pair<std::string, std::string>, std::vector<std::size_t>> owned;  // by owner
+    std::map<WorkloadName, std::vector<std::size_t>> owned;
     for (const Scored& one : all) {
-      if (!one.pod->controller) {
-        kept.push_back(one);
-        continue;
-      }
-      std::vector<std::size_t>& siblings =
-          owned[{one.pod->namespace_name, one.pod->controller->name}];
+      std::vector<std::size_t>& siblings = owned[controller_name(*one.pod)];
       const auto twin = std::find_if(siblings.begin(), siblings.end(), [&](std::size_t place) {
         return are_replicas(*kept[place].pod, *one.pod);
       });

@@ -43,8 +43,7 @@ class StudyAnswer {
       }
     }
 
-    const auto report = flags_.compares ? comparison_report : simulation_report;
-    Answer answer = report(measurer_, comparison, listing_);
+    Answer answer = placement_report(measurer_, comparison, listing_);
     qualify(answer, study_caveats(scene_, pods, configurations_));
     if (flags_.compares) withhold_if_incomplete(invocation_, answer);
     answer.status = gate(measurer_.measures(), comparison, Bounds::kMedian);

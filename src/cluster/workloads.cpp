@@ -31,4 +31,8 @@ const Workload* Workloads::controller_of(const SnapshotPod& pod) const {
   return own != entries_.end() ? own->second.object : nullptr;
 }
 
+std::string pod_title(const SnapshotPod& pod) {
+  return workload_title({pod.namespace_name, pod.workload_kind, pod.name});
+}
+
 }  // namespace tightfit

@@ -29,4 +29,7 @@ class Workloads {
   std::map<WorkloadName, Entry> entries_;
 };
 
+// "shop/web-7f", or "shop/deployment/web" for the pod of a template: the form that commands accept.
+std::string pod_title(const SnapshotPod& pod);
+
 }  // namespace tightfit

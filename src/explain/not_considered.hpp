@@ -16,6 +16,11 @@ Caveats not_considered(const SnapshotCluster& cluster, const std::vector<const S
 // The same for the pods of a scene.
 Caveats not_considered(const Scene& scene, const Configuration& configuration);
 
+// For an answer that evicts pods although the input cannot show their budgets.
+inline Caveat missing_budgets(Effects effect) {
+  return {CaveatKind::kNotInInput, "PodDisruptionBudgets", effect};
+}
+
 // The caveats of an answer that places these pods with each configuration. Which of its fitting
 // nodes a pod gets decides only between several configurations.
 Caveats study_caveats(const Scene& scene, const std::vector<const SnapshotPod*>& pods,

@@ -57,37 +57,50 @@ struct StudyListing {
   std::size_t top = 0;  // rows; 0: all
 };
 
-// Where the pods of the scene would go, in one line and then by group; which ones would wait and
-// why; the measures; and how full the nodes would be. The comparison has one configuration.
-Answer simulation_report(const Measurer& measurer, const Comparison& comparison,
-                         const StudyListing& listing);
+// What simulate or compare found, by placing pods or by a forecast. Refers to its members.
+struct StudyView {
+  const Measurer& measurer;
+  const std::vector<Measure>& measures;
+  const Comparison& comparison;
+  const StudyListing& listing;
+  std::vector<const Outcomes*> outcomes{};  // by configuration: of the run that is shown
+  std::size_t shown = 0;                    // its number, for the first configuration
+  std::size_t pods = 0;
+  std::vector<NodeFill> fill_now{};
+};
 
-// Its first sentences: "7 of 9 pods would find a node, and 2 pods would be preempted. 8 of 12 nodes
-// would be used, 7 are now."
+// The answer of a study that places pods, in the listing's format.
+Answer placement_report(const Measurer& measurer, const Comparison& comparison,
+                        const StudyListing& listing);
+
+// Its first sentences for simulate: "7 of 9 pods would find a node, and 2 pods would be preempted.
+// 8 of 12 nodes would be used, 7 are now."
 std::string simulation_headline(const Measurer& measurer, const Comparison& comparison);
+// That, then where the pods would go by group, which would wait, and the measures.
+Answer simulation_text(const StudyView& study);
+// An HTML page to share. It needs no network, and is readable without scripts.
+Answer placement_page(const StudyView& study);
 
 // "worker-1 (2), worker-3", for the nodes of some pods. With `most`: that many, the fullest first.
 std::string nodes_text(const Scene& scene, const std::vector<schedule::NodeId>& nodes,
                        const NodeNames& names, std::optional<std::size_t> most = {});
 
-// Where a pod of a run is. Nodes and the reason are "" if there are none.
-struct PodRow {
-  std::string title;
-  std::string name;
-  std::string node_now;
-  std::string node;
-  std::string reason;
-};
-// The rows as CSV, or the names of the pods that have a node.
-Answer pod_rows_report(const std::vector<PodRow>& rows, OutputFormat format);
-Json pod_rows_json(const std::vector<PodRow>& rows);
+// CSV has the pods of simulate, or the runs of compare; kName the pods that have a node.
+Answer study_rows(const StudyView& study);
 
 // The members with which the documents of simulate and compare begin.
 Json study_document(std::string_view kind, const StudyListing& listing,
                     std::string_view caveat = {});
 
-// Which pods would wait, and why.
-Table refused_table(const Scene& scene, const std::vector<Refused>& refused);
+// The members of a Simulation or a Comparison that follow those.
+void add_study(Json& document, const StudyView& study);
+
+// Adds the first rows of a table about a configuration, unless it has none; on a page with a title.
+void add_detail(const StudyView& study, std::size_t configuration, const std::string& title,
+                Table table, Answer& out);
+// The same for the pods that would be preempted, and for those that would wait.
+void add_preempted(const StudyView& study, std::size_t configuration, Answer& out);
+void add_waiting(const StudyView& study, std::size_t configuration, Answer& out);
 
 // Parts of documents about where pods go.
 
@@ -127,15 +140,8 @@ Json measures_json(const std::vector<Measure>& measures, const std::vector<std::
 // A band of NodeFill: "not used", "0-20%".
 std::string band_name(std::size_t band);
 
-// How many nodes are how full, now and then.
-Table fill_table(const std::vector<NodeFill>& now, const std::vector<NodeFill>& then);
-
 // "14 pods had a tie between up to 9 nodes."; "" if there were none.
 std::string ties_text(const TieWidth& width);
-
-// The members "fill" and "ties" of a placement.
-void add_spread(Json& json, const std::vector<NodeFill>& fill, const TieWidth& ties);
-Json fill_json(const std::vector<NodeFill>& nodes);
 
 // A column with one or more placements.
 struct MeasureColumn {
@@ -149,9 +155,10 @@ struct MeasureColumn {
 void add_measures(const std::vector<Measure>& measures, const std::vector<MeasureColumn>& columns,
                   OutputFormat format, const std::string& note, Answer& out);
 
-// The same for the cluster as it is and for each configuration.
-void add_compared_measures(const Measurer& measurer, const Comparison& comparison,
-                           OutputFormat format, Answer& out);
+// The same for the cluster as it is and for each configuration: the measures at these places, in
+// this order, or else all.
+void add_compared_measures(const StudyView& study, const std::string& note, Answer& out,
+                           std::vector<std::size_t> places = {});
 
 inline constexpr char kNotAForecast[] = "Not a forecast: all pods are placed afresh at one moment.";
 
@@ -160,26 +167,10 @@ inline constexpr char kNotAForecast[] = "Not a forecast: all pods are placed afr
 std::string price_note(const Measurer& measurer, const Comparison& comparison,
                        bool with_currency = true);
 // The same as members of a document, where they apply.
-void add_price_note(Json& json, const Measurer& measurer, const Comparison& comparison,
-                    bool with_currency = true);
+void add_price_note(Json& json, const Measurer& measurer, const Comparison& comparison);
 
 // What each configuration would change compared with the first one, in a few sentences each.
 std::vector<std::string> comparison_verdicts(const Measurer& measurer,
                                              const Comparison& comparison);
-
-// What each configuration would change compared with the first one, in a sentence. Then all numbers
-// side by side, and the pods that would wait. kName has the nodes that the last one leaves empty.
-Answer comparison_report(const Measurer& measurer, const Comparison& comparison,
-                         const StudyListing& listing);
-
-// A row for the cluster as it is, and one for each run.
-Table comparison_csv(const std::vector<Measure>& measures, const Comparison& comparison);
-
-// The same answers as an HTML page to share. It needs no network, and is readable without scripts.
-// Equal comparisons give equal pages.
-Answer comparison_page(const Measurer& measurer, const Comparison& comparison,
-                       const StudyListing& listing);
-Answer simulation_page(const Measurer& measurer, const Comparison& comparison,
-                       const StudyListing& listing);
 
 }  // namespace tightfit

@@ -56,20 +56,15 @@ struct Picture {
   TieWidth ties;
 };
 
-// kube-scheduler's defaults have no name.
-std::string name_of(const ComparedConfiguration& compared) {
-  return compared.name.empty() ? "Then" : compared.name;
-}
-
 class Page {
  public:
-  Page(const Measurer& measurer, const Comparison& comparison)
-      : measurer_(measurer), comparison_(comparison) {
+  explicit Page(const StudyView& study) : study_(study) {
     find_pools();
-    pictures_.push_back({"Now", measurer.fill(nodes_now(measurer.scene())), {}});
-    for (const ComparedConfiguration& compared : comparison.configurations) {
+    pictures_.push_back({"Now", study.fill_now, {}});
+    for (std::size_t i = 0; i < study.outcomes.size(); ++i) {
+      const std::string& name = study.comparison.configurations[i].name;
       pictures_.push_back(
-          {name_of(compared), measurer.fill(compared.first.nodes), tie_width(compared.first)});
+          {name.empty() ? "Then" : name, study.outcomes[i]->fill, study.outcomes[i]->ties});
     }
   }
 
@@ -79,10 +74,12 @@ class Page {
     for (const std::string& verdict : verdicts) page_.say(verdict);
     page_.add(Paragraph{std::move(context), Tone::kAside});
     page_.add(Heading{"Side by side"});
-    add_compared_measures(measurer_, comparison_, OutputFormat::kHtml, page_);
+    add_compared_measures(study_, price_note(measurer_, study_.comparison), page_);
     add_pictures();
-    add_refused();
-    add_preempted();
+    for (std::size_t i = 0; i < study_.outcomes.size(); ++i) {
+      add_waiting(study_, i, page_);
+      add_preempted(study_, i, page_);
+    }
     add_nodes();
     return std::move(page_);
   }
@@ -192,39 +189,6 @@ class Page {
     page_.add(Markup{out_ + "</div>\n"});
   }
 
-  void add_refused() {
-    Table table({{"CONFIGURATION"}, {"PODS", true}, {"FOR EXAMPLE"}, {"REASON"}});
-    for (const ComparedConfiguration& compared : comparison_.configurations) {
-      for (const Refused& refused : compared.first.refused) {
-        table.add({{name_of(compared)},
-                   {std::to_string(refused.pods.size())},
-                   {title(refused.pods.front())},
-                   {refused.message}});
-      }
-    }
-    page_.add(Heading{"Pods without a node"});
-    if (table.empty()) page_.say("None: all pods have a node.");
-    page_.add_section(std::move(table));
-  }
-
-  void add_preempted() {
-    constexpr std::size_t kRows = 1000;
-    Table table({{"CONFIGURATION"}, {"POD"}, {"FROM"}, {"FOR"}});
-    for (const ComparedConfiguration& compared : comparison_.configurations) {
-      for (const Preempted& each : compared.first.preempted) {
-        table.add({{name_of(compared)},
-                   {title(each.pod)},
-                   {measurer_.scene().node(each.node).name},
-                   {title(each.by)}});
-      }
-    }
-    if (table.empty()) return;
-    const std::size_t more = table.keep_first(kRows);
-    page_.add(Heading{"Preempted pods"});
-    page_.add(std::move(table));
-    if (more > 0) page_.say(std::to_string(more) + " more");
-  }
-
   void add_nodes() {
     std::vector<TableColumn> columns = {{"NODE"}, {"TYPE"}};
     for (const Picture& picture : pictures_) {
@@ -249,12 +213,8 @@ class Page {
     page_.add(Markup{std::string("</details>\n") + kMapScript});
   }
 
-  std::string title(std::size_t pod) const {
-    return pod_title(*measurer_.scene().pods()[pod].source);
-  }
-
-  const Measurer& measurer_;
-  const Comparison& comparison_;
+  const StudyView& study_;
+  const Measurer& measurer_ = study_.measurer;
   std::vector<Pool> pools_;
   std::vector<Picture> pictures_;
   std::string out_;  // the pictures
@@ -263,8 +223,14 @@ class Page {
 
 }  // namespace
 
-Answer comparison_page(const Measurer& measurer, const Comparison& comparison,
-                       const StudyListing& listing) {
+Answer placement_page(const StudyView& study) {
+  const Measurer& measurer = study.measurer;
+  const Comparison& comparison = study.comparison;
+  const std::string rules(semantics_name(study.listing.semantics));
+  if (!study.listing.compares) {
+    return Page(study).answer("tightfit simulate", {simulation_headline(measurer, comparison)},
+                              "By the rules of " + rules + ".");
+  }
   std::string names;
   for (const ComparedConfiguration& compared : comparison.configurations) {
     names += (names.empty() ? "" : ", ") + compared.name;
@@ -274,21 +240,14 @@ Answer comparison_page(const Measurer& measurer, const Comparison& comparison,
   std::string context = counted(static_cast<std::int64_t>(scene.asked_count()), "pod") +
                         " placed again on " +
                         counted(static_cast<std::int64_t>(scene.node_count()), "node") +
-                        " by the rules of " + std::string(semantics_name(listing.semantics)) + ".";
+                        " by the rules of " + rules + ".";
   const std::size_t orders = comparison.configurations.front().runs.size();
   if (orders > 1) {
     context += " They came in " + std::to_string(orders) +
                " orders: numbers are medians, with the range in brackets.";
   }
-  return Page(measurer, comparison)
-      .answer("tightfit compare: " + names, comparison_verdicts(measurer, comparison), context);
-}
-
-Answer simulation_page(const Measurer& measurer, const Comparison& comparison,
-                       const StudyListing& listing) {
-  return Page(measurer, comparison)
-      .answer("tightfit simulate", {simulation_headline(measurer, comparison)},
-              "By the rules of " + std::string(semantics_name(listing.semantics)) + ".");
+  return Page(study).answer("tightfit compare: " + names, comparison_verdicts(measurer, comparison),
+                            context);
 }
 
 }  // namespace tightfit

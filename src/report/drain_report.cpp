@@ -136,7 +136,7 @@ std::vector<std::string> workloads_on_one_node(const Scene& scene, const DrainPl
   std::map<std::string, Replicas> workloads;
   for (const SnapshotPod& pod : scene.snapshot().pods) {
     if (pod.state != PodState::kBound || pod.terminating || !pod.controller) continue;
-    Replicas& replicas = workloads[pod.namespace_name + "/" + pod.controller->name];
+    Replicas& replicas = workloads[workload_title(workload_name(pod))];
     const auto target = targets.find(&pod);
     ++replicas.count;
     replicas.before.insert(pod.node_name);

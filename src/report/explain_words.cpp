@@ -144,11 +144,6 @@ std::string counted(std::int64_t count, const std::string& one) {
   return std::to_string(count) + " " + one + (count == 1 ? "" : "s");
 }
 
-std::string pod_title(const SnapshotPod& pod) {
-  return pod.namespace_name + "/" + lower_case(pod.workload_kind) +
-         (pod.workload_kind.empty() ? "" : "/") + pod.name;
-}
-
 std::string strategy_text(ScoringStrategyType strategy,
                           const std::vector<UtilizationShapePoint>& shape) {
   const std::string name(strategy_name(strategy));
@@ -294,11 +289,7 @@ std::string without_long_end(const std::string& message) {
 }
 
 std::string reasons_text(const schedule::Refusal& refusal) {
-  std::string text;
-  for (const std::string& reason : schedule::reason_texts(refusal)) {
-    text += (text.empty() ? "" : ", ") + reason;
-  }
-  return text;
+  return listed_names(schedule::reason_texts(refusal), SIZE_MAX);
 }
 
 std::string short_reasons_text(const schedule::Refusal& refusal) {

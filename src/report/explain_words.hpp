@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "cluster/workloads.hpp"
 #include "explain/pod_answer.hpp"
 #include "report/render/table.hpp"
 
@@ -14,9 +15,6 @@ namespace tightfit {
 
 // "3 pods".
 std::string counted(std::int64_t count, const std::string& one);
-
-// "shop/web-7f", or "shop/deployment/web" for the pod of a template: the form that commands accept.
-std::string pod_title(const SnapshotPod& pod);
 
 // "RequestedToCapacityRatio by the shape 0:0, 100:10".
 std::string strategy_text(ScoringStrategyType strategy,

@@ -196,15 +196,8 @@ bool pairs(const Curve& curve) { return curve.spec->strategy == ScoringStrategyT
 
 std::string place_text(const CurveDot& dot, const Curve& curve) {
   constexpr std::size_t kNamesShown = 20;
-  std::string text = std::to_string(dot.percent) + (pairs(curve) ? "% free alone" : "% used") +
-                     ", score " + std::to_string(dot.score) + ": ";
-  for (std::size_t i = 0; i < std::min(dot.nodes.size(), kNamesShown); ++i) {
-    text += (i > 0 ? ", " : "") + dot.nodes[i];
-  }
-  if (dot.nodes.size() > kNamesShown) {
-    text += " and " + std::to_string(dot.nodes.size() - kNamesShown) + " more";
-  }
-  return text;
+  return std::to_string(dot.percent) + (pairs(curve) ? "% free alone" : "% used") + ", score " +
+         std::to_string(dot.score) + ": " + listed_names(dot.nodes, kNamesShown);
 }
 
 // `ruled`: other curves are for pods that a rule applies to.

@@ -2,14 +2,10 @@
 #include <algorithm>
 #include <functional>
 #include <map>
-#include <span>
 #include <string>
 #include <utility>
 
-#include "api/resource_list.hpp"
-#include "base/text.hpp"
 #include "base/time.hpp"
-#include "core/policy.hpp"
 #include "hpa/autoscaler_model.hpp"
 #include "kube/objects/workload_name.hpp"
 #include "report/cluster_report.hpp"
@@ -22,16 +18,6 @@ namespace tightfit {
 namespace {
 
 constexpr std::size_t kNodesShown = 4;
-
-std::string node_name(const Scene& scene, schedule::NodeId node) {
-  return node == schedule::kNoNode ? "" : scene.node(node).name;
-}
-
-// Whether the answer is about the pod. It is not if the pod runs and stays where it is.
-bool is_asked(const Scene& scene, const SimulationRun& run, std::size_t place) {
-  const ScenePod& pod = scene.pods()[place];
-  return !pod.stays || run.nodes[place] != pod.before;
-}
 
 // Pods of one controller, or the copies of one template.
 struct Group {
@@ -54,62 +40,13 @@ std::vector<Group> placed_groups(const Scene& scene, const SimulationRun& run) {
   return groups;
 }
 
-std::string title_of(const Scene& scene, std::size_t place) {
-  return pod_title(*scene.pods()[place].source);
-}
-
-std::vector<PodRow> pod_rows(const Scene& scene, const SimulationRun& run) {
-  std::vector<std::string> reasons(run.nodes.size());
-  for (const Refused& refused : run.refused) {
-    for (const std::size_t place : refused.pods) reasons[place] = refused.message;
-  }
-  std::vector<PodRow> rows;
-  for (std::size_t i = 0; i < run.nodes.size(); ++i) {
-    if (!is_asked(scene, run, i)) continue;
-    const ScenePod& pod = scene.pods()[i];
-    rows.push_back({title_of(scene, i), pod.source->name, node_name(scene, pod.before),
-                    node_name(scene, run.nodes[i]), std::move(reasons[i])});
-  }
-  return rows;
-}
-
-Answer simulation_document(const Measurer& measurer, const Comparison& comparison,
-                           const StudyListing& listing) {
-  const ComparedConfiguration& compared = comparison.configurations.front();
-  const SimulationRun& run = compared.first;
-  const Scene& scene = measurer.scene();
-  Json document = study_document("Simulation", listing);
-  document["nodes"] = scene.node_count();
-  document["now"] = measures_json(measurer.measures(), comparison.now);
-  document["then"] = measures_json(measurer.measures(), compared.runs.front());
-  add_price_note(document, measurer, comparison);
-  document["fillNow"] = fill_json(measurer.fill(nodes_now(scene)));
-  add_spread(document, measurer.fill(run.nodes), tie_width(run));
-  document["pods"] = pod_rows_json(pod_rows(scene, run));
-  document["preempted"] = Json::array();
-  for (const Preempted& preempted : run.preempted) {
-    document["preempted"].push_back({{"pod", title_of(scene, preempted.pod)},
-                                     {"node", node_name(scene, preempted.node)},
-                                     {"by", title_of(scene, preempted.by)}});
-  }
-  return Answer{.document = std::move(document)};
-}
-
-// Adds a table with its first `top` rows (0: all). `legend` stands below it.
-void add_first_rows(Table table, std::size_t top, const std::string& legend, Answer& out) {
-  if (table.empty()) return;
-  const std::size_t more = table.keep_first(top);
-  out.add_section(std::move(table));
-  out.put(legend + (more > 0 ? std::to_string(more) + " more rows with --all.\n" : ""));
-}
-
-// Which pods would be preempted, and for which pods.
-Table preempted_table(const Scene& scene, const SimulationRun& run, const NodeNames& names) {
-  Table table({{"PREEMPTED"}, {"FROM"}, {"FOR"}});
-  for (const Preempted& preempted : run.preempted) {
-    table.add({{title_of(scene, preempted.pod)},
-               {names.shown(node_name(scene, preempted.node))},
-               {title_of(scene, preempted.by)}});
+// How many nodes are how full, now and then.
+Table fill_table(const std::vector<NodeFill>& now, const std::vector<NodeFill>& then) {
+  Table table({{"REQUESTED"}, {"NODES NOW", true}, {"THEN", true}});
+  const auto before = histogram(now);
+  const auto after = histogram(then);
+  for (std::size_t band = 0; band < before.size(); ++band) {
+    table.add({{band_name(band)}, {std::to_string(before[band])}, {std::to_string(after[band])}});
   }
   return table;
 }
@@ -126,56 +63,12 @@ std::string nodes_text(const Scene& scene, const std::vector<schedule::NodeId>& 
   }
   if (most)
     std::ranges::stable_sort(counts, std::greater(), [](const auto& each) { return each.second; });
-  const std::size_t shown = std::min(most.value_or(SIZE_MAX), counts.size());
-  std::string text;
-  for (const auto& [node, pods] : std::span(counts).first(shown)) {
-    text += (text.empty() ? "" : ", ") + names.shown(scene.node(node).name);
-    if (pods > 1) text += " (" + std::to_string(pods) + ")";
+  std::vector<std::string> texts;
+  for (const auto& [node, pods] : counts) {
+    texts.push_back(names.shown(scene.node(node).name));
+    if (pods > 1) texts.back() += " (" + std::to_string(pods) + ")";
   }
-  return shown == counts.size() ? text
-                                : text + " and " + std::to_string(counts.size() - shown) + " more";
-}
-
-Answer pod_rows_report(const std::vector<PodRow>& rows, OutputFormat format) {
-  Answer out;
-  Table table({{"POD"}, {"NODE-NOW"}, {"NODE"}, {"REASON"}});
-  for (const PodRow& row : rows) {
-    if (format == OutputFormat::kCsv)
-      table.add({{row.title}, {row.node_now}, {row.node}, {row.reason}});
-    if (format == OutputFormat::kName && !row.node.empty()) out.name("pod/" + row.name);
-  }
-  if (format == OutputFormat::kCsv) out.add(std::move(table));
-  return out;
-}
-
-Json pod_rows_json(const std::vector<PodRow>& rows) {
-  Json list = Json::array();
-  for (const PodRow& row : rows) {
-    list.push_back({{"pod", row.title},
-                    {"nodeNow", text_or_null(row.node_now)},
-                    {"node", text_or_null(row.node)},
-                    {"reason", text_or_null(row.reason)}});
-  }
-  return list;
-}
-
-Json study_document(std::string_view kind, const StudyListing& listing, std::string_view caveat) {
-  Json document = make_document(kind);
-  if (!caveat.empty()) document["caveat"] = caveat;
-  document["semantics"] = semantics_name(listing.semantics);
-  if (!listing.compares) document["configuration"] = text_or_null(listing.configuration);
-  document["notConsidered"] = Json::array();
-  return document;
-}
-
-Table refused_table(const Scene& scene, const std::vector<Refused>& refused) {
-  Table table({{"WAITING", true}, {"FOR EXAMPLE"}, {"REASON"}});
-  for (const Refused& group : refused) {
-    table.add({{std::to_string(group.pods.size()), CellStyle::kBad},
-               {title_of(scene, group.pods.front())},
-               {without_long_end(group.message)}});
-  }
-  return table;
+  return listed_names(texts, most.value_or(SIZE_MAX));
 }
 
 std::string simulation_headline(const Measurer& measurer, const Comparison& comparison) {
@@ -198,17 +91,12 @@ std::string simulation_headline(const Measurer& measurer, const Comparison& comp
          (now[used] == 1 ? " is now." : " are now.");
 }
 
-Answer simulation_report(const Measurer& measurer, const Comparison& comparison,
-                         const StudyListing& listing) {
-  const Scene& scene = measurer.scene();
-  const ComparedConfiguration& compared = comparison.configurations.front();
-  const SimulationRun& run = compared.first;
-  const OutputStyle& style = listing.style;
-  if (style.is_document()) return simulation_document(measurer, comparison, listing);
-  if (style.format == OutputFormat::kHtml) return simulation_page(measurer, comparison, listing);
-  if (!style.is_text()) return pod_rows_report(pod_rows(scene, run), style.format);
+Answer simulation_text(const StudyView& study) {
+  const Scene& scene = study.measurer.scene();
+  const SimulationRun& run = study.comparison.configurations.front().first;
+  const OutputStyle& style = study.listing.style;
   Answer out;
-  out.say(simulation_headline(measurer, comparison));
+  out.say(simulation_headline(study.measurer, study.comparison));
   const NodeNames names(scene.snapshot(), style);
   Table placed({{"PODS", true}, {"POD"}, {"NODES"}});
   for (const Group& group : placed_groups(scene, run)) {
@@ -217,15 +105,15 @@ Answer simulation_report(const Measurer& measurer, const Comparison& comparison,
                 {nodes_text(scene, group.nodes, names,
                             style.format == OutputFormat::kWide ? SIZE_MAX : kNodesShown)}});
   }
-  add_first_rows(std::move(placed), listing.top, names.legend(), out);
-  add_first_rows(preempted_table(scene, run, names), listing.top, "", out);
-  out.add_section(refused_table(scene, run.refused));
+  const bool has_placed = !placed.empty();
+  add_detail(study, 0, "", std::move(placed), out);
+  if (has_placed) out.put(names.legend());
+  add_preempted(study, 0, out);
+  add_waiting(study, 0, out);
   out.put("\n");
-  add_measures(measurer.measures(),
-               {{"NOW", comparison.baseline, {}, {}}, {"THEN", compared.runs.front(), {}, {}}},
-               style.format, price_note(measurer, comparison), out);
-  out.add_section(fill_table(measurer.fill(nodes_now(scene)), measurer.fill(run.nodes)));
-  const std::string ties = ties_text(tie_width(run));
+  add_compared_measures(study, price_note(study.measurer, study.comparison), out);
+  out.add_section(fill_table(study.fill_now, study.outcomes.front()->fill));
+  const std::string ties = ties_text(study.outcomes.front()->ties);
   if (!ties.empty()) out.put("\n");
   out.say(ties);
   return out;

@@ -9,6 +9,7 @@
 
 #include "cluster/creation.hpp"
 #include "cluster/find_pods.hpp"
+#include "cluster/workloads.hpp"
 #include "schedule/cycle/decide.hpp"
 #include "schedule/run/place.hpp"
 
@@ -128,6 +129,30 @@ SimulationRun run_simulation(const Scene& scene, const Configuration& configurat
     result.preempted.push_back({places[preempted.pod], places[preempted.by], preempted.node});
   }
   return result;
+}
+
+Outcomes outcomes_of(const Measurer& measurer, const SimulationRun& run, bool lists_pods) {
+  const Scene& scene = measurer.scene();
+  const auto title = [&](std::size_t place) { return pod_title(*scene.pods()[place].source); };
+  const auto name = [&](schedule::NodeId node) {
+    return node == schedule::kNoNode ? "" : scene.node(node).name;
+  };
+  Outcomes all{{}, {}, {}, measurer.fill(run.nodes), tie_width(run)};
+  std::vector<std::string_view> reasons(run.nodes.size());
+  for (const Refused& refused : run.refused) {
+    all.waiting.push_back({refused.message, std::ssize(refused.pods), title(refused.pods.front())});
+    for (const std::size_t place : refused.pods) reasons[place] = refused.message;
+  }
+  for (const Preempted& each : run.preempted) {
+    all.preempted.push_back({title(each.pod), name(each.node), title(each.by)});
+  }
+  for (std::size_t i = 0; lists_pods && i < run.nodes.size(); ++i) {
+    if (!is_asked(scene, run, i)) continue;
+    const ScenePod& pod = scene.pods()[i];
+    all.pods.push_back({title(i), pod.source->name, name(pod.before), name(run.nodes[i]),
+                        std::string(reasons[i])});
+  }
+  return all;
 }
 
 TieWidth tie_width(const SimulationRun& run) {

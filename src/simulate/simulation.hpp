@@ -51,6 +51,43 @@ struct TieWidth {
 };
 TieWidth tie_width(const SimulationRun& run);
 
+// A pod that an answer is about. Nodes and the reason are "" if there are none.
+struct PodOutcome {
+  std::string title;
+  std::string name;
+  std::string node_now;
+  std::string node;
+  std::string reason;
+};
+
+struct WaitingPods {
+  std::string message;
+  std::int64_t pods = 0;
+  std::string example;
+};
+
+struct PreemptionOutcome {
+  std::string pod;
+  std::string node;
+  std::string by;
+};
+
+// The end of a run as reports show it, whether the run placed pods or was a forecast.
+struct Outcomes {
+  std::vector<PodOutcome> pods;
+  std::vector<WaitingPods> waiting;  // the most pods first
+  std::vector<PreemptionOutcome> preempted;
+  std::vector<NodeFill> fill;
+  TieWidth ties;
+};
+// Leaves `pods` empty unless `lists_pods`.
+Outcomes outcomes_of(const Measurer& measurer, const SimulationRun& run, bool lists_pods);
+
+// Whether the answer is about the pod. It is not if the pod runs and stays where it is.
+inline bool is_asked(const Scene& scene, const SimulationRun& run, std::size_t place) {
+  return !scene.pods()[place].stays || run.nodes[place] != scene.pods()[place].before;
+}
+
 // With `seed` 0 the pods are placed in the order of the scene. Any other number shuffles them
 // first; the same seed gives the same result. Progress counts pods.
 SimulationRun run_simulation(const Scene& scene, const Configuration& configuration,

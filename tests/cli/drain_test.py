@@ -190,7 +190,7 @@ class Advice(unittest.TestCase):
 
     def test_warns_of_replicas_on_one_node(self):
         items = [node("a"), node("b"), pod("web-1", "a"), pod("web-2", "b")]
-        self.assertIn("one node: default/web (2)", run(items, "drain", "a").stderr)
+        self.assertIn("one node: default/replicaset/web (2)", run(items, "drain", "a").stderr)
 
     def test_the_control_plane_is_no_saving(self):
         items = [node("a", labels={"node-role.kubernetes.io/control-plane": ""}), *kept("b", 4)]

@@ -16,10 +16,6 @@ namespace {
 using schedule::NodeId;
 using schedule::PodId;
 
-Caveat missing_budgets(Effects effect) {
-  return {CaveatKind::kNotInInput, "PodDisruptionBudgets", effect};
-}
-
 // Whether other flags of cluster-autoscaler, or a budget that the input lacks, could lift it.
 bool depends_on_settings(const Blocker& blocker) {
   return blocker.rule == "NotUnderutilized" || blocker.rule == "LocalStorageRequested" ||

@@ -57,7 +57,7 @@ void doubt_scenario(const Forecaster& forecaster, Caveats& caveats) {
   }
   doubt_changes(forecaster, caveats);
   if (scenario.period && !snapshot.present.disruption_budgets) {
-    caveats.push_back({CaveatKind::kNotInInput, "PodDisruptionBudgets", kMayDiffer});
+    caveats.push_back(missing_budgets(kMayDiffer));
   }
   if (scenario.period && scenario.loss.kind != NodeLoss::Kind::kNone) {
     assume(caveats, kMayBeWorse,

@@ -2,10 +2,7 @@
 #include <utility>
 
 #include "base/time.hpp"
-#include "core/policy.hpp"
-#include "report/explain_words.hpp"
 #include "report/forecast/forecast_report.hpp"
-#include "simulate/loop/live_measures.hpp"
 
 namespace tightfit {
 namespace {
@@ -57,12 +54,16 @@ Json loss_json(const LossResult& loss) {
 Json outcome_json(const ForecastView& view, std::size_t configuration) {
   const Forecaster& forecaster = view.forecaster;
   const ConfigurationForecast& result = view.forecast.configurations[configuration];
-  const ForecastMeasures numbers = forecast_measures(view, true);
-  const MeasureColumn& column = numbers.columns[configuration + 1];
+  const auto values = [&](auto statistic) {
+    std::vector<std::int64_t> all(forecaster.measures().size());
+    for (std::size_t i = 0; i < all.size(); ++i)
+      all[i] = (view.compared(configuration).*statistic)(i);
+    return measures_json(forecaster.measures(), all);
+  };
   Json json;
-  json["median"] = measures_json(numbers.measures, column.values);
-  json["lowest"] = measures_json(numbers.measures, column.lowest);
-  json["highest"] = measures_json(numbers.measures, column.highest);
+  json["median"] = values(&ComparedConfiguration::median);
+  json["lowest"] = values(&ComparedConfiguration::lowest);
+  json["highest"] = values(&ComparedConfiguration::highest);
   json["shownRun"] = result.shown;
   json["updates"] = Json::array();
   for (std::size_t update = 0; update < forecaster.updates().size(); ++update) {
@@ -96,22 +97,6 @@ Json outcome_json(const ForecastView& view, std::size_t configuration) {
   return json;
 }
 
-void add_outcome(Json& json, const ForecastView& view, std::size_t configuration) {
-  add_spread(json, view.details(configuration).fill, view.details(configuration).ties);
-  json["outcome"] = outcome_json(view, configuration);
-}
-
-void add_pod_lists(Json& json, const RunDetails& details) {
-  json["pods"] = pod_rows_json(pod_rows(details));
-  json["preempted"] = Json::array();
-  for (const PreemptionOutcome& each : details.preempted) {
-    Json& item = json["preempted"].emplace_back();
-    item["pod"] = pod_title(*each.pod);
-    item["node"] = each.node;
-    item["by"] = pod_title(*each.by);
-  }
-}
-
 Json forecast_json(const ForecastView& view) {
   const std::int64_t taken = view.forecaster.cluster().taken;
   Json json;
@@ -127,36 +112,16 @@ Json forecast_json(const ForecastView& view) {
 }  // namespace
 
 Answer forecast_document(const ForecastView& view) {
-  const Forecaster& forecaster = view.forecaster;
-  const std::vector<Measure>& measures = forecaster.measures();
   const StudyListing& listing = view.listing;
-  const loop::ClusterState& state = forecaster.cluster().state;
-  const std::string caveat = forecast_caveat(forecaster);
+  const std::string caveat = forecast_caveat(view.forecaster);
   Json document =
       study_document(listing.compares ? "Comparison" : "Simulation", listing,
                      caveat.empty() ? "A forecast: see its range and its assumptions." : caveat);
   document["forecast"] = forecast_json(view);
-  document["nodes"] = state.nodes().size();
-  document["now"] = measures_json(measures, view.forecast.comparison.now);
-  add_price_note(document, forecaster.measurer(), view.forecast.comparison, false);
-  document["fillNow"] = fill_json(loop::live_fill(state));
-  if (!listing.compares) {
-    const std::size_t shown = view.forecast.configurations.front().shown;
-    document["then"] = measures_json(measures, view.compared(0).runs[shown]);
-    add_outcome(document, view, 0);
-    add_pod_lists(document, view.details(0));
-    return Answer{.document = std::move(document)};
-  }
-  document["pods"] = state.pods().size();
-  document["configurations"] = Json::array();
+  add_study(document, view.study());
   for (std::size_t i = 0; i < view.count(); ++i) {
-    Json& item = document["configurations"].emplace_back();
-    item["name"] = view.compared(i).name;
-    item["runs"] = Json::array();
-    for (const auto& run : view.compared(i).runs) {
-      item["runs"].push_back(measures_json(measures, run));
-    }
-    add_outcome(item, view, i);
+    (listing.compares ? document["configurations"][i] : document)["outcome"] =
+        outcome_json(view, i);
   }
   return Answer{.document = std::move(document)};
 }

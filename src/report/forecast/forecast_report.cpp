@@ -4,19 +4,17 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <numeric>
 #include <utility>
 
-#include "base/text.hpp"
 #include "base/time.hpp"
 #include "core/policy.hpp"
 #include "report/explain_words.hpp"
+#include "simulate/loop/live_measures.hpp"
 
 namespace tightfit {
 namespace {
 
 constexpr std::size_t kForecastChartRows = 8;
-constexpr std::size_t kMostPageRows = 500;
 
 bool tells_little(const ForecastView& view, const Measure& measure, std::size_t place) {
   if (measure.id == MeasureId::kNodes) {
@@ -28,8 +26,21 @@ bool tells_little(const ForecastView& view, const Measure& measure, std::size_t 
          measure.id == MeasureId::kNodesEmpty || measure.id == MeasureId::kNodesAdded;
 }
 
+// The measures side by side, the number of nodes first.
+void add_forecast_measures(const ForecastView& view, const StudyView& study, Answer& out) {
+  std::vector<std::size_t> places;
+  for (std::size_t place = 0; place < study.measures.size(); ++place) {
+    const Measure& measure = study.measures[place];
+    if (view.listing.style.format != OutputFormat::kWide && tells_little(view, measure, place))
+      continue;
+    places.insert(measure.id == MeasureId::kNodes ? places.begin() : places.end(), place);
+  }
+  add_compared_measures(study, view.note(), out, std::move(places));
+}
+
 // Workloads that a loss hits, restarts that stall and pods that wait.
-void add_details(const ForecastView& view, std::size_t configuration, Answer& out) {
+void add_details(const ForecastView& view, const StudyView& study, std::size_t configuration,
+                 Answer& out) {
   const RunDetails& details = view.details(configuration);
   Table hit({{"WORKLOAD"}, {"RUNNING", true}, {"SURVIVE", true}, {"IN THE END", true}});
   for (const HitWorkload& each : details.loss.workloads) {
@@ -46,28 +57,9 @@ void add_details(const ForecastView& view, std::size_t configuration, Answer& ou
   for (const auto& [title, stall] : details.stalled_restarts) {
     stalled.add({{title, CellStyle::kBad}, {without_long_end(stall.cause)}});
   }
-  Table waiting({{"WAITING", true}, {"FOR EXAMPLE"}, {"REASON"}});
-  for (const WaitingPods& each : details.waiting) {
-    waiting.add({{std::to_string(each.pods), CellStyle::kBad},
-                 {each.example},
-                 {without_long_end(each.message)}});
-  }
-  const bool is_page = view.listing.style.format == OutputFormat::kHtml;
-  const std::string& name = view.compared(configuration).name;
-  const auto add = [&](const std::string& title, Table table) {
-    if (table.empty()) return;
-    if (is_page) {
-      out.add(Heading{view.count() > 1 ? title + " with " + name : title});
-    } else {
-      out.put("\n" + (view.count() > 1 ? visible_text(name) + ":\n" : ""));
-    }
-    const std::size_t more = table.keep_first(is_page ? kMostPageRows : view.listing.top);
-    out.add(std::move(table));
-    if (more > 0) out.put(fmt::format("{} more rows with -o wide.\n", more));
-  };
-  add("Workloads that lose pods", std::move(hit));
-  add("Rollouts that stall", std::move(stalled));
-  add("Pods without a node", std::move(waiting));
+  add_detail(study, configuration, "Workloads that lose pods", std::move(hit), out);
+  add_detail(study, configuration, "Rollouts that stall", std::move(stalled), out);
+  add_waiting(study, configuration, out);
 }
 
 // Nodes, their price and Pending pods during the period or the restarts; none without either.
@@ -116,7 +108,7 @@ std::vector<Chart> forecast_charts(const ForecastView& view) {
   return charts;
 }
 
-Answer forecast_text(const ForecastView& view) {
+Answer forecast_text(const ForecastView& view, const StudyView& study) {
   Answer out;
   std::string paragraph = forecast_caveat(view.forecaster);
   for (const ForecastSentence& sentence : forecast_summary(view)) {
@@ -128,11 +120,9 @@ Answer forecast_text(const ForecastView& view) {
     out.put("\n");
     out.add(Figure{{forecast_charts(view).front()}, kForecastChartRows});
   }
-  for (std::size_t i = 0; i < view.count(); ++i) add_details(view, i, out);
-  const OutputFormat format = view.listing.style.format;
-  const ForecastMeasures numbers = forecast_measures(view, format == OutputFormat::kWide);
+  for (std::size_t i = 0; i < view.count(); ++i) add_details(view, study, i, out);
   out.put("\n");
-  add_measures(numbers.measures, numbers.columns, format, view.note(), out);
+  add_forecast_measures(view, study, out);
   out.put("\nAssumptions:\n");
   for (const std::string& each : forecast_assumptions(view)) out.say(each, "- ");
   return out;
@@ -153,7 +143,7 @@ std::string facts_line(const ForecastView& view) {
 }
 
 // A page to decide by.
-Answer forecast_page(const ForecastView& view) {
+Answer forecast_page(const ForecastView& view, const StudyView& study) {
   Answer out;
   out.title = "tightfit forecast";
   const auto aside = [&](const std::string& text) { out.add(Paragraph{text, Tone::kAside}); };
@@ -175,47 +165,25 @@ Answer forecast_page(const ForecastView& view) {
   }
   out.add(Heading{"Side by side"});
   aside("The median of the runs, and their range.");
-  const ForecastMeasures numbers = forecast_measures(view, false);
-  add_measures(numbers.measures, numbers.columns, OutputFormat::kHtml, view.note(), out);
-  for (std::size_t i = 0; i < view.count(); ++i) add_details(view, i, out);
+  add_forecast_measures(view, study, out);
+  for (std::size_t i = 0; i < view.count(); ++i) add_details(view, study, i, out);
   return out;
 }
 
 }  // namespace
 
-ForecastMeasures forecast_measures(const ForecastView& view, bool all) {
-  ForecastMeasures numbers{{}, {{"NOW", {}, {}, {}}}};
-  for (std::size_t i = 0; i < view.count(); ++i) {
-    numbers.columns.push_back({view.listing.compares ? view.compared(i).name : "THEN", {}, {}, {}});
-  }
-  const std::vector<Measure>& measures = view.forecaster.measures();
-  std::vector<std::size_t> order(measures.size());
-  std::iota(order.begin(), order.end(), std::size_t{0});
-  std::ranges::stable_partition(
-      order, [&](std::size_t place) { return measures[place].id == MeasureId::kNodes; });
-  for (const std::size_t place : order) {
-    if (!all && tells_little(view, measures[place], place)) continue;
-    numbers.measures.push_back(measures[place]);
-    numbers.columns.front().values.push_back(view.forecast.comparison.baseline[place]);
-    for (std::size_t i = 0; i < view.count(); ++i) {
-      MeasureColumn& column = numbers.columns[i + 1];
-      column.values.push_back(view.compared(i).median(place));
-      column.lowest.push_back(view.compared(i).lowest(place));
-      column.highest.push_back(view.compared(i).highest(place));
-    }
-  }
-  return numbers;
-}
-
-std::vector<PodRow> pod_rows(const RunDetails& details) {
-  std::vector<PodRow> rows;
-  rows.reserve(details.pods.size());
-  for (const PodOutcome& pod : details.pods) {
-    rows.push_back({pod.in_input ? pod_title(*pod.source) : pod.workload, pod.source->name,
-                    pod.node_now, pod.node,
-                    pod.node.empty() ? details.waiting[pod.reason].message : ""});
-  }
-  return rows;
+StudyView ForecastView::study() const {
+  const loop::ClusterState& state = forecaster.cluster().state;
+  StudyView study{forecaster.measurer(),
+                  forecaster.measures(),
+                  forecast.comparison,
+                  listing,
+                  {},
+                  forecast.configurations.front().shown,
+                  state.pods().size(),
+                  loop::live_fill(state)};
+  for (const auto& each : forecast.configurations) study.outcomes.push_back(&each.details);
+  return study;
 }
 
 std::vector<std::string> forecast_warnings(const ForecastView& view) {
@@ -231,15 +199,12 @@ Answer forecast_report(const ForecastView& view) {
   const StudyListing& listing = view.listing;
   const OutputFormat format = listing.style.format;
   if (listing.style.is_document()) return forecast_document(view);
-  if (format == OutputFormat::kHtml) return forecast_page(view);
+  if (format == OutputFormat::kHtml) return forecast_page(view, view.study());
   if (format == OutputFormat::kSvg) {
     return Answer::of(
         Figure{.charts = forecast_charts(view), .heading = forecast_caveat(view.forecaster)});
   }
-  if (listing.style.is_text()) return forecast_text(view);
-  if (!listing.compares) return pod_rows_report(pod_rows(view.details(0)), format);
-  if (format == OutputFormat::kName) return {};
-  return Answer::of(comparison_csv(view.forecaster.measures(), view.forecast.comparison));
+  return listing.style.is_text() ? forecast_text(view, view.study()) : study_rows(view.study());
 }
 
 }  // namespace tightfit

@@ -17,6 +17,7 @@ struct ForecastView {
   const Forecast& forecast;
   const StudyListing& listing;
 
+  StudyView study() const;
   const std::string& currency() const { return forecaster.measurer().prices().currency; }
   // Sentences name the currency.
   std::string note() const { return price_note(forecaster.measurer(), forecast.comparison, false); }
@@ -65,15 +66,6 @@ std::size_t stalled_runs(const ForecastView& view, std::size_t configuration, st
 
 // "7d", "36h", "1m30s".
 std::string period_text(loop::Millis duration);
-
-// The measures side by side, beginning with now. `all`: also those that tell little here.
-struct ForecastMeasures {
-  std::vector<Measure> measures;
-  std::vector<MeasureColumn> columns;
-};
-ForecastMeasures forecast_measures(const ForecastView& view, bool all);
-
-std::vector<PodRow> pod_rows(const RunDetails& details);
 
 Answer forecast_document(const ForecastView& view);
 

@@ -44,8 +44,8 @@ std::string wrapped(const std::string& mark, const std::string& raw, int width, 
   return out + "\n";
 }
 
-std::string listed_names(const std::vector<std::string>& names) {
-  const std::size_t shown = std::min<std::size_t>(4, names.size());
+std::string listed_names(const std::vector<std::string>& names, std::size_t most) {
+  const std::size_t shown = std::min(most, names.size());
   std::string text;
   for (std::size_t i = 0; i < shown; ++i) text += (i == 0 ? "" : ", ") + names[i];
   return shown == names.size() ? text

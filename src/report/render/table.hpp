@@ -51,8 +51,8 @@ struct OutputStyle {
 std::string wrapped(const std::string& mark, const std::string& text, int width,
                     bool hangs = false);
 
-// "cpu, memory, a.com/b, a.com/c and 5 more".
-std::string listed_names(const std::vector<std::string>& names);
+// The first `most` names: "cpu, memory, a.com/b, a.com/c and 5 more".
+std::string listed_names(const std::vector<std::string>& names, std::size_t most = 4);
 
 // `text` in lines of at most `width` characters if possible. Lines end after a character of
 // `breaks`; a space there is dropped. Returns at least one line.

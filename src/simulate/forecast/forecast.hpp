@@ -79,39 +79,12 @@ Status check_scenario(const Forecaster& forecaster);
 
 ScenarioKey scenario_key(const Forecaster& forecaster);
 
-// A pod that is new or has no node at the end.
-struct PodOutcome {
-  const SnapshotPod* source = nullptr;
-  std::string workload;  // its title
-  bool in_input = false;
-  std::string node_now;    // of the pod that it replaces; "": none
-  std::string node;        // "": none
-  std::size_t reason = 0;  // without a node: in RunDetails::waiting
-};
-
-struct WaitingPods {
-  std::string message;
-  std::int64_t pods = 0;
-  std::string example;  // the title of a workload
-};
-
-struct PreemptionOutcome {
-  const SnapshotPod* pod = nullptr;
-  const SnapshotPod* by = nullptr;
-  std::string node;
-};
-
-// What one run shows besides its values.
-struct RunDetails {
+// What one run shows besides its values. Its pods are those that are new or have no node.
+struct RunDetails : Outcomes {
   std::vector<Stall> stalls;  // by update; empty texts for one that finishes
   std::vector<std::pair<std::string, Stall>> stalled_restarts;  // the first few, by title
   LossResult loss;
   std::vector<Sample> samples;  // of the period, or else of the restarts
-  std::vector<PodOutcome> pods;
-  std::vector<WaitingPods> waiting;          // the most pods first
-  std::vector<PreemptionOutcome> preempted;  // the first kMostPreemptionsKept
-  std::vector<NodeFill> fill;
-  TieWidth ties;
 };
 inline constexpr std::size_t kMostPreemptionsKept = 10'000;
 

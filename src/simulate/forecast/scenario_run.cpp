@@ -3,8 +3,8 @@
 
 #include <algorithm>
 #include <map>
-#include <numeric>
 
+#include "cluster/workloads.hpp"
 #include "simulate/loop/live_measures.hpp"
 
 namespace tightfit {
@@ -62,14 +62,14 @@ void list_pods(loop::EventLoop& events, RunDetails& details) {
   std::ranges::sort(order, {}, [&](loop::PodIndex index) { return state.pod(index).serial; });
   std::map<std::pair<const schedule::Pod*, loop::Phase>, std::size_t> known;
   std::map<std::string, std::size_t> reasons;
-  std::vector<WaitingPods> waiting;
+  std::vector<WaitingPods>& waiting = details.waiting;
   SimulationRun tied;
   for (const loop::PodIndex index : order) {
     const loop::LivePod& pod = state.pod(index);
     PodOutcome& outcome = details.pods.emplace_back();
-    outcome.source = pod.source;
-    outcome.workload = state.workload(pod.workload).facts->title;
-    outcome.in_input = pod.in_input;
+    const std::string& workload = state.workload(pod.workload).facts->title;
+    outcome.title = pod.in_input ? pod_title(*pod.source) : workload;
+    outcome.name = pod.source->name;
     if (pod.origin != loop::kNoIndex) outcome.node_now = state.origin_node(pod.origin);
     if (!pod.is_waiting()) {
       outcome.node = state.cluster().node_name(pod.node);
@@ -79,25 +79,14 @@ void list_pods(loop::EventLoop& events, RunDetails& details) {
     const auto [same, is_new] = known.try_emplace({pod.spec, pod.phase});
     if (is_new) {
       const auto [reason, is_first] = reasons.emplace(events.why_waiting(index), waiting.size());
-      if (is_first) waiting.push_back({reason->first, 0, outcome.workload});
+      if (is_first) waiting.push_back({reason->first, 0, workload});
       same->second = reason->second;
     }
-    outcome.reason = same->second;
-    ++waiting[outcome.reason].pods;
+    outcome.reason = waiting[same->second].message;
+    ++waiting[same->second].pods;
   }
   details.ties = tie_width(tied);
-
-  std::vector<std::size_t> ranked(waiting.size());
-  std::iota(ranked.begin(), ranked.end(), std::size_t{0});
-  std::ranges::stable_sort(ranked, {}, [&](std::size_t each) { return -waiting[each].pods; });
-  std::vector<std::size_t> rank_of(waiting.size());
-  for (const std::size_t each : ranked) {
-    rank_of[each] = details.waiting.size();
-    details.waiting.push_back(std::move(waiting[each]));
-  }
-  for (PodOutcome& outcome : details.pods) {
-    if (outcome.node.empty()) outcome.reason = rank_of[outcome.reason];
-  }
+  std::ranges::stable_sort(waiting, std::greater(), &WaitingPods::pods);
 }
 
 }  // namespace
@@ -112,7 +101,8 @@ ScenarioRun::ScenarioRun(const Forecaster& forecaster, const Configuration& conf
   state.on_preemption = [this](const loop::LivePod& victim, const loop::LivePod& by) {
     if (details_.preempted.size() == kMostPreemptionsKept) return;
     const std::string_view node = events_.state().cluster().node_name(victim.node);
-    details_.preempted.push_back({victim.source, by.source, std::string(node)});
+    details_.preempted.push_back(
+        {pod_title(*victim.source), std::string(node), pod_title(*by.source)});
   };
   state.start(timing_of(forecaster.scenario(), seed));
   for (const auto& [shape, nodes] : additions) {

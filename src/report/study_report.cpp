@@ -1,0 +1,179 @@
+// SPDX-License-Identifier: Apache-2.0
+// The one report of simulate and compare. A forecast adds its own sentences and members to it.
+#include <fmt/format.h>
+
+#include <deque>
+
+#include "base/text.hpp"
+#include "report/cluster_report.hpp"
+#include "report/explain_words.hpp"
+
+namespace tightfit {
+namespace {
+
+Json fill_json(const std::vector<NodeFill>& nodes) {
+  Json json = Json::object();
+  const auto counts = histogram(nodes);
+  for (std::size_t band = 0; band < counts.size(); ++band) json[band_name(band)] = counts[band];
+  return json;
+}
+
+void add_spread(Json& json, const Outcomes& run) {
+  json["fill"] = fill_json(run.fill);
+  json["ties"] = {{"pods", run.ties.pods}, {"median", run.ties.median}, {"most", run.ties.most}};
+}
+
+// A row for the cluster as it is, and one for each run.
+Table runs_csv(const StudyView& study) {
+  std::vector<TableColumn> columns = {{"configuration"}, {"run"}};
+  for (const Measure& measure : study.measures) columns.push_back({measure.name});
+  Table table(std::move(columns));
+  const auto add = [&](std::vector<Cell> cells, const std::vector<std::int64_t>& values) {
+    for (std::size_t i = 0; i < study.measures.size(); ++i) {
+      cells.push_back({measure_text(study.measures[i], values[i], OutputFormat::kCsv)});
+    }
+    table.add(std::move(cells));
+  };
+  add({{""}, {""}}, study.comparison.now);
+  for (const ComparedConfiguration& compared : study.comparison.configurations) {
+    for (std::size_t run = 0; run < compared.runs.size(); ++run) {
+      add({{compared.name}, {std::to_string(run)}}, compared.runs[run]);
+    }
+  }
+  return table;
+}
+
+}  // namespace
+
+Json study_document(std::string_view kind, const StudyListing& listing, std::string_view caveat) {
+  Json document = make_document(kind);
+  if (!caveat.empty()) document["caveat"] = caveat;
+  document["semantics"] = semantics_name(listing.semantics);
+  if (!listing.compares) document["configuration"] = text_or_null(listing.configuration);
+  document["notConsidered"] = Json::array();
+  return document;
+}
+
+void add_study(Json& document, const StudyView& study) {
+  const std::vector<ComparedConfiguration>& all = study.comparison.configurations;
+  const bool compares = study.listing.compares;
+  document["nodes"] = study.fill_now.size();
+  if (compares) document["pods"] = study.pods;
+  document["now"] = measures_json(study.measures, study.comparison.now);
+  if (!compares) document["then"] = measures_json(study.measures, all.front().runs[study.shown]);
+  add_price_note(document, study.measurer, study.comparison);
+  document["fillNow"] = fill_json(study.fill_now);
+  if (compares) {
+    for (std::size_t i = 0; i < all.size(); ++i) {
+      Json& item = document["configurations"].emplace_back();
+      item["name"] = all[i].name;
+      for (const auto& run : all[i].runs)
+        item["runs"].push_back(measures_json(study.measures, run));
+      add_spread(item, *study.outcomes[i]);
+    }
+    return;
+  }
+  add_spread(document, *study.outcomes.front());
+  Json& pods = document["pods"] = Json::array();
+  for (const PodOutcome& pod : study.outcomes.front()->pods) {
+    pods.push_back({{"pod", pod.title},
+                    {"nodeNow", text_or_null(pod.node_now)},
+                    {"node", text_or_null(pod.node)},
+                    {"reason", text_or_null(pod.reason)}});
+  }
+  Json& preempted = document["preempted"] = Json::array();
+  for (const PreemptionOutcome& each : study.outcomes.front()->preempted) {
+    preempted.push_back({{"pod", each.pod}, {"node", each.node}, {"by", each.by}});
+  }
+}
+
+Answer study_rows(const StudyView& study) {
+  const bool is_csv = study.listing.style.format == OutputFormat::kCsv;
+  if (study.listing.compares) return is_csv ? Answer::of(runs_csv(study)) : Answer();
+  Answer names;
+  Table table({{"POD"}, {"NODE-NOW"}, {"NODE"}, {"REASON"}});
+  for (const PodOutcome& pod : study.outcomes.front()->pods) {
+    if (is_csv) table.add({{pod.title}, {pod.node_now}, {pod.node}, {pod.reason}});
+    if (!is_csv && !pod.node.empty()) names.name("pod/" + pod.name);
+  }
+  return is_csv ? Answer::of(std::move(table)) : std::move(names);
+}
+
+void add_detail(const StudyView& study, std::size_t configuration, const std::string& title,
+                Table table, Answer& out) {
+  constexpr std::size_t kMostPageRows = 1000;
+  if (table.empty()) return;
+  const bool is_page = study.listing.style.format == OutputFormat::kHtml;
+  const bool has_others = study.outcomes.size() > 1;
+  const std::string& name = study.comparison.configurations[configuration].name;
+  if (is_page) {
+    out.add(Heading{has_others ? title + " with " + name : title});
+  } else {
+    out.put("\n" + (has_others ? visible_text(name) + ":\n" : ""));
+  }
+  const std::size_t more = table.keep_first(is_page ? kMostPageRows : study.listing.top);
+  out.add(std::move(table));
+  const char* flag = is_page || study.listing.compares ? "-o wide" : "--all";
+  if (more > 0) out.put(fmt::format("{} more rows with {}.\n", more, flag));
+}
+
+void add_preempted(const StudyView& study, std::size_t configuration, Answer& out) {
+  const NodeNames names(study.measurer.scene().snapshot(), study.listing.style);
+  Table table({{"PREEMPTED"}, {"FROM"}, {"FOR"}});
+  for (const PreemptionOutcome& each : study.outcomes[configuration]->preempted) {
+    table.add({{each.pod}, {names.shown(each.node)}, {each.by}});
+  }
+  add_detail(study, configuration, "Preempted pods", std::move(table), out);
+}
+
+void add_waiting(const StudyView& study, std::size_t configuration, Answer& out) {
+  Table table({{"WAITING", true}, {"FOR EXAMPLE"}, {"REASON"}});
+  for (const WaitingPods& each : study.outcomes[configuration]->waiting) {
+    table.add({{std::to_string(each.pods), CellStyle::kBad},
+               {each.example},
+               {study.listing.style.is_text() ? without_long_end(each.message) : each.message}});
+  }
+  add_detail(study, configuration, "Pods without a node", std::move(table), out);
+}
+
+Answer placement_report(const Measurer& measurer, const Comparison& comparison,
+                        const StudyListing& listing) {
+  const Scene& scene = measurer.scene();
+  const OutputStyle& style = listing.style;
+  StudyView study{measurer,
+                  measurer.measures(),
+                  comparison,
+                  listing,
+                  {},
+                  0,
+                  scene.asked_count(),
+                  measurer.fill(nodes_now(scene))};
+  std::deque<Outcomes> outcomes;
+  for (const ComparedConfiguration& each : comparison.configurations) {
+    study.outcomes.push_back(&outcomes.emplace_back(
+        outcomes_of(measurer, each.first, !listing.compares && !style.is_text())));
+  }
+  Answer out;
+  if (style.is_document()) {
+    out.document = listing.compares ? study_document("Comparison", listing, kNotAForecast)
+                                    : study_document("Simulation", listing);
+    add_study(out.document, study);
+    return out;
+  }
+  if (style.format == OutputFormat::kHtml) return placement_page(study);
+  if (style.format == OutputFormat::kName && listing.compares) {
+    for (schedule::NodeId node = 0; node < scene.node_count(); ++node) {
+      if (!outcomes.back().fill[node].used) out.name("node/" + scene.node(node).name);
+    }
+    return out;
+  }
+  if (!style.is_text()) return study_rows(study);
+  if (!listing.compares) return simulation_text(study);
+  for (const std::string& sentence : comparison_verdicts(measurer, comparison)) out.say(sentence);
+  out.put("\n");
+  add_compared_measures(study, price_note(measurer, comparison), out);
+  for (std::size_t i = 0; i < outcomes.size(); ++i) add_waiting(study, i, out);
+  return out;
+}
+
+}  // namespace tightfit
