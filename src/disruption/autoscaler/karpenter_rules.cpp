@@ -66,8 +66,7 @@ void check_budgets(const ScaleDownFacts& facts, const NodePool& pool, std::strin
                    RuleFindings& found) {
   const ScaleDownFacts::PoolSize size = facts.pool_size(pool.name);
   if (size.nodes == 0) return;
-  const std::vector<NodePool::Budget> defaults(1);
-  for (const NodePool::Budget& budget : pool.budgets.empty() ? defaults : pool.budgets) {
+  for (const NodePool::Budget& budget : pool.budgets) {
     const auto& reasons = budget.reasons;
     if (!reasons.empty() && std::count(reasons.begin(), reasons.end(), reason) == 0) continue;
     const std::int64_t allowed = allowed_by(budget.nodes, size.nodes);

@@ -31,6 +31,9 @@ struct SnapshotNode : schedule::Node {
   bool terminating = false;         // it has a deletionTimestamp
   std::int64_t heartbeat_time = 0;  // of the Ready condition, in seconds since 1970; 0: none
   std::string kubelet_version{};
+  // Of status.capacity, by which node autoscalers measure nodes; 0: not in the input.
+  std::int64_t capacity_milli_cpu = 0;
+  std::int64_t capacity_memory = 0;
 };
 
 enum class PodState : std::uint8_t {
@@ -115,8 +118,10 @@ struct NodePool {
   std::string name;
   std::string consolidation_policy;
   std::string consolidate_after;
-  std::vector<Budget> budgets;
-  bool is_static = false;  // spec.replicas is set
+  std::vector<Budget> budgets;  // with the default, unless the list is there and empty
+  bool is_static = false;       // spec.replicas is set
+  bool has_soft_taint = false;  // its template has one with PreferNoSchedule
+  ResourceList limits{};        // of all its nodes together
 };
 
 // A DeviceClass: of requests for its resource DynamicResources makes claims for devices.
@@ -173,6 +178,8 @@ struct Snapshot {
   std::map<std::string, schedule::Labels>
       runtime_selectors;  // the nodeSelector of each RuntimeClass
   std::vector<NodePool> node_pools;
+  // The DaemonSets and Jobs that are in the cluster: by kind, each as NAMESPACE/NAME.
+  std::map<std::string, std::set<std::string>> unscaled_controllers;
   Semantics semantics = kDefaultSemantics;  // by which the requests of its pods were computed
   InputRecord record;
   KindsPresent present;

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <variant>
 
 #include "api/object_fields.hpp"
 #include "base/text.hpp"
@@ -59,6 +60,19 @@ class DisruptionSchema {
     });
   }
 
+  void read_capacity(const Node& capacity, const FieldPath& path, SnapshotNode& node) {
+    if (capacity.kind() != ValueKind::kMap) return;
+    const auto amount = [](const Node& value, std::string_view resource) -> std::int64_t {
+      if (value.kind() == ValueKind::kNull) return 0;
+      const auto parsed = parse_quantity(value.quantity_text().value_or(""), kDefaultSemantics);
+      const auto* const quantity = std::get_if<Quantity>(&parsed);
+      return quantity != nullptr && quantity->sign() > 0 ? counted_amount(resource, *quantity) : 0;
+    };
+    const auto [cpu, memory] = fields_.template members<2>(capacity, path, {kCpu, kMemory});
+    node.capacity_milli_cpu = amount(cpu, kCpu);
+    node.capacity_memory = amount(memory, kMemory);
+  }
+
   // Whether a client wrote spec.nodeName. A scheduler's binding leaves no entry in managedFields.
   bool manages_node_name(const Node& managed_fields, const FieldPath& path) {
     bool found = false;
@@ -104,8 +118,8 @@ class DisruptionSchema {
   }
 
   NodePool node_pool(const Node& spec, const FieldPath& spec_path) {
-    const auto [replicas, disruption] =
-        fields_.template members<2>(spec, spec_path, {"replicas", "disruption"});
+    const auto [replicas, disruption, limits, pattern] = fields_.template members<4>(
+        spec, spec_path, {"replicas", "disruption", "limits", "template"});
     const FieldPath path = spec_path.child("disruption");
     const auto [policy, after, budgets] = fields_.template members<3>(
         disruption, path, {"consolidationPolicy", "consolidateAfter", "budgets"});
@@ -119,6 +133,14 @@ class DisruptionSchema {
       pool.budgets.push_back({std::string(fields_.name(nodes, at.child("nodes"))),
                               fields_.texts(reasons, at.child("reasons")),
                               cron.kind() != ValueKind::kNull});
+    });
+    if (budgets.kind() == ValueKind::kNull) pool.budgets.emplace_back();
+    pool.limits = fields_.amounts(limits, spec_path.child("limits")).value_or(ResourceList());
+    const Node taints = member(member(pattern, spec_path, "spec"), spec_path, "taints");
+    fields_.some_items(taints, spec_path, [&](const Node& item, const FieldPath& at) {
+      if (word(member(item, at, "effect")) != "PreferNoSchedule") return false;
+      pool.has_soft_taint = true;
+      return true;
     });
     return pool;
   }

@@ -182,6 +182,7 @@ class ObjectSchema {
     node.kubelet_version =
         disruption_.word(disruption_.member(info, status_path.child("nodeInfo"), "kubeletVersion"));
     disruption_.read_ready(conditions, status_path.child("conditions"), node);
+    disruption_.read_capacity(capacity, status_path.child("capacity"), node);
     // Without allocatable amounts the API server uses the capacity.
     auto amounts = fields_.amounts(allocatable, status_path.child("allocatable"));
     if (!amounts) amounts = fields_.amounts(capacity, status_path.child("capacity"));

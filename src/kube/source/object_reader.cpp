@@ -474,6 +474,9 @@ void ObjectReader::add_workload(ReadObject object) {
 void ObjectReader::add_controller(const ReadObject& object) {
   const SnapshotPod& pod = object.pod;
   KindsPresent& present = snapshot_.present;
+  if (object.created && (pod.workload_kind == "DaemonSet" || pod.workload_kind == "Job")) {
+    snapshot_.unscaled_controllers[pod.workload_kind].insert(pod.namespace_name + "/" + pod.name);
+  }
   if (object.kind == ObjectKind::kReplicaSet) {
     present.replica_sets = true;
     if (object.owner && object.owner->kind == "Deployment") {
