@@ -10,6 +10,7 @@
 #include <set>
 #include <vector>
 
+#include "base/shell_word.hpp"
 #include "base/text.hpp"
 #include "report/explain_words.hpp"
 
@@ -204,8 +205,9 @@ void add_workloads(std::vector<BlockingWorkload> workloads, const Prices& prices
   out.add_section(std::move(table));
   out.put(more_with_wide(workloads.size() - shown));
   if (overlap) out.say("A node counts for each workload that blocks it. ALONE: no other one does.");
-  out.say(fmt::format("For example, {}. For what to change, run: tightfit explain node/{}",
-                      blocker_text(first.example), first.nodes.front()->name));
+  out.say(fmt::format("For example, {}. For what to change, run:", blocker_text(first.example)));
+  out.put(visible_text("tightfit explain " + shell_word("node/" + first.nodes.front()->name)) +
+          "\n");
 }
 
 }  // namespace

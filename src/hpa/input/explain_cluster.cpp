@@ -38,7 +38,8 @@ void note_missing_values(const AutoscalerObject& autoscaler, const Decision& dec
     if (needs_pods && view.pods.empty()) continue;
     std::string path = metric_path(spec, autoscaler.namespace_name);
     if (path.empty()) {
-      path = "/apis/metrics.k8s.io/v1beta1/namespaces/" + autoscaler.namespace_name + "/pods";
+      path = "/apis/metrics.k8s.io/v1beta1/namespaces/" + url_part(autoscaler.namespace_name) +
+             "/pods";
     }
     view.notes.push_back("the inputs have no value of " + metric_label(spec) +
                          "; to save it: kubectl get --raw \"" + path + "\" > FILE");
