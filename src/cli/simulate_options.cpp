@@ -85,7 +85,7 @@ Result<const Scene*, Failure> SceneInputs::read(Invocation& invocation, bool tak
 
 void PriceOptions::define(CLI::App& app) {
   constexpr const char* kPrices = "Prices";
-  filled(app.add_option("--price", flat, "Price of a node per hour, in any currency")
+  filled(app.add_option("--price", flat, "Price of a node per hour, or such as 140/month")
              ->type_name("AMOUNT")
              ->group(kPrices));
   filled(app.add_option(
@@ -113,7 +113,8 @@ void PriceOptions::define(CLI::App& app) {
   filled(app.add_option("--price-label", label, "The label of nodes that contains their price")
              ->type_name("LABEL")
              ->group(kPrices));
-  filled(app.add_option("--currency", currency, "The currency of the prices, such as USD")
+  filled(app.add_option("--currency", currency,
+                        "The currency of the prices, such as USD; none is converted")
              ->type_name("NAME")
              ->group(kPrices));
 }
@@ -122,12 +123,26 @@ Result<Prices, Failure> PriceOptions::load() const {
   Prices prices;
   prices.label = label;
   prices.currency = visible_text(currency);
+  PriceChoices chosen = choices;
+  chosen.currency = currency;
   if (!flat.empty()) {
+    const std::optional<WrittenPrice> price = parse_written_price(TableText(""), flat);
     prices.otherwise = parse_money(flat);
+    if (price && !prices.otherwise) {
+      prices.otherwise =
+          parse_money(decimal_text(price->amount / (price->hours == 0 ? 1 : price->hours), 6));
+    }
     if (!prices.otherwise) {
       return Failure{ExitCode::kUsage,
                      {"--price: must be an amount such as 0.192, got \"" + flat + "\""}};
     }
+    const std::string own = price ? price->currency : "";
+    if (!may_be_same_currency(own, chosen_currency(currency))) {
+      return Failure{ExitCode::kUsage,
+                     {"--price: " + quoted(flat) + " is in another currency than " + currency +
+                      "; prices are not converted"}};
+    }
+    if (currency.empty()) chosen.currency = own;
   }
   if (file.empty()) return prices;
   if (!choices.period.empty() && period_hours(choices.period).value_or(0) == 0) {
@@ -139,7 +154,7 @@ Result<Prices, Failure> PriceOptions::load() const {
   if (!table.problem.empty()) return Failure{ExitCode::kUnreadable, {table.problem}};
   bool assumed_hour = false;
   RETURN_IF_FAILED(
-      unreadable(read_prices(table.text, file, prices.by_name, choices, &assumed_hour)));
+      unreadable(read_prices(table.text, file, prices.by_name, chosen, &assumed_hour)));
   if (assumed_hour) log_note(file + " names no period: prices are per hour (see --price-period)");
   return prices;
 }

@@ -9,6 +9,7 @@
 #include <optional>
 #include <utility>
 
+#include "base/shell_word.hpp"
 #include "base/text.hpp"
 #include "document/table_text.hpp"
 #include "prices/price_text.hpp"
@@ -26,7 +27,8 @@ bool says_no_price(std::string_view text) {
 bool names_price(std::string_view title) {
   return lower_case(title).find("price") != std::string::npos || period_hours(title) != 0.0 ||
          has_any_word(title, {"cost", "costs", "rate", "demand", "ondemand", "spot", "reserved",
-                              "preemptible", "usd", "eur", "gbp"});
+                              "preemptible"}) ||
+         !named_currency(title).empty();
 }
 
 // "vCPU" and "price per GiB" are not what a node costs.
@@ -218,7 +220,7 @@ class PriceTableReader {
   double hours_of(const TableRow& row, const WrittenPrice& price) {
     double hours = choices_.period.empty() ? 0 : period_hours(choices_.period).value_or(0);
     std::string source = "--price-period " + choices_.period;
-    const std::string_view unit = unit_ < row.size() ? std::string_view(row[unit_].text) : "";
+    const std::string_view unit = text_at(row, unit_);
     const std::pair<std::string_view, std::optional<double>> said[] = {
         {row[price_].text, price.hours},
         {unit, period_hours(unit)},
@@ -250,6 +252,71 @@ class PriceTableReader {
     return 0;
   }
 
+  static std::string_view text_at(const TableRow& row, std::size_t column) {
+    return column < row.size() ? std::string_view(row[column].text) : "";
+  }
+
+  // Refuses what holds for the whole table, so one message is enough.
+  bool refuse_once(const TableCell& cell, std::string message) {
+    return findings_.empty() && refuse(cell, std::move(message));
+  }
+
+  // By what the row's amount is multiplied; 0 after an error.
+  double scale_of(const TableRow& row) {
+    double scale = 1;
+    std::string_view unclear;
+    for (const std::string_view text :
+         {title(price_), text_at(row, unit_), text_at(row, currency_column_)}) {
+      const std::optional<double> own = price_scale(text);
+      if (!own || (*own != 1 && scale != 1 && *own != scale)) unclear = text;
+      if (own && *own != 1) scale = *own;
+    }
+    // A line above the table may or may not mean the prices.
+    const std::optional<double> above = price_scale(caption_);
+    if (above != 1.0 && above != scale &&
+        (!named_currency(caption_).empty() || names_price(caption_) ||
+         has_any_word(caption_, {"in"}))) {
+      unclear = trimmed(caption_);
+    }
+    if (unclear.empty()) return scale;
+    refuse_once(row[price_],
+                fmt::format("cannot tell by what {} multiplies the prices; remove that and write "
+                            "whole amounts, or head the column such as \"price (k$/year)\"",
+                            quoted(unclear)));
+    return 0;
+  }
+
+  bool has_one_currency(const TableRow& row, const WrittenPrice& price) {
+    const TableCell& cell = row[price_];
+    const std::string_view column = text_at(row, currency_column_);
+    const std::string own = column.empty() ? price.currency : chosen_currency(column);
+    // Beside other currencies, $ is that of the United States.
+    const std::string exact = own == "$" ? "usd" : own;
+    if (currency_.empty()) currency_ = exact;
+    if (!exact.empty() && exact != currency_) {
+      return refuse(cell, quoted(cell.text) + " is in another currency than the prices above");
+    }
+    std::vector<std::pair<std::string_view, std::string>> said = {
+        {cell.text, price.currency},
+        {column, chosen_currency(column)},
+        {text_at(row, unit_), named_currency(text_at(row, unit_))},
+        {title(price_), named_currency(title(price_))}};
+    std::erase_if(said, [](const auto& each) { return each.second.empty(); });
+    if (said.empty()) said.emplace_back(trimmed(caption_), named_currency(caption_));
+    for (const auto& [text, currency] : said) {
+      if (!may_be_same_currency(currency, said.front().second)) {
+        return refuse_once(cell, fmt::format("{} and {} name different currencies",
+                                             quoted(said.front().first), quoted(text)));
+      }
+      if (!may_be_same_currency(currency, chosen_currency(choices_.currency))) {
+        return refuse_once(
+            cell, fmt::format("{} is in another currency than {}; prices are not converted",
+                              quoted(text), choices_.currency));
+      }
+    }
+    return true;
+  }
+
   bool add(const TableRow& row, PricesByName& prices) {
     // Too many cells can be a price with a decimal comma.
     if (row.size() <= std::max(name_, price_) || row.size() > first().size()) {
@@ -271,17 +338,11 @@ class PriceTableReader {
                                       "decimals; remove it, or write a comma",
                                       quoted(cell.text)));
     }
-    const bool has_column = currency_column_ < row.size() && !row[currency_column_].text.empty();
-    const std::string currency =
-        has_column ? lower_case(row[currency_column_].text) : price->currency;
-    if (currency_.empty()) currency_ = currency;
-    if (!currency.empty() && currency != currency_) {
-      return refuse(cell, quoted(cell.text) + " is in another currency than the prices above");
-    }
-    const double hours = hours_of(row, *price);
+    if (!has_one_currency(row, *price)) return false;
+    const double scale = scale_of(row);
+    const double hours = scale == 0 ? 0 : hours_of(row, *price);
     if (hours == 0) return false;
-    const double amount =
-        price->amount / (has_any_word(title(price_), {"cent", "cents"}) ? 100 : 1);
+    const double amount = price->amount * scale;
     const std::optional<Money> money = parse_money(decimal_text(amount / hours, 6));
     if (!money) return expected(cell, quoted(cell.text));
     const std::string& name = row[name_].text;
@@ -294,7 +355,8 @@ class PriceTableReader {
     for (std::size_t i = std::min(row.size(), earlier.size()); i-- > 0;) {
       if (i == price_ || row[i].text == earlier[i].text) continue;
       const std::string column = title(i).empty() ? column_name(i) : std::string(title(i));
-      remedy = "choose with --price-filter, such as " + quoted(column + "=" + earlier[i].text);
+      remedy = "choose with --price-filter, such as " +
+               shell_word(fmt::format("{}={}", column, earlier[i].text));
     }
     return refuse(row[price_], fmt::format("{} costs {} here and {} in line {}; {}",
                                            quoted(row[name_].text), quoted(row[price_].text),

@@ -15,6 +15,7 @@ struct PriceChoices {
   std::string column;                // of the price: its heading, or its number from 1
   std::string period;                // that a price pays for, such as "month"
   std::vector<std::string> filters;  // COLUMN=VALUE: only such rows count
+  std::string currency{};            // a table that names another one is refused
 };
 
 // Reads a table of names and prices, and converts them to prices per hour. Returns the errors,

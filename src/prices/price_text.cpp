@@ -2,6 +2,7 @@
 #include "prices/price_text.hpp"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 #include <vector>
 
@@ -42,9 +43,71 @@ double hours_of_word(std::string_view word) {
     return kHoursAMonth;
   }
   if (has_any_word(word, {"quarter", "quarterly"})) return 3 * kHoursAMonth;
-  const bool year =
-      has_any_word(word, {"y", "yr", "year", "years", "yearly", "annum", "annual", "annually"});
+  const bool year = has_any_word(
+      word, {"y", "yr", "year", "years", "yearly", "annum", "annual", "annually", "jahr"});
   return year ? 12 * kHoursAMonth : 0;
+}
+
+bool is_in(std::string_view word, std::string_view words) {
+  return !word.empty() && words.find(" " + std::string(word) + " ") != words.npos;
+}
+
+constexpr std::string_view kDollars = " usd cad aud nzd sgd hkd twd mxn ars clp brl ";
+constexpr std::string_view kYen = "\u00a5";
+constexpr std::string_view kYens = " jpy cny ";
+
+bool is_currency_code(std::string_view word) {
+  return is_in(word, kDollars) || is_in(word, kYens) ||
+         is_in(word, " eur gbp chf inr sek nok dkk pln czk krw huf zar ils aed idr thb myr ");
+}
+
+// "KUSD" and "TEUR" are thousands. Returns the letter beside the code, or "".
+std::string_view scale_letter(std::string_view word) {
+  if (word.size() != 4) return "";
+  if (is_currency_code(word.substr(1)) && is_in(word.substr(0, 1), " k t m ")) {
+    return word.substr(0, 1);
+  }
+  return is_currency_code(word.substr(0, 3)) && is_in(word.substr(3), " k m ") ? word.substr(3)
+                                                                               : "";
+}
+
+// The scale that one word of a heading stands for, given the texts around it; 0 if it is not clear.
+double scale_of_word(const std::string& word, std::string_view before, std::string_view after) {
+  const auto is_digit = [](char c) { return c >= '0' && c <= '9'; };
+  const bool follows_digit = !before.empty() && is_digit(before.back());
+  const bool divides = trimmed(before).ends_with("per") || trimmed(before).ends_with('/');
+  if (is_digit(word.front())) {
+    const bool is_name = !before.empty() && before.back() >= 'a' && before.back() <= 'z' &&
+                         before.back() != 'x';  // A100
+    const std::vector<std::string> next = price_words(after);
+    const bool counts = trimmed(after).starts_with('%') ||
+                        (after.starts_with(' ') && !next.empty() && hours_of_word(next[0]) != 0);
+    if (is_name || counts) return 1;
+    if (word == "000" || word == "1000")
+      return divides || before.find("per 1") != before.npos ? 0 : 1000;
+    const bool power =
+        word.size() > 2 && word.find_first_not_of('0', 1) == word.npos && word[0] <= '1';
+    return power || after.starts_with('^') ||
+                   (after.size() > 1 && after[0] == 'e' && is_digit(after[1]))
+               ? 0
+               : 1;
+  }
+  if (!after.empty() && is_digit(after.front())) return 1;  // k8s, m5
+  const std::string_view letter = scale_letter(word);
+  if (is_in(word, " k thousand thousands tsd tausend ") || letter == "k" || letter == "t") {
+    return divides || follows_digit ? 0 : 1000;
+  }
+  if (is_in(word, " million millions mio mn ")) return divides ? 0 : 1e6;
+  if (is_in(word, " cent cents ct cts pence ")) return 0.01;
+  if (word == "m") return before.ends_with("p.") ? 1 : 0;  // million, thousandth, month or minute
+  if (word == "t" || word == "c") {
+    return after.starts_with('/') || after.starts_with('$') || after.starts_with("\u20ac") ? 0 : 1;
+  }
+  return letter == "m" || is_in(word,
+                                " mm mil mills milli millicents micros microdollars nanos hundred "
+                                "hundreds lakh lakhs crore crores bn billion billions ")
+             ? 0
+             : 1;
 }
 
 // With both a point and a comma, the later one marks the decimals. So does a comma that cannot
@@ -80,6 +143,7 @@ std::optional<double> period_hours(std::string_view text) {
     double own = hours_of_word(word);
     if (before == "p" && word == "a") own = 12 * kHoursAMonth;  // "p.a."
     if (before == "p" && word == "m") own = kHoursAMonth;
+    if (word == "min" && (before == "per" || text.find("/min") != text.npos)) own = 1.0 / 60;
     const bool follows_number = before.find_first_of(kPriceDigits) == 0;
     const bool counted = follows_number && !(before == "1" && own <= kHoursAMonth);
     // A single letter is a unit in "USD/h", "24h" and "per h", but not in "team's".
@@ -91,6 +155,58 @@ std::optional<double> period_hours(std::string_view text) {
     hours = own;
   }
   return hours;
+}
+
+std::optional<double> price_scale(std::string_view text) {
+  const std::string lower = lower_case(text);
+  const std::string_view all = lower;
+  double scale = all.find("\u00a2") == all.npos ? 1 : 0.01;
+  std::size_t at = 0;
+  for (const std::string& word : price_words(text)) {
+    at = all.find(word, at);
+    const double own = scale_of_word(word, all.substr(0, at), all.substr(at + word.size()));
+    at += word.size();
+    if (own == 0 || (own != 1 && scale != 1)) return std::nullopt;
+    scale *= own;
+  }
+  return scale;
+}
+
+std::string named_currency(std::string_view text) {
+  std::set<std::string> names;
+  for (std::string word : price_words(text)) {
+    const std::string_view letter = scale_letter(word);
+    if (!letter.empty()) word = word.substr(letter.data() == word.data() ? 1 : 0, 3);
+    if (is_currency_code(word)) names.insert(word);
+    if (is_in(word, " euro euros ")) names.insert("eur");
+    if (is_in(word, " dollar dollars ")) names.insert("$");
+  }
+  constexpr std::pair<std::string_view, std::string_view> kNames[] = {
+      {"US$", "usd"},    {"$", "$"},   {"\u20ac", "eur"},
+      {"\u00a3", "gbp"}, {kYen, kYen}, {"\u20b9", "inr"}};
+  for (const auto& [sign, name] : kNames) {
+    if (text.find(sign) != text.npos) names.emplace(name);
+  }
+  // A code says which of the currencies with that sign it is.
+  for (const std::string_view sign : {std::string_view("$"), kYen}) {
+    const auto is_its_code = [&](const std::string& name) {
+      return name != sign && may_be_same_currency(sign, name);
+    };
+    if (std::ranges::any_of(names, is_its_code)) names.erase(std::string(sign));
+  }
+  return names.size() == 1 ? *names.begin() : "";
+}
+
+bool may_be_same_currency(std::string_view a, std::string_view b) {
+  const auto is_sign_of = [](std::string_view sign, std::string_view code) {
+    return (sign == "$" && is_in(code, kDollars)) || (sign == kYen && is_in(code, kYens));
+  };
+  return a.empty() || b.empty() || a == b || is_sign_of(a, b) || is_sign_of(b, a);
+}
+
+std::string chosen_currency(std::string_view text) {
+  const std::string named = named_currency(text);
+  return named.empty() ? lower_case(text) : named;
 }
 
 std::optional<WrittenPrice> parse_written_price(const TableText& table, std::string_view text) {
@@ -115,11 +231,10 @@ std::optional<WrittenPrice> parse_written_price(const TableText& table, std::str
   }
   const std::optional<double> hours = period_hours(rest);
   if (!hours) return std::nullopt;
-  WrittenPrice price{*amount, text.find('$') == text.npos ? "" : "usd", *hours};
+  WrittenPrice price{*amount, named_currency(text), *hours};
   for (const std::string& word : price_words(rest)) {
-    if (has_any_word(word, {"usd", "eur", "gbp", "chf", "jpy", "cny", "inr", "cad", "aud", "nzd",
-                            "brl", "sek", "nok", "dkk", "pln", "czk", "sgd", "hkd", "krw"})) {
-      price.currency = word;
+    if (is_currency_code(word)) {
+      if (price.currency.empty()) return std::nullopt;  // it names several
     } else if ((*hours == 0 || hours_of_word(word) == 0) &&
                !has_any_word(word, {"per", "a", "an"})) {
       return std::nullopt;

@@ -18,9 +18,23 @@ bool has_any_word(std::string_view text, std::initializer_list<std::string_view>
 // it names several or counts them, as "1 yr reserved" does.
 std::optional<double> period_hours(std::string_view text);
 
+// By what a heading multiplies its amounts: 1000 for "k$/year", 0.01 for "cents", 1 if it names
+// nothing of the kind. Nothing if that is not clear, as for "M$" or "per 100".
+std::optional<double> price_scale(std::string_view text);
+
+// The currency that a text names, in lower case: a code such as "eur", or a sign that several
+// currencies share, such as "$". "" if it names none or several.
+std::string named_currency(std::string_view text);
+
+// Whether two such names may mean one currency, as "$" and "cad" do. "" may mean any.
+bool may_be_same_currency(std::string_view a, std::string_view b);
+
+// The same for what a user calls the currency, which may be any word.
+std::string chosen_currency(std::string_view text);
+
 struct WrittenPrice {
   double amount = 0;
-  std::string currency;  // such as "usd"; "" if the cell names none
+  std::string currency;  // as named_currency() has it
   double hours = 0;      // that the amount pays for; 0 if the cell does not say
 };
 

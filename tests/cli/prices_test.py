@@ -31,6 +31,15 @@ CLEAR = [
     "type;price;currency\n{m};0.428;EUR\n{i};0.379;EUR\nhuge;1.752;EUR",
     "type,nodes,cost per node and hour\n{m},9,0.428\n{i},3,0.379",
     "Our prices,\n\ntype,cost\n{m},0.428\n{i},0.379\n{m},0.428",
+    *(f"type,{heading}\n{{m}},3.74928\n{{i}},3.32004" for heading in [
+        "price (k$/year)", "$K per year", "kUSD/yr", "annual cost in thousands", "TEUR p.a.", "yearly price ($'000)", "price per year (x1000)",
+        "annual cost (1000 USD)"]),
+    "type,price,unit\n{m},3.74928,k€/year\n{i},0.379,€/h",
+    "type,price per year,currency\n{m},3.74928,kEUR\n{i},3320.04,EUR",
+    "type,USD millions a year\n{m},0.00374928\n{i},0.00332004",
+    "type,price (¢/h)\n{m},42.8\n{i},37.9",
+    "type,hourly price of m5 and A100 (100% upfront)\n{m},0.428\n{i},0.379",
+    "Top 1000 types,\ntype,price\n{m},0.428\n{i},0.379",
 ]
 # The table, what its message names, and the flag after which it is clear.
 AMBIGUOUS = [
@@ -43,6 +52,10 @@ AMBIGUOUS = [
     ("Monthly bill,\ntype,cost\n{m},312.44\n{i},276.67", "Monthly bill", "--price-period=month"),
 ]
 WRONG = [
+    *((f"type,{heading}\n{{m}},1", "multiplies") for heading in ["M$/year", "price ($/m)", "price per 1k hours", "price x100", "cost (10^3)", "mUSD/h"]),
+    ("All prices in thousands,\ntype,price per year\n{m},1.2", "multiplies"),
+    ("type,price\n{m},1.2 k$/year", "1.2 k"),
+    ("type,price (EUR)\n{m},$1", "different currencies"),
     ('{m},"$1,752"\n{i},900', "thousands or decimals"),
     ("# USD per month\n{m},312.44", "--price-period"),
     ("type;price per year\n{m};876\n{i};1.752", "thousands or decimals"),
@@ -73,6 +86,27 @@ class Prices(unittest.TestCase):
         done = compare(table, *flags)
         self.assertEqual((done.returncode, done.stdout), (3, ""))
         self.assertRegex(done.stderr, pattern)
+
+    def test_no_currency_is_relabelled(self):
+        for table in ("type,price\n{m},$0.428\n{i},$0.379", "type,price ($/h)\n{m},0.428\n{i},0.379", "Prices in dollars,\n{m},0.428\n{i},0.379",
+                      "type,price,currency\n{m},0.428,$\n{i},0.379,$"):
+            self.assert_refused(table, "another currency than EUR", "--currency", "EUR")
+            self.assert_refused(table, "another currency", "--price", "1 EUR")
+            for currency in "USD", "cad", "$":
+                self.assert_sum(table, "--currency", currency)
+        self.assert_refused("{m},0.428 USD", "another currency than CAD", "--currency", "CAD")
+        self.assert_sum("{m},0.428 €\n{i},0.379 EUR", "--currency", "Euro")
+
+    def test_price_flag(self):
+        for price in "$0.379", "0,379", "276.67/month", "0.379 USD hourly":
+            self.assert_sum("{m},0.428", "--price", price)
+        for flags in ["--price", "1,500"], ["--price", "$1", "--currency", "EUR"]:
+            self.assertEqual(compare("{m},0.428", *flags).returncode, 2)
+
+    def test_the_suggested_filter_can_be_pasted(self):
+        table = "type;place;price\n{m};$US East, Ohio;0.428\n{i};$US East, Ohio;0.379\n{m};b;0.6"
+        self.assert_refused(table, "such as 'place=\\$US East, Ohio'")
+        self.assert_sum(table, "--price-filter", "place=$US East, Ohio")
 
     def test_clear(self):
         for table in CLEAR:
