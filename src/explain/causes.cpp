@@ -35,12 +35,15 @@ std::string taint_change(const std::string& key) {
       key.ends_with("/uninitialized")) {
     return fmt::format("Repair the nodes with the taint {}, or wait until it is lifted.", key);
   }
-  // Pods are not meant to go to the control plane, or to nodes that are about to be removed.
-  if (key == "node-role.kubernetes.io/control-plane" || key == "node-role.kubernetes.io/master" ||
-      key.starts_with("karpenter.sh/") || key == "ToBeDeletedByClusterAutoscaler") {
+  if (is_reserving_taint(key)) {
     return fmt::format("Add a node without the taint {}.", key);
   }
   return fmt::format("Tolerate the taint {}, if the pod belongs on those nodes.", key);
+}
+
+std::string selector_change(const schedule::Label& label) {
+  return fmt::format("Change the pod's nodeSelector, or label a node with {}={}.", label.key,
+                     label.value);
 }
 
 std::string change_for(const Obstacle& obstacle) {
@@ -51,10 +54,7 @@ std::string change_for(const Obstacle& obstacle) {
     return fmt::format("Label the nodes with {}, or correct the topologyKey.", domain.key);
   }
   if (obstacle.taint) return taint_change(obstacle.taint->key);
-  if (obstacle.selector) {
-    return fmt::format("Change the pod's nodeSelector, or label a node with {}={}.",
-                       obstacle.selector->key, obstacle.selector->value);
-  }
+  if (obstacle.selector) return selector_change(*obstacle.selector);
   if (!resources.empty() && resources.front() == kPods) return "Add a node, or raise maxPods.";
   switch (obstacle.refusal.verdict.reason) {
     case Reason::kNodeName:
@@ -116,6 +116,37 @@ void name_cause(SnapshotCluster& cluster, const Placement& placement, schedule::
     for (const auto& declared : cluster.node(node).declared_features) std::erase(missing, declared);
     obstacle.cause = "does not declare " + first_few(missing, ", ");
   }
+}
+
+bool is_reserving_taint(const std::string& key) {
+  return key == "node-role.kubernetes.io/control-plane" ||
+         key == "node-role.kubernetes.io/master" || key.starts_with("karpenter.sh/") ||
+         key == "ToBeDeletedByClusterAutoscaler";
+}
+
+std::vector<std::string> changes_for_node(const SnapshotNode& node, const schedule::Pod& pod,
+                                          const std::vector<Obstacle>& obstacles) {
+  std::vector<std::string> changes;
+  const auto add = [&](const std::string& change) {
+    if (std::ranges::count(changes, change) == 0) changes.push_back(change);
+  };
+  for (const Obstacle& obstacle : obstacles) {
+    if (obstacle.taint) {
+      for (const schedule::Taint& taint : node.taints) {
+        // Uncordoning lifts this one.
+        if (node.unschedulable && taint.key == "node.kubernetes.io/unschedulable") continue;
+        if (schedule::untolerated_taint({taint}, pod.tolerations) == nullptr) continue;
+        add(taint_change(taint.key));
+      }
+    } else if (obstacle.selector) {
+      for (const schedule::Label& label : pod.node_selector) {
+        if (std::ranges::count(node.labels, label) == 0) add(selector_change(label));
+      }
+    } else {
+      add(obstacle.change);
+    }
+  }
+  return changes;
 }
 
 void find_missing_keys(SnapshotCluster& cluster, PodAnswer& answer) {

@@ -29,6 +29,14 @@ bool has_matching_devices(const SnapshotCluster& cluster, const Placement& place
 void add_device_doubts(const Snapshot& snapshot, const Placement& placement,
                        std::vector<Doubt>& doubts);
 
+// What would lift all of a node's obstacles, each sentence once. An obstacle names only the first
+// taint or label; these are all of them. "" stands for an obstacle without a known change.
+std::vector<std::string> changes_for_node(const SnapshotNode& node, const schedule::Pod& pod,
+                                          const std::vector<Obstacle>& obstacles);
+
+// Whether the taint keeps pods from the control plane, or from a node that is about to be removed.
+bool is_reserving_taint(const std::string& key);
+
 // Sets PodAnswer::missing_spread_keys and missing_affinity_keys.
 void find_missing_keys(SnapshotCluster& cluster, PodAnswer& answer);
 

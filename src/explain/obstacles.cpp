@@ -311,14 +311,18 @@ std::vector<RefusedNodes> refused_nodes(SnapshotCluster& cluster, const Placemen
   return groups;
 }
 
+schedule::Profile with_only_filter(schedule::Profile profile, Plugin plugin) {
+  profile.filter = {plugin};
+  std::erase_if(profile.pre_filter, [plugin](Plugin other) { return other != plugin; });
+  return profile;
+}
+
 std::vector<Obstacle> find_obstacles(SnapshotCluster& cluster, const Placement& placement,
                                      schedule::NodeId node) {
   std::vector<Obstacle> obstacles;
   const schedule::Profile& whole = *placement.profile;
   for (const Plugin plugin : whole.filter) {
-    schedule::Profile alone = whole;
-    alone.filter = {plugin};
-    std::erase_if(alone.pre_filter, [plugin](Plugin other) { return other != plugin; });
+    const schedule::Profile alone = with_only_filter(whole, plugin);
     const schedule::Cycle cycle = make_cycle(cluster, alone, placement.asked);
     schedule::NodeFilters filters(cycle);
     std::optional<schedule::Refusal> refusal = filters.refused_pod();

@@ -106,6 +106,7 @@ PodAnswer explain_pod(SnapshotCluster& cluster, const SnapshotPod& pod,
   find_missing_keys(cluster, answer);
   if (placement.placed()) look_at_rest(cluster, answer.placement);
   answer.refused = refused_nodes(cluster, placement);
+  if (!placement.placed()) answer.hidden = find_hidden_reasons(cluster, placement, answer.refused);
 
   choose_rival(cluster, rival, answer);
   if (is_daemon(pod) && placement.placed()) {

@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -128,10 +129,33 @@ struct RefusedNodes {
 // The refusals of a placement, the most frequent first.
 std::vector<RefusedNodes> refused_nodes(SnapshotCluster& cluster, const Placement& placement);
 
+// The profile without other filters than this one.
+schedule::Profile with_only_filter(schedule::Profile profile, schedule::Plugin plugin);
+
 // All plugins that refuse this node, while the scheduler stops at the first one. Empty if none
 // does.
 std::vector<Obstacle> find_obstacles(SnapshotCluster& cluster, const Placement& placement,
                                      schedule::NodeId node);
+
+// All that has to change for the pod to fit on some nodes.
+struct Fix {
+  std::vector<std::string> changes;     // sentences as in Obstacle::change; at least one
+  std::vector<schedule::NodeId> nodes;  // at least one
+  bool not_everywhere = false;          // other nodes need these changes and more
+};
+
+// What holds behind the first refusal of each node, which is all that kube-scheduler reports.
+struct HiddenReasons {
+  std::map<std::string, std::size_t> nodes;     // by kube-scheduler's reason: for how many it holds
+  std::vector<schedule::Label> missing_labels;  // of its nodeSelector, which no node has
+  std::vector<std::string>
+      everywhere;          // other reasons that hold for all nodes, but are hidden on some
+  std::vector<Fix> fixes;  // the shortest first; none contains another one
+};
+// `refused`: as refused_nodes() returns it.
+// REQUIRES: the pod fits nowhere.
+HiddenReasons find_hidden_reasons(SnapshotCluster& cluster, const Placement& placement,
+                                  const std::vector<RefusedNodes>& refused);
 
 // The pods of the answer to "when will there be room": these are being deleted.
 struct Departure {
@@ -219,6 +243,7 @@ struct PodAnswer {
   std::vector<std::string> missing_affinity_keys;
 
   std::vector<RefusedNodes> refused;
+  HiddenReasons hidden;  // if the pod fits nowhere
 
   // The rank of the node that the chosen one is compared with: the requested node, the node that
   // the pod runs on, or the next best. Nothing if there is no other node.

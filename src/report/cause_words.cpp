@@ -2,8 +2,10 @@
 #include "report/cause_words.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "explain/causes.hpp"
+#include "explain/status_message.hpp"
 #include "report/explain_words.hpp"
 
 namespace tightfit {
@@ -88,6 +90,44 @@ std::vector<std::string> missing_key_texts(const PodAnswer& answer) {
                     listed_names(answer.missing_affinity_keys)));
   }
   return texts;
+}
+
+std::string common_cause_text(const PodAnswer& answer) {
+  std::vector<std::string> labels;
+  labels.reserve(answer.hidden.missing_labels.size());
+  for (const schedule::Label& label : answer.hidden.missing_labels) {
+    labels.push_back(fmt::format("{}={}", label.key, label.value));
+  }
+  if (answer.remedy && answer.remedy->kind == RemedyKind::kSelector) return "";  // it says so
+  if (!labels.empty()) return fmt::format("No node has the label {}.", fmt::join(labels, " or "));
+  if (answer.hidden.everywhere.empty() || answer.oversize) return "";
+  return fmt::format("On every node: {}.", fmt::join(answer.hidden.everywhere, ", "));
+}
+
+std::string reasons_gone_text(const SnapshotCluster& cluster, const PodAnswer& answer) {
+  if (answer.placement.placed()) return "";
+  std::vector<std::string> counts;
+  counts.reserve(answer.hidden.nodes.size());
+  for (const auto& [reason, nodes] : answer.hidden.nodes) {
+    counts.push_back(fmt::format("{} {}", nodes, reason));
+  }
+  return reasons_gone(schedule_message(*answer.placement.pod),
+                      fmt::format("0/{} nodes are available: {}.", cluster.scheduled().node_count(),
+                                  fmt::join(counts, ", ")));
+}
+
+std::string fix_text(const SnapshotCluster& cluster, const Fix& fix) {
+  if (fix.changes.size() == 1 && !fix.not_everywhere) return fix.changes.front();
+  const std::size_t more = fix.nodes.size() - 1;
+  return fmt::format("For {}{}{}: {}", cluster.node(fix.nodes.front()).name,
+                     more == 0 ? "" : fmt::format(" or {} more like it", more),
+                     fix.changes.size() == 1 ? "" : ", all of these", fmt::join(fix.changes, " "));
+}
+
+Json fix_json(const SnapshotCluster& cluster, const Fix& fix) {
+  Json json = {{"changes", fix.changes}};
+  for (const schedule::NodeId node : fix.nodes) json["nodes"].push_back(cluster.node(node).name);
+  return json;
 }
 
 Json creation_json(const CreationRefusal& refusal) {

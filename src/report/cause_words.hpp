@@ -20,6 +20,16 @@ std::string resize_text(const SnapshotPod& pod, Semantics semantics);
 // A sentence for each kind of rule that has no effect because no node has its topology key.
 std::vector<std::string> missing_key_texts(const PodAnswer& answer);
 
+// What keeps the pod from every node, if the first line hides that; otherwise "".
+std::string common_cause_text(const PodAnswer& answer);
+
+// The reasons in the pod's status that hold for fewer nodes now, as reasons_gone() has them.
+std::string reasons_gone_text(const SnapshotCluster& cluster, const PodAnswer& answer);
+
+// "For worker-1, all of these: Uncordon ... Request less ...", or a change that is enough anywhere.
+std::string fix_text(const SnapshotCluster& cluster, const Fix& fix);
+Json fix_json(const SnapshotCluster& cluster, const Fix& fix);
+
 Json creation_json(const CreationRefusal& refusal);
 
 }  // namespace tightfit

@@ -11,6 +11,7 @@
 
 #include "base/names.hpp"
 #include "base/text.hpp"
+#include "explain/causes.hpp"
 #include "explain/status_message.hpp"
 #include "kube/objects/pod_request.hpp"
 #include "report/cause_words.hpp"
@@ -42,6 +43,7 @@ class TextAnswer {
   Answer text() {
     say(headline(cluster_, answer_));
     if (answer_.creation) say(answer_.creation->change);
+    say(common_cause_text(answer_));
     compare_message();
     say(claim_text(cluster_, answer_.placement));
     if (answer_.oversize) say(oversize_text(*answer_.oversize));
@@ -109,7 +111,7 @@ class TextAnswer {
         break;
     }
     say("Its status has another reason, from the last attempt: " + message);
-    const std::string gone = reasons_gone(message, now);
+    const std::string gone = reasons_gone_text(cluster_, answer_);
     say((gone.empty() ? "" : "These reasons no longer apply: " + gone + ". ") +
         "The cluster has changed since, or " +
         (answer_.doubts.empty() ? "the input is not complete."
@@ -308,21 +310,17 @@ class TextAnswer {
     }
   }
 
-  // Unlike a remedy, these were not tried: a node may have another obstacle behind this one.
+  // Unlike a remedy, these are not tried.
   void list_changes() {
     if (answer_.remedy || answer_.departure || answer_.victims) return;
     std::vector<std::string> changes;
-    const auto add = [&](const std::string& text) {
-      if (!text.empty() && std::count(changes.begin(), changes.end(), text) == 0) {
-        changes.push_back(text);
-      }
-    };
     if (answer_.refused_rival && !answer_.rival) {
-      for (const Obstacle& obstacle : answer_.obstacles) add(obstacle.change);
-    } else if (!answer_.placement.placed()) {
-      const std::size_t shown =
-          std::min(wide() ? kReasonsShownWide : kReasonsShown, answer_.refused.size());
-      for (std::size_t i = 0; i < shown; ++i) add(answer_.refused[i].example.change);
+      changes = changes_for_node(cluster_.node(*answer_.refused_rival), answer_.placement.asked,
+                                 answer_.obstacles);
+      std::erase(changes, "");
+    } else {
+      for (const Fix& fix : answer_.hidden.fixes) changes.push_back(fix_text(cluster_, fix));
+      changes.resize(std::min(wide() ? kReasonsShownWide : kReasonsShown, changes.size()));
     }
     if (changes.empty()) return;
     out_.put("\nWhat to change:\n");
@@ -481,8 +479,17 @@ void add_causes(const SnapshotCluster& cluster, const PodAnswer& answer, Json& d
   };
   for (const Obstacle& obstacle : answer.obstacles) add(obstacle, *answer.refused_rival);
   for (const RefusedNodes& group : answer.refused) {
-    if (group.nodes.front() != answer.refused_rival) add(group.example, group.nodes.front());
+    if (group.nodes.front() == answer.refused_rival) continue;
+    add(group.example, group.nodes.front());
+    const bool helps = std::ranges::any_of(answer.hidden.fixes, [&](const Fix& fix) {
+      return std::ranges::count(fix.changes, group.example.change) > 0;
+    });
+    if (!helps && !answer.placement.placed()) document["causes"].back()["change"] = nullptr;
   }
+  if (const std::string cause = common_cause_text(answer); !cause.empty()) {
+    document["commonCause"] = cause;
+  }
+  for (const Fix& fix : answer.hidden.fixes) document["fixes"].push_back(fix_json(cluster, fix));
 }
 
 Json holders_json(const SnapshotCluster& cluster, const Holders& holders) {

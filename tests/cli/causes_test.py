@@ -171,6 +171,43 @@ class Causes(unittest.TestCase):
         self.assertIn("more than " + first, said([node(first), node(second), pod("old-1", first), pod("p")], "explain"))
 
 
+class Advice(unittest.TestCase):
+    """A node may have more obstacles than the first one, which kube-scheduler names."""
+    PLANE = node("cp", taints=[{"key": "node-role.kubernetes.io/control-plane", "effect": "NoSchedule"}])
+    CORDONED = node("w-1", unschedulable=True, taints=[{"key": "node.kubernetes.io/unschedulable", "effect": "NoSchedule"}])
+
+    def fixes(self, *items):
+        return [(fix["nodes"], [change.split()[0] for change in fix["changes"]]) for fix in document(list(items), "explain", "p")["fixes"]]
+
+    def test_the_reason_of_all_nodes_comes_first(self):
+        waiting = pod("p", nodeSelector={"storage": "fast"})
+        waiting["status"]["conditions"] = [{"type": "PodScheduled", "status": "False", "message": (
+            "0/3 nodes are available: 1 node(s) had untolerated taint(s), 2 node(s) didn't match Pod's node affinity/selector.")}]
+        items = [self.PLANE, self.CORDONED, node("w-2"), waiting]
+        text = said(items, "explain", "p", "--assume-complete")
+        self.assertIn("unschedulable. No node has the label storage=fast. Its status", text)
+        self.assertTrue(text.endswith("What to change: - For w-2: Change the pod's nodeSelector, or label a node with storage=fast."), text)
+        self.assertNotIn("no longer", text)
+        self.assertEqual([each["node"] for each in document(items, "explain", "p")["causes"] if each["change"]], ["w-2"])
+
+    def test_other_reasons_of_all_nodes(self):
+        items = [self.PLANE, self.CORDONED, node("w-2"), pod("p", affinity={"nodeAffinity": {REQUIRED: in_zone("north")}})]
+        self.assertIn("On every node: node(s) didn't match Pod's node affinity", said(items, "explain", "p"))
+        self.assertEqual(self.fixes(*items), [(["w-2"], ["Change"])])
+        self.assertEqual(self.fixes(self.PLANE, self.CORDONED, node("w-2"), pod("p", cpu="20")), [(["w-2"], ["Request"])])
+
+    def test_changes_that_work_only_together(self):
+        self.assertEqual(self.fixes(self.PLANE, self.CORDONED, pod("p", cpu="20")), [(["w-1"], ["Uncordon", "Request"])])
+        twice = node("a", taints=[{"key": key, "effect": "NoSchedule"} for key in "xy"])
+        self.assertEqual(self.fixes(twice, node("b"), pod("old-1", "b", cpu="4"), pod("p")), [(["b"], ["Request"]), (["a"], ["Tolerate"] * 2)])
+        picky = pod("p", nodeSelector={"x": "1", "y": "1"}, affinity={"nodeAffinity": {REQUIRED: in_zone("east")}})
+        self.assertEqual(self.fixes(node("a"), picky), [(["a"], ["Change"] * 3)])
+        self.assertIn("For a, all of these:", said([node("a"), picky], "explain", "p"))
+
+    def test_only_the_control_plane(self):
+        self.assertEqual(self.fixes(self.PLANE, pod("p")), [(["cp"], ["Add"])])
+
+
 class NoSilentCaps(unittest.TestCase):
     def test_every_requested_resource_has_its_rows(self):
         has = {"pods": "200", "memory": "1Ti", "nvidia.com/gpu": "8", "example.test/nic": "4", "ephemeral-storage": "10Gi"}
