@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include "base/text.hpp"
 #include "base/time.hpp"
@@ -60,11 +61,20 @@ Outcome HpaRecord::replay(Invocation& invocation, const HpaInputs& inputs) const
                {.heading = "CAUSE"},
                {.heading = "METRIC", .hide_empty = true}});
   std::string lines;
+  std::set<std::string> named;
   const auto visit = [&](const hpa::RecordedSync& sync) {
     const hpa::LiveAutoscaler& autoscaler = sync.autoscaler;
     if (!inputs.selects(autoscaler.name, autoscaler.spec.scale_target)) return;
     if (style.format == OutputFormat::kJson) {
       lines += sync.decision + '\n';
+      return;
+    }
+    if (style.format == OutputFormat::kYaml) {
+      lines += "---\n" + document_text(Json::parse(sync.decision), style.format);
+      return;
+    }
+    if (style.format == OutputFormat::kName) {
+      if (named.insert(autoscaler.name).second) lines += autoscaler_line(autoscaler.name);
       return;
     }
     const hpa::Decision& decision = autoscaler.decision;
@@ -78,8 +88,9 @@ Outcome HpaRecord::replay(Invocation& invocation, const HpaInputs& inputs) const
                {by_metric ? decision.metrics[decision.winner].shown() : ""}});
   };
   RETURN_IF_FAILED(read_record(path_, inputs, invocation.semantics, visit));
-  return style.format == OutputFormat::kJson ? Answer{.file = std::move(lines)}
-                                             : Answer::of(std::move(table));
+  return style.is_document() || style.format == OutputFormat::kName
+             ? Answer{.file = std::move(lines)}
+             : Answer::of(std::move(table));
 }
 
 Outcome HpaRecord::explain(Invocation& invocation, const HpaInputs& inputs,

@@ -15,11 +15,9 @@
 
 namespace tightfit {
 
-// A line of -o name for an autoscaler, which is given as namespace/name. As in kubectl, it includes
-// the API group.
-inline std::string autoscaler_line(const std::string& autoscaler) {
-  return "horizontalpodautoscaler.autoscaling/" + autoscaler.substr(autoscaler.find('/') + 1) +
-         "\n";
+std::string autoscaler_line(const std::string& autoscaler) {
+  return "horizontalpodautoscaler.autoscaling/" +
+         visible_text(autoscaler.substr(autoscaler.find('/') + 1)) + "\n";
 }
 
 namespace {

@@ -15,6 +15,10 @@
 
 namespace tightfit {
 
+// A line of -o name for an autoscaler, which is given as namespace/name. As in kubectl, it includes
+// the API group.
+std::string autoscaler_line(const std::string& autoscaler);
+
 // What each autoscaler would do at `now`.
 Answer hpa_explanation_report(const std::vector<hpa::Explanation>& explanations, hpa::Millis now,
                               const OutputStyle& style);
