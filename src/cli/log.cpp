@@ -7,6 +7,7 @@
 #include <sys/ioctl.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <chrono>
 #include <csignal>
@@ -48,12 +49,17 @@ Log& log() {
   return only;
 }
 
-// The message in lines that fit on the terminal behind `level`, which the logger prints.
+// The message in lines that fit on the terminal behind `level`, which the logger prints. A command
+// at its end is there to be copied, so it stays whole.
 std::string fitted(std::string_view level, std::string_view message) {
   const int width = terminal_width(STDERR_FILENO);
-  if (width == 0) return visible_text(message);
-  const std::string indent(level.size(), ' ');
-  return std::string(trimmed(wrapped(indent, std::string(message), width), " \n"));
+  if (width == 0 || std::cmp_less_equal(level.size() + message.size(), width)) {
+    return visible_text(message);
+  }
+  const std::size_t colon = std::min(message.find(": kubectl get "), message.find(": tightfit "));
+  const std::string words(colon == message.npos ? message : message.substr(0, colon + 1));
+  std::string text(trimmed(wrapped(std::string(level.size(), ' '), words, width), " \n"));
+  return colon == message.npos ? text : text + "\n" + visible_text(message.substr(colon + 2));
 }
 
 }  // namespace
@@ -80,7 +86,7 @@ void open_log(int verbosity, bool color) {
   log().klog->set_pattern("%L%m%d %H:%M:%S.%f %7P %n] %v");
 }
 
-void log_error(std::string_view message) { log().plain->error("{}", visible_text(message)); }
+void log_error(std::string_view message) { log().plain->error("{}", fitted("error: ", message)); }
 
 void log_warning(std::string_view message) {
   log().plain->warn("{}", fitted("warning: ", message));

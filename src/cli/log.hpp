@@ -20,7 +20,7 @@ bool wants_color(std::string_view choice, int descriptor);
 // Call it before the functions below. `verbosity`: -v N.
 void open_log(int verbosity, bool color);
 
-// Warnings and notes wrap on a terminal. Errors do not, because many end in a command to copy.
+// These wrap on a terminal, but for a command at the end (": kubectl get ...", ": tightfit ...").
 void log_error(std::string_view message);    // "error: ..."
 void log_warning(std::string_view message);  // "warning: ..."
 void log_note(std::string_view message);     // "note: ..."
