@@ -5,6 +5,7 @@
 #include <array>
 #include <cctype>
 #include <cmath>
+#include <map>
 #include <optional>
 #include <unordered_map>
 #include <utility>
@@ -35,6 +36,9 @@ std::optional<std::int64_t> parse_count(std::string_view text) {
 bool may_be_thousands(std::string_view text) {
   return text.ends_with(".000") && text.size() <= 7 && !text.starts_with('0');
 }
+
+// Another column may have the hour.
+bool is_date_alone(std::string_view text) { return text.size() <= 10 && !parse_real(text); }
 
 bool is_workload(std::string_view text) {
   const auto slashes = std::count(text.begin(), text.end(), '/');
@@ -161,7 +165,10 @@ class Reader {
     const auto first = std::min_element(
         changes.begin(), changes.end(),
         [](const ScaleChange& a, const ScaleChange& b) { return a.time < b.time; });
-    if (first == changes.end()) return;
+    if (first == changes.end()) {
+      if (!findings_.empty()) return;
+      return refuse(1, "no autoscaler ever scaled in this replay, so there is nothing to follow");
+    }
     const std::int64_t start = first->time - 1000;
     for (const auto& [workload, replicas] : before) add(start, workload, replicas, 1);
   }
@@ -199,6 +206,10 @@ class Reader {
       refuse(replicas_cell, "replicas: must be a whole number from 0 to " +
                                 std::to_string(kMostReplicas) + ", got " +
                                 quoted(replicas_cell.text));
+    } else if (is_date_alone(time_cell.text) &&
+               days_.try_emplace({workload.text, *time}, *replicas).first->second != *replicas) {
+      refuse(time_cell, "time: " + tightfit::quoted(time_cell.text) + " has two counts for " +
+                            workload.text + ": put the time of day into this column, too");
     } else {
       add(*time, workload.text, *replicas, row.front().line);
     }
@@ -217,8 +228,9 @@ class Reader {
 
   const std::string& file_;
   Trace& trace_;
-  std::size_t width_ = 0;                                // of a table's heading
-  std::unordered_map<std::string, std::size_t> places_;  // in Trace::workloads
+  std::size_t width_ = 0;                                              // of a table's heading
+  std::unordered_map<std::string, std::size_t> places_;                // in Trace::workloads
+  std::map<std::pair<std::string, std::int64_t>, std::int64_t> days_;  // replicas on a date alone
   std::vector<Finding> findings_;
 };
 

@@ -82,7 +82,7 @@ MaybeTime calendar_time(std::string_view text, std::string_view format) {
     if (mark != "." && format != "dmy") std::swap(date[1], date[2]);
   }
   return parse_time(date[0] + '-' + date[1] + '-' + date[2] + 'T' +
-                    rfc_clock(trimmed(text, " ,T")));
+                    (text.empty() ? "00:00:00Z" : rfc_clock(trimmed(text, " ,T"))));
 }
 
 // 20261130105600 or 20261130T105600Z, also without the last fields.
