@@ -12,6 +12,7 @@
 #include <string_view>
 #include <system_error>
 
+#include "cli/flag_values.hpp"
 #include "cli/log.hpp"
 #include "cli/named_config.hpp"
 #include "cli/text_file.hpp"
@@ -85,10 +86,11 @@ void InputOptions::define_source(CLI::App& app, const std::string& otherwise,
   filled(app.add_option("--kubeconfig", inputs.kubeconfig, "kubectl's configuration")
              ->type_name("FILE")
              ->group(kInput));
-  filled(app.add_option("--request-timeout", inputs.request_timeout,
-                        "How long kubectl may wait for an answer, such as 30s. Default: no limit")
-             ->type_name("DURATION")
-             ->group(kInput));
+  as_go_duration(filled(
+      app.add_option("--request-timeout", inputs.request_timeout,
+                     "How long kubectl may wait for an answer, such as 30s. Default: no limit")
+          ->type_name("DURATION")
+          ->group(kInput)));
 }
 
 void InputOptions::define(CLI::App& app) {

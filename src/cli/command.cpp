@@ -5,7 +5,6 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <charconv>
 #include <cstddef>
 #include <optional>
 #include <tuple>
@@ -51,6 +50,11 @@ std::vector<std::string> split(const std::string& text, char separator) {
     start = end + 1;
   }
   return words;
+}
+
+std::string_view without_percent_sign(std::string_view text) {
+  text = trimmed(text);
+  return text.ends_with('%') ? trimmed(text.substr(0, text.size() - 1)) : text;
 }
 
 }  // namespace
@@ -106,27 +110,38 @@ CLI::Option* filled(CLI::Option* option) {
       ""));
 }
 
+// Both rewrite the value, because CLI11 would read 010 as eight.
+
 CLI::Option* between(CLI::Option* option, std::int64_t lowest, std::int64_t highest) {
-  return option->check(CLI::Validator(
-      [lowest, highest](std::string& value) {
-        std::int64_t number = 0;
-        const char* end = value.data() + value.size();
-        const auto [last, error] = std::from_chars(value.data(), end, number);
-        const bool whole = error == std::errc() && last == end;
-        if (whole && number >= lowest && number <= highest) return std::string();
-        return "must be a whole number from " + std::to_string(lowest) + " to " +
-               std::to_string(highest) + ", got \"" + value + "\"";
+  return option->transform(CLI::Validator(
+      [option, lowest, highest](std::string& value) {
+        const bool percent = option->get_type_name().starts_with("PERCENT");
+        const auto number = parse_decimal(percent ? without_percent_sign(value) : trimmed(value));
+        if (!number || *number < lowest || *number > highest) {
+          return fmt::format("must be a whole {} from {} to {}, got \"{}\"",
+                             percent ? "percentage" : "number", lowest, highest, value);
+        }
+        value = std::to_string(*number);
+        return std::string();
       },
       ""));
 }
 
 CLI::Option* within(CLI::Option* option, double lowest, double highest) {
-  return option->check(CLI::Validator(
-      [lowest, highest](std::string& value) {
-        const std::optional<double> number = parse_real(value);
-        if (number && *number >= lowest && *number <= highest) return std::string();
-        return "must be a number from " + plain_number(lowest) + " to " + plain_number(highest) +
-               ", got \"" + value + "\"";
+  return option->transform(CLI::Validator(
+      [option, lowest, highest](std::string& value) {
+        const std::string type = option->get_type_name();
+        const bool hundredths = type.starts_with("FRACTION") && trimmed(value).ends_with('%');
+        const bool percent = hundredths || type.starts_with("PERCENT");
+        auto number = parse_real(percent ? without_percent_sign(value) : trimmed(value));
+        if (number && hundredths) *number /= 100;
+        if (!number || *number < lowest || *number > highest) {
+          return fmt::format("must be a number from {} to {}, got \"{}\"", plain_number(lowest),
+                             plain_number(highest), value);
+        }
+        // With all digits, since CLI11 rounds twice on its way through a long double.
+        value = fmt::format("{:.17g}", *number);
+        return std::string();
       },
       ""));
 }

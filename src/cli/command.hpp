@@ -129,10 +129,12 @@ CLI::Option* only(CLI::Option* option, std::vector<std::string> choices,
 // Makes the option refuse an empty value, which usually comes from an unset variable.
 CLI::Option* filled(CLI::Option* option);
 
-// Lets the option accept only a whole number within these bounds.
+// Lets the option accept only a whole decimal number within these bounds. With the type name
+// PERCENT it may end in %.
 CLI::Option* between(CLI::Option* option, std::int64_t lowest, std::int64_t highest);
 
-// Lets the option accept only a number within these bounds, and not NaN.
+// Lets the option accept only a number within these bounds, and not NaN. With the type name
+// PERCENT it may end in %, and as a FRACTION 10% is 0.1.
 CLI::Option* within(CLI::Option* option, double lowest, double highest);
 
 // Adds -o with these formats. The program reads it into Invocation::style.

@@ -3,10 +3,8 @@
 
 #include <fmt/format.h>
 
-#include <charconv>
-
 #include "base/text.hpp"
-#include "document/scalar_parsers.hpp"
+#include "cli/flag_values.hpp"
 #include "simulate/forecast/node_addition.hpp"
 
 namespace tightfit::cli {
@@ -19,24 +17,16 @@ Failure bad_flag(std::string_view flag, const std::string& problem) {
   return {ExitCode::kUsage, {fmt::format("{}: {}", flag, problem)}};
 }
 
-// Go's durations, with days and weeks in front: "7d", "1d12h". Leaves `value` if `text` is "".
+// Leaves `value` if `text` is "".
 std::optional<Failure> read_span(std::string_view flag, const std::string& text, loop::Millis least,
                                  loop::Millis most, std::string_view bounds, loop::Millis& value) {
   if (text.empty()) return std::nullopt;
-  std::string_view rest = text;
-  std::uint16_t count = 0;
-  loop::Millis read = 0;
-  const auto [end, error] = std::from_chars(rest.data(), rest.data() + rest.size(), count);
-  if (error == std::errc() && (*end == 'd' || *end == 'w')) {
-    read = count * kDayMillis * (*end == 'w' ? 7 : 1);
-    rest.remove_prefix(static_cast<std::size_t>(end - rest.data()) + 1);
-  }
-  const std::optional<std::int64_t> nanos = rest.empty() ? 0 : parse_duration(rest);
-  read += nanos.value_or(0) / 1'000'000;
-  if (!nanos || *nanos < 0 || read < least || read > most) {
+  const std::optional<loop::Millis> read = parse_span(text);
+  if (!read) return bad_flag(flag, span_problem(text));
+  if (*read < least || *read > most) {
     return bad_flag(flag, fmt::format("must be a duration {}, got {}", bounds, quoted(text)));
   }
-  value = read;
+  value = *read;
   return std::nullopt;
 }
 
@@ -79,7 +69,8 @@ void ForecastOptions::define(CLI::App& app) {
            ->needs("--rollouts"),
        {"listed", "random"});
   filled(add("--remove-nodes", removed_, "NODES",
-             "Lose nodes: a name, a label selector, worst-node or worst-zone; may be repeated")
+             "Lose nodes: names of nodes or zones, a label selector, worst-node or worst-zone; may "
+             "be repeated")
              ->allow_extra_args(false));
   filled(add("--add-nodes", added_, "GROUP=N",
              "Add nodes of GROUP or GROUP/ZONE, or with auto the cheapest found that place every "
@@ -154,7 +145,7 @@ Result<Scenario, Failure> ForecastOptions::make_scenario(const Scene& scene,
     return bad_flag("--duration", "is needed, unless a --trace spans 1m to 92d");
   }
   RETURN_IF_FAILED(read_span("--rollout-interval", rollout_interval_,
-                             parse_duration(rollout_interval_) == 0 ? 0 : loop::kMinute,
+                             parse_span(rollout_interval_) == 0 ? 0 : loop::kMinute,
                              365 * kDayMillis, "from 1m to 365d, or 0", period.rollout_interval));
   RETURN_IF_FAILED(read_span("--node-start", node_start_, 0, loop::kHour, "up to 1h", period.boot));
   ASSIGN_OR_RETURN(autoscaling, autoscaler_.find(scene.snapshot(), semantics, groups.names()));

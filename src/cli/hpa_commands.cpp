@@ -4,6 +4,7 @@
 
 #include "base/text.hpp"
 #include "cli/command.hpp"
+#include "cli/flag_values.hpp"
 #include "cli/hpa_inputs.hpp"
 #include "cli/log.hpp"
 #include "hpa/input/sync_view.hpp"
@@ -14,11 +15,6 @@
 
 namespace tightfit::cli {
 namespace {
-
-std::string check_time(std::string& value) {
-  if (parse_time(value)) return "";
-  return "must be a time such as 2026-12-01T08:00:00Z, got \"" + value + "\"";
-}
 
 class HpaExplainCommand final : public Command {
  public:
@@ -59,10 +55,9 @@ class HpaExplainCommand final : public Command {
                  "What if the controller had just started: it then keeps the current size for its "
                  "window")
         ->group("What if");
-    app.add_option("--now", now_, "Time of the sync (the time of the latest sample)")
-        ->type_name("TIME")
-        ->check(CLI::Validator(check_time, ""))
-        ->group("What if");
+    as_time(app.add_option("--now", now_, "Time of the sync (the time of the latest sample)")
+                ->type_name("TIME")
+                ->group("What if"));
     add_formats(app, {"text", "json", "yaml"})->group("Output");
   }
 

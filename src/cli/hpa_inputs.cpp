@@ -14,10 +14,10 @@
 #include "base/text.hpp"
 #include "cli/cluster_input.hpp"
 #include "cli/command.hpp"
+#include "cli/flag_values.hpp"
 #include "cli/log.hpp"
 #include "cli/text_file.hpp"
 #include "cli/time_format_option.hpp"
-#include "document/scalar_parsers.hpp"
 #include "hpa/autoscaler_model.hpp"
 #include "hpa/input/cluster_reader.hpp"
 #include "hpa/input/sync_view.hpp"
@@ -30,18 +30,9 @@ namespace {
 constexpr const char* kHpaInput = "Input";
 constexpr const char* kController = "Flags of the controller";
 
-std::string check_span(std::string& value) {
-  if (parse_span(value)) return "";
-  return "must be a duration such as 90s or 5m, got \"" + value + "\"";
-}
+std::string check_span(std::string& value) { return parse_span(value) ? "" : span_problem(value); }
 
 }  // namespace
-
-std::optional<hpa::Millis> parse_span(const std::string& text) {
-  const std::optional<std::int64_t> nanos = parse_duration(text);
-  if (!nanos || *nanos < 0) return std::nullopt;
-  return *nanos / 1'000'000;
-}
 
 CLI::Option* add_span(CLI::App& app, const std::string& name, hpa::Millis& target,
                       const std::string& description) {

@@ -20,8 +20,6 @@
 
 namespace tightfit::cli {
 
-// Reads a duration as kubectl does ("90s", "5m"). Empty if it is invalid or negative.
-std::optional<hpa::Millis> parse_span(const std::string& text);
 // Adds an option for a duration, which is stored in `target`.
 CLI::Option* add_span(CLI::App& app, const std::string& name, hpa::Millis& target,
                       const std::string& description);
@@ -120,7 +118,7 @@ class HpaRecord {
   void define(CLI::App& app);
   bool given() const { return !path_.empty(); }
 
-  // All scalings, or with the format json the decisions as in the record.
+  // All scalings, or as JSON and YAML the decisions as in the record.
   Outcome replay(Invocation& invocation, const HpaInputs& inputs) const;
   // The last decision on each autoscaler, at that time (empty: at the end).
   Outcome explain(Invocation& invocation, const HpaInputs& inputs, const std::string& at) const;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "cli/command.hpp"
+#include "cli/flag_values.hpp"
 #include "cli/hpa_inputs.hpp"
 #include "cli/log.hpp"
 #include "report/hpa_report.hpp"

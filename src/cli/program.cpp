@@ -13,6 +13,7 @@
 
 #include "base/names.hpp"
 #include "cli/command.hpp"
+#include "cli/flag_values.hpp"
 #include "cli/input_policy.hpp"
 #include "cli/log.hpp"
 #include "cli/upstream_versions.hpp"
@@ -127,6 +128,10 @@ void Program::parse(int argc, const char* const* argv) {
   std::vector<std::string> words = as_kubectl({argv + std::min(argc, 1), argv + argc});
   std::reverse(words.begin(), words.end());  // as CLI11 takes them
   app_.parse(std::move(words));
+  for (CLI::App* each = &app_; !each->get_subcommands().empty();) {
+    each = each->get_subcommands().front();
+    split_lists(*each);
+  }
   open_log(invocation_.verbosity, wants_color(color_, 2));
   const CLI::App& app = chosen_app();
   invocation_.style = {

@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "simulate/forecast/node_loss.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <map>
+#include <optional>
+#include <set>
 #include <tuple>
 #include <utility>
 
@@ -156,18 +160,69 @@ Exposure exposure_of(const loop::ClusterState& state) {
   return exposure;
 }
 
+namespace {
+
+constexpr std::string_view kBetaZoneLabel = "failure-domain.beta.kubernetes.io/zone";
+
+// Adds the node or the zone of that name. Returns false if there is none.
+bool add_named_loss(std::string_view word, const Scene& scene, NodeLoss& loss) {
+  const std::string name(word.starts_with("node/") ? word.substr(word.find('/') + 1) : word);
+  if (scene.cluster().find_node(name)) {
+    loss.names.insert(name);
+    return true;
+  }
+  std::set<std::string_view> keys;  // older nodes have another label for their zone
+  for (const SnapshotNode& node : scene.snapshot().nodes) {
+    if (word.empty() || zone_name(node) != word) continue;
+    keys.insert(value_at(node.labels, kZoneLabel) == word ? kZoneLabel : kBetaZoneLabel);
+  }
+  for (const std::string_view key : keys) {
+    const Result<LabelQuery> query = LabelQuery::parse(fmt::format("{}={}", key, word));
+    if (!query.ok()) return false;
+    loss.selectors.push_back(query.value());
+  }
+  return !keys.empty();
+}
+
+// Adds the nodes and zones of "a,b", or none of them. Returns the first name that is unknown.
+std::optional<std::string_view> add_listed_loss(std::string_view list, const Scene& scene,
+                                                NodeLoss& loss) {
+  NodeLoss more = loss;
+  do {
+    const std::size_t comma = std::min(list.find(','), list.size());
+    const std::string_view name = trimmed(list.substr(0, comma));
+    if (!add_named_loss(name, scene, more)) return name;
+    list.remove_prefix(std::min(comma + 1, list.size()));
+  } while (!list.empty());
+  loss = std::move(more);
+  return std::nullopt;
+}
+
+std::string unknown_loss(std::string_view name, const Scene& scene) {
+  if (name == "worst-node" || name == "worst-zone") {
+    return std::string(name) + " cannot be combined with other nodes";
+  }
+  if (name.starts_with("node/")) name.remove_prefix(name.find('/') + 1);
+  std::vector<std::string_view> names = {"worst-node", "worst-zone"};
+  for (const SnapshotNode& node : scene.snapshot().nodes) {
+    names.emplace_back(node.name);
+    if (!zone_name(node).empty()) names.push_back(zone_name(node));
+  }
+  const std::string near(name == "worst" ? "worst-node or worst-zone" : nearest_name(name, names));
+  return "there is no node " + tightfit::quoted(name) +
+         (near.empty() ? "" : "; did you mean " + near + "?");
+}
+
+}  // namespace
+
 Result<NodeLoss, std::string> find_loss(const std::vector<std::string>& words, const Scene& scene) {
   const auto& nodes = scene.snapshot().nodes;
   NodeLoss loss;
   for (const std::string& word : words) {
     loss.kind = NodeLoss::Kind::kChosen;
-    const std::string name = word.starts_with("node/") ? word.substr(word.find('/') + 1) : word;
-    if (scene.cluster().find_node(name)) {
-      loss.names.insert(name);
-      continue;
-    }
-    if (word == "worst-node" || word == "worst-zone") {
-      if (words.size() > 1) return word + " cannot be combined with other nodes";
+    const std::optional<std::string_view> unknown = add_listed_loss(word, scene, loss);
+    if (!unknown) continue;
+    if (words.size() == 1 && (word == "worst-node" || word == "worst-zone")) {
       loss.kind = word == "worst-node" ? NodeLoss::Kind::kWorstNode : NodeLoss::Kind::kWorstZone;
       const auto has_zone = [](const SnapshotNode& node) { return !zone_name(node).empty(); };
       if (word == "worst-node" || std::ranges::any_of(nodes, has_zone)) continue;
@@ -179,15 +234,14 @@ Result<NodeLoss, std::string> find_loss(const std::vector<std::string>& words, c
     };
     if (query.ok() && std::ranges::any_of(nodes, matches)) {
       loss.selectors.push_back(query.value());
-    } else if (word.find_first_of("=!(<>") != word.npos) {
-      return query.ok() ? "no node matches the selector " + tightfit::quoted(word)
-                        : query.status().message;
+    } else if (word.find_first_of("=!(<>") == word.npos) {
+      return unknown_loss(*unknown, scene);
+    } else if (!query.ok()) {
+      return query.status().message;
     } else {
-      std::vector<std::string_view> names = {"worst-node", "worst-zone"};
-      for (const SnapshotNode& node : nodes) names.emplace_back(node.name);
-      const std::string near(nearest_name(name, names));
-      return "there is no node " + tightfit::quoted(name) +
-             (near.empty() ? "" : "; did you mean " + near + "?");
+      const bool joined = word.find(',') != word.npos && word.find('(') == word.npos;
+      return fmt::format("no node matches the selector {}{}", tightfit::quoted(word),
+                         joined ? "; its comma means \"and\": for \"or\", repeat the flag" : "");
     }
   }
   return loss;
