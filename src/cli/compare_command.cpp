@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "base/text.hpp"
+#include "cli/scheduler_choice.hpp"
 #include "cli/study_options.hpp"
 
 namespace tightfit::cli {
@@ -88,6 +89,7 @@ class CompareCommand final : public Command {
       configurations.push_back(std::move(loaded));
       configurations.back().name = visible_text(short_name(file));
     }
+    adopt_all_pods(scene->snapshot(), configurations);
     if (!study_.is_forecast()) RETURN_IF_FAILED(study_.forecast.check_unused());
     return study_.answer(Measurer(*scene, prices), std::move(configurations), invocation);
   }

@@ -7,6 +7,7 @@
 #include "cli/command.hpp"
 #include "cli/log.hpp"
 #include "cli/node_autoscaler_options.hpp"
+#include "cli/scheduler_choice.hpp"
 #include "cli/simulate_options.hpp"
 #include "report/drain_report.hpp"
 
@@ -83,7 +84,7 @@ class DrainCommand final : public Command {
       if (!node) return Failure{ExitCode::kUsage, {"there is no node " + name}};
       if (std::find(nodes.begin(), nodes.end(), *node) == nodes.end()) nodes.push_back(*node);
     }
-    adopt_pods(scene, configuration);
+    adopt_pods(scene.snapshot(), configuration);
 
     DrainListing listing;
     listing.style = invocation.style;

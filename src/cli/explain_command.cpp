@@ -7,8 +7,10 @@
 #include "cli/command.hpp"
 #include "cli/log.hpp"
 #include "cli/node_autoscaler_options.hpp"
+#include "cli/scheduler_choice.hpp"
 #include "explain/compat/fit_ranking.hpp"
 #include "explain/pod_answer.hpp"
+#include "explain/scheduler_caveats.hpp"
 #include "explain/status_message.hpp"
 #include "kube/source/input_gaps.hpp"
 #include "report/explain_report.hpp"
@@ -101,7 +103,8 @@ class ExplainCommand final : public Command {
     ASSIGN_OR_RETURN(pod,
                      choose_pod(*input.snapshot, input.query, names.empty() ? "" : names.front()));
     const SnapshotPod& chosen = *pod;
-    ASSIGN_OR_RETURN(profile, config_.profile_of(*input.config, chosen));
+    ASSIGN_OR_RETURN(configuration, pod_configuration(config_, *input.config, snapshot));
+    ASSIGN_OR_RETURN(profile, placing_profile(*configuration, chosen));
 
     warn_of_requests({&chosen}, invocation.semantics);
     SnapshotCluster& cluster = keep_cluster(*input.snapshot, {&chosen});
@@ -120,7 +123,12 @@ class ExplainCommand final : public Command {
     }
     FitRanking by_fit;
     if (style.is_document()) by_fit = rank_by_fit(cluster, chosen, *profile);
-    return explain_report(cluster, answer, style, {all_ ? answer.fit.size() : top_, &by_fit});
+    Answer out = explain_report(cluster, answer, style, {all_ ? answer.fit.size() : top_, &by_fit});
+    if (!answer.placement.kubelet && !is_static(chosen)) {
+      add_caveats(out.caveats, scheduler_caveats(snapshot, {&chosen}, *configuration),
+                  answer.placement.placed() ? kAnyEffect : 0);
+    }
+    return out;
   }
 
  private:

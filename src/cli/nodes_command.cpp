@@ -4,7 +4,9 @@
 #include "cli/cluster_input.hpp"
 #include "cli/command.hpp"
 #include "cli/log.hpp"
+#include "cli/scheduler_choice.hpp"
 #include "explain/causes.hpp"
+#include "explain/scheduler_caveats.hpp"
 #include "kube/objects/pod_request.hpp"
 #include "report/cluster_report.hpp"
 #include "report/explain_words.hpp"
@@ -137,10 +139,13 @@ class CapacityCommand final : public Command {
       return Failure{ExitCode::kUsage, {"no pod is given; name one, or use --cpu and --memory"}};
     }
 
+    ASSIGN_OR_RETURN(configuration, pod_configuration(config_, *input.config, *input.snapshot));
     const schedule::Profile* profile = nullptr;
     CapacityListing listing;
+    add_caveats(listing.caveats, scheduler_caveats(*input.snapshot, pods, *configuration),
+                kMayFitOtherwise);
     for (const SnapshotPod* pod : pods) {
-      ASSIGN_OR_RETURN(own, config_.profile_of(*input.config, *pod));
+      ASSIGN_OR_RETURN(own, placing_profile(*configuration, *pod));
       if (profile != nullptr && profile != own) {
         return Failure{ExitCode::kUsage, {"the pods have different profiles; choose --profile"}};
       }

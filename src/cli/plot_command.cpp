@@ -2,7 +2,9 @@
 #include "cli/cluster_input.hpp"
 #include "cli/command.hpp"
 #include "cli/log.hpp"
+#include "cli/scheduler_choice.hpp"
 #include "explain/curve.hpp"
+#include "explain/scheduler_caveats.hpp"
 #include "report/explain_report.hpp"
 
 namespace tightfit::cli {
@@ -53,8 +55,8 @@ class PlotCommand final : public Command {
       }
     }
     ASSIGN_OR_RETURN(config, config_.load(invocation.semantics));
-    ASSIGN_OR_RETURN(
-        found, pod != nullptr ? config_.profile_of(config, *pod) : config_.only_profile(config));
+    ASSIGN_OR_RETURN(found, pod != nullptr ? plotted_profile(config, snapshot, *pod, invocation)
+                                           : config_.only_profile(config));
     const schedule::Profile& profile = *found;
 
     SnapshotCluster cluster(snapshot, {});
@@ -67,6 +69,15 @@ class PlotCommand final : public Command {
   }
 
  private:
+  Result<const schedule::Profile*, Failure> plotted_profile(const SchedulerConfig& config,
+                                                            const Snapshot& snapshot,
+                                                            const SnapshotPod& pod,
+                                                            Invocation& invocation) const {
+    ASSIGN_OR_RETURN(configuration, pod_configuration(config_, config, snapshot));
+    add_caveats(invocation.caveats, scheduler_caveats(snapshot, {&pod}, *configuration));
+    return placing_profile(*configuration, pod);
+  }
+
   static std::vector<Curve> curves_of(const schedule::Profile& profile, SnapshotCluster& cluster,
                                       const SnapshotPod* pod) {
     if (pod == nullptr) return resource_curves(profile, cluster);

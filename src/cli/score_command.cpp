@@ -6,7 +6,9 @@
 #include "cli/cluster_input.hpp"
 #include "cli/command.hpp"
 #include "cli/log.hpp"
+#include "cli/scheduler_choice.hpp"
 #include "explain/pod_answer.hpp"
+#include "explain/scheduler_caveats.hpp"
 #include "report/cause_words.hpp"
 #include "report/explain_report.hpp"
 #include "report/explain_words.hpp"
@@ -59,7 +61,8 @@ class ScoreCommand final : public Command {
     input_.ask_about(Scope::kPlacement, pods_);
     ASSIGN_OR_RETURN(input, read_cluster(input_, config_, invocation));
     ASSIGN_OR_RETURN(pods, chosen_pods(input));
-    ASSIGN_OR_RETURN(scored, profiles_of(*input.config, pods));
+    ASSIGN_OR_RETURN(configuration, pod_configuration(config_, *input.config, *input.snapshot));
+    ASSIGN_OR_RETURN(scored, profiles_of(*configuration, pods));
     const OutputStyle& style = invocation.style;
     const bool table = style.is_text();
     if (table && !all_ && pods_.empty()) scored = without_replicas(scored);
@@ -86,7 +89,9 @@ class ScoreCommand final : public Command {
     listing.several_pods = scored.size() > 1;
     listing.top = top_ > 0 ? top_ : table && !all_ ? (listing.several_pods ? 3 : 10) : 0;
     listing.sort_by = sort_by_;
-    return report(keep_cluster(*input.snapshot, asked), scored, plugins, listing);
+    Answer answer = report(keep_cluster(*input.snapshot, asked), scored, plugins, listing);
+    add_caveats(answer.caveats, scheduler_caveats(*input.snapshot, asked, *configuration));
+    return answer;
   }
 
  private:
@@ -108,15 +113,14 @@ class ScoreCommand final : public Command {
     return pods;
   }
 
-  Result<std::vector<Scored>, Failure> profiles_of(const SchedulerConfig& config,
+  Result<std::vector<Scored>, Failure> profiles_of(const Configuration& configuration,
                                                    const Pods& pods) const {
     std::vector<Scored> scored;
     for (const SnapshotPod* pod : pods) {
-      const auto profile = config_.profile_of(config, *pod);
+      const auto profile = placing_profile(configuration, *pod);
       if (!profile.ok()) {
-        // The user did not name this pod, and it belongs to another scheduler.
-        const bool another = pods_.empty() && config_.profile.empty() && pods.size() > 1;
-        if (!another) return profile.status();
+        // The user did not name this pod, and no scheduler takes it.
+        if (!pods_.empty() || pods.size() == 1) return profile.status();
         log_warning("left out: " + profile.status().messages.front());
         continue;
       }

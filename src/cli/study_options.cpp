@@ -5,6 +5,7 @@
 
 #include "base/time.hpp"
 #include "cli/log.hpp"
+#include "cli/scheduler_choice.hpp"
 #include "cli/text_file.hpp"
 #include "kube/source/byte_source.hpp"
 #include "report/forecast/forecast_report.hpp"
@@ -233,7 +234,9 @@ void StudyOptions::define_output(CLI::App& app, const std::vector<std::string>& 
 
 Outcome StudyOptions::answer(const Measurer& measurer, std::vector<Configuration> configurations,
                              Invocation& invocation) const {
-  for (Configuration& configuration : configurations) adopt_pods(measurer.scene(), configuration);
+  for (Configuration& configuration : configurations) {
+    adopt_pods(measurer.scene().snapshot(), configuration);
+  }
   warn_of_unpriced(measurer.scene(), measurer.prices(), invocation);
   if (invocation.style.format == OutputFormat::kName && scene.over_time && shard.empty() &&
       (compares || !is_forecast())) {

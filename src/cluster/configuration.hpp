@@ -3,7 +3,9 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -12,16 +14,21 @@
 
 namespace tightfit {
 
+using SchedulerNames = std::set<std::string, std::less<>>;
+
 // A scheduler configuration to try.
 struct Configuration {
   std::string name;
   std::vector<schedule::Profile> profiles;
-  // There is one profile, which places all pods whatever their schedulerName.
+  // There is one profile, which places all pods whose schedulerName is not in `unserved`.
   bool takes_all = false;
   std::uint64_t fingerprint = 0;  // SchedulerConfig's
+  // The names without a profile, from assign_other_names().
+  SchedulerNames others{};    // a scheduler runs for them: the last profile stands in for it
+  SchedulerNames unserved{};  // none seems to run, so their pods stay Pending
 };
 
-// The index of the profile that places the pod; nothing if another scheduler does.
+// The index of the profile that places the pod; nothing if no scheduler does.
 std::optional<std::size_t> profile_of(const Configuration& configuration, const schedule::Pod& pod);
 
 // The numbers below `pods`: in order with `seed` 0, otherwise shuffled, alike on all platforms.

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "explain/pod_answer.hpp"
+#include "explain/scheduler_caveats.hpp"
 #include "kube/objects/workload_name.hpp"
 
 namespace tightfit {
@@ -64,6 +65,7 @@ Caveats not_considered(const SnapshotCluster& cluster, const std::vector<const S
   add_shared("the devices", devices, caveats);
   add_shared("the volumes", volumes, caveats);
   add_caveats(caveats, others);
+  add_caveats(caveats, scheduler_caveats(cluster.snapshot(), pods, configuration));
   return caveats;
 }
 
@@ -74,6 +76,7 @@ Caveats study_caveats(const Scene& scene, const std::vector<const SnapshotPod*>&
     add_caveats(caveats, not_considered(scene.snapshot_cluster(), pods, each),
                 configurations.size() > 1 ? kAnyEffect : kMayFitOtherwise);
   }
+  add_caveats(caveats, replaced_schedulers(pods, configurations));
   return caveats;
 }
 

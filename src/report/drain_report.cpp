@@ -10,6 +10,7 @@
 
 #include "base/names.hpp"
 #include "cluster/protection.hpp"
+#include "cluster/scheduler_names.hpp"
 #include "report/cluster_report.hpp"
 #include "report/explain_words.hpp"
 #include "report/render/document_text.hpp"
@@ -153,6 +154,7 @@ std::vector<std::string> workloads_on_one_node(const Scene& scene, const DrainPl
 
 // Replays may keep no room for these, or keep it on a node that cannot run them.
 std::vector<std::string> unjudged_pending_pods(const Scene& scene) {
+  const SchedulerNames served = served_names(scene.snapshot());
   std::vector<std::string> names;
   for (const SnapshotPod& pod : scene.snapshot().pods) {
     if (pod.state != PodState::kPending || pod.terminating) continue;
@@ -160,7 +162,7 @@ std::vector<std::string> unjudged_pending_pods(const Scene& scene) {
         pod.devices != 0 &&
         !scene.snapshot().surroundings.devices->needs[pod.devices].doubts.empty();
     if (pod.gated || !pod.unmodelled.empty() || has_doubts ||
-        pod.scheduler_name != "default-scheduler") {
+        !served.contains(pod.scheduler_name)) {
       names.push_back(pod_title(pod));
     }
   }

@@ -149,11 +149,6 @@ class Noise(unittest.TestCase):
 
 
 class Forecasts(unittest.TestCase):
-    def test_pods_of_another_scheduler_stay(self):
-        items = [*cluster(), BUDGET, pod("api-1", "b", schedulerName="tightfit")]
-        for flags in ["--duration", "1h"], ["--rollouts", "1"]:
-            self.assertRegex(said(items, "simulate", *flags), "^Not sure: .*schedulerName tightfit, so such pods stay where they are")
-
     def test_the_autoscaler_needs_budgets(self):
         self.assertIn(("NotInInput", True), details(cluster(), "simulate", "--duration", "1h"))
         self.assertNotIn(("NotInInput", True), details([*cluster(), BUDGET], "simulate", "--duration", "1h"))

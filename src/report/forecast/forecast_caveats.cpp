@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <deque>
 
+#include "explain/scheduler_caveats.hpp"
 #include "report/explain_words.hpp"
 #include "report/forecast/forecast_report.hpp"
 
@@ -91,31 +92,6 @@ void doubt_scenario(const Forecaster& forecaster, Caveats& caveats) {
   }
 }
 
-// Pods of other schedulers are not restarted, but updates and lost nodes do not spare them.
-void doubt_other_schedulers(const Forecaster& forecaster,
-                            const std::vector<Configuration>& configurations, Caveats& caveats) {
-  std::set<std::string> names;
-  const auto check = [&](const SnapshotPod& pod) {
-    const auto places = [&](const Configuration& each) {
-      return profile_of(each, pod).has_value();
-    };
-    if (!std::ranges::all_of(configurations, places)) names.insert(pod.scheduler_name);
-  };
-  for (const Change& update : forecaster.updates()) check(*update.manifest.pod);
-  const Scenario& scenario = forecaster.scenario();
-  const bool loses = scenario.loss.kind != NodeLoss::Kind::kNone;
-  const bool only_stay = names.empty() && !loses;
-  if (loses || scenario.period || scenario.restarts.rounds > 0) {
-    for (const SnapshotPod& pod : forecaster.measurer().scene().snapshot().pods) {
-      if (pod.state == PodState::kBound && !belongs_to_node(pod)) check(pod);
-    }
-  }
-  if (names.empty()) return;
-  assume(caveats, kMayBeBetter,
-         fmt::format("no profile has the schedulerName {}, so such {}", fmt::join(names, " or "),
-                     only_stay ? "pods stay where they are" : "new pods count as Pending"));
-}
-
 // The template of a running StatefulSet, with the claims of its ordinals instead of each
 // volumeClaimTemplate whose claims are all bound. Its new pods use those.
 SnapshotPod with_own_claims(const Forecaster& forecaster, const loop::Manifest& manifest) {
@@ -154,7 +130,6 @@ Caveats forecast_caveats(const Forecaster& forecaster,
                          const std::vector<Configuration>& configurations) {
   Caveats caveats;
   doubt_scenario(forecaster, caveats);
-  doubt_other_schedulers(forecaster, configurations, caveats);
   std::vector<const SnapshotPod*> pods = forecaster.pods_to_place();
   std::deque<SnapshotPod> sets;
   for (const Change& change : forecaster.changes()) {
@@ -163,6 +138,14 @@ Caveats forecast_caveats(const Forecaster& forecaster,
     }
     std::ranges::replace(pods, change.manifest.pod,
                          &sets.emplace_back(with_own_claims(forecaster, change.manifest)));
+  }
+  const Scenario& scenario = forecaster.scenario();
+  if (scenario.period || scenario.restarts.rounds > 0) {
+    // How many nodes stay in use depends on the scores, also with one configuration.
+    const Snapshot& snapshot = forecaster.measurer().scene().snapshot();
+    for (const Configuration& each : configurations) {
+      add_caveats(caveats, scheduler_caveats(snapshot, pods, each));
+    }
   }
   add_caveats(caveats, study_caveats(forecaster.measurer().scene(), pods, configurations));
   return caveats;

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+// Who places a pod whose schedulerName has no profile. All functions only read the snapshot.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "cluster/configuration.hpp"
+#include "kube/objects/snapshot.hpp"
+
+namespace tightfit {
+
+inline constexpr std::string_view kDefaultScheduler = "default-scheduler";
+
+// Returns the names for which a scheduler evidently runs: kDefaultScheduler, and those of pods that
+// have a node or that a scheduler has tried.
+SchedulerNames served_names(const Snapshot& snapshot);
+
+// Returns a pod that has waited for minutes without an attempt of this scheduler, or null.
+const SnapshotPod* ignored_pod(const Snapshot& snapshot, std::string_view name);
+
+// Whether the configuration has one profile, and only pods that belong to their nodes name it.
+bool is_unused(const Snapshot& snapshot, const Configuration& configuration);
+
+// Fills in `others` and `unserved`. Unless `takes_all` is set, it adds a profile with
+// kube-scheduler's defaults for the others. `served`: at least served_names().
+// REQUIRES: it has not been called for this configuration.
+void assign_other_names(const Snapshot& snapshot, const SchedulerNames& served,
+                        Configuration& configuration);
+
+// Returns the name of a profile or of a running scheduler that `name` may be a misspelling of, or
+// "".
+std::string similar_scheduler(const Configuration& configuration, std::string_view name);
+
+}  // namespace tightfit

@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "explain/scheduler_caveats.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "cluster/predicates.hpp"
+#include "cluster/scheduler_names.hpp"
+
+namespace tightfit {
+namespace {
+
+// Returns those of the names that the pods need a scheduler for; a cluster has few.
+std::vector<std::string> asked_names(const std::vector<const SnapshotPod*>& pods,
+                                     const SchedulerNames& names) {
+  constexpr std::size_t kMostNamed = 10;
+  SchedulerNames found;
+  for (const SnapshotPod* pod : pods) {
+    if (names.empty() || found.size() == kMostNamed) break;
+    if (names.contains(pod->scheduler_name) && !names_its_node(*pod)) {
+      found.insert(pod->scheduler_name);
+    }
+  }
+  return {found.begin(), found.end()};
+}
+
+}  // namespace
+
+Caveats scheduler_caveats(const Snapshot& snapshot, const std::vector<const SnapshotPod*>& pods,
+                          const Configuration& configuration) {
+  Caveats caveats;
+  const auto assume = [&](Effects effect, std::string sentence) {
+    caveats.push_back({CaveatKind::kAssumption, std::move(sentence), effect});
+  };
+  for (const std::string& name : asked_names(pods, configuration.unserved)) {
+    const std::string meant = similar_scheduler(configuration, name);
+    assume(kMayBeBetter,
+           fmt::format("no profile has the schedulerName {}{}, nor has a running pod, so such pods "
+                       "count as Pending",
+                       name, meant.empty() ? "" : fmt::format(" (did you mean {}?)", meant)));
+  }
+  if (configuration.takes_all) return caveats;
+  for (const std::string& name : asked_names(pods, configuration.others)) {
+    assume(kMayDiffer, fmt::format("{} is assumed to filter and score by kube-scheduler's "
+                                   "defaults; -c takes its configuration",
+                                   name));
+    if (const SnapshotPod* const pod = ignored_pod(snapshot, name)) {
+      assume(kMayBeWorse, fmt::format("{} may not be running: it has not tried {}/{} for minutes",
+                                      name, pod->namespace_name, pod->name));
+    }
+  }
+  return caveats;
+}
+
+Caveats replaced_schedulers(const std::vector<const SnapshotPod*>& pods,
+                            const std::vector<Configuration>& configurations) {
+  Caveats caveats;
+  if (configurations.empty()) return caveats;
+  for (const std::string& name : asked_names(pods, configurations.front().others)) {
+    const auto replaces = [&](const Configuration& each) {
+      return each.takes_all && each.others.contains(name);
+    };
+    if (name == kDefaultScheduler || !std::ranges::all_of(configurations, replaces)) continue;
+    caveats.push_back({CaveatKind::kAssumption,
+                       fmt::format("the scores of {} are not known, so this does not show what it "
+                                   "does today",
+                                   name)});
+  }
+  return caveats;
+}
+
+}  // namespace tightfit
