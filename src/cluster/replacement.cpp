@@ -70,6 +70,11 @@ schedule::Pod replacement_pod(const Snapshot& snapshot, const SnapshotPod& pod,
   next.start_time = 0;
   if (const auto spec = defaulted_resources(snapshot, pod)) {
     set_requests(*spec, snapshot.semantics, next);
+  } else if (!(pod.node_request == pod.filter_request)) {
+    // The status counts while a pod is resized in place, but a new pod has none.
+    Pod fresh = pod.pod;
+    fresh.status = {};
+    set_requests(fresh, snapshot.semantics, next);
   }
   std::erase_if(next.claims, [&](const schedule::PodClaim& each) {
     if (!each.ephemeral) {

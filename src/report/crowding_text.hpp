@@ -4,8 +4,7 @@
 
 #include <string>
 
-#include "simulate/comparison.hpp"
-#include "simulate/required_nodes.hpp"
+#include "simulate/placement_check.hpp"
 
 namespace tightfit {
 
@@ -13,8 +12,15 @@ namespace tightfit {
 // their cpu"
 std::string required_nodes_text(const RequiredNodes& set);
 
-// " NAME puts 14 other pods on the 3 nodes with disk=ssd, where 3 pods that require them then lack
-// room: see validate --suggest." if in its first run `other` leaves more such pods without a node
+// "puts 14 other pods on the 3 nodes with disk=ssd, where 3 pods that require them lack room: see
+// tightfit suggest."
+std::string crowding_advice(const Crowding& crowding);
+
+// "crowds out shop/statefulset/search (up to 3 more pods Pending in 9 of 11 fresh placements)"
+// REQUIRES: the placement has a loss.
+std::string loss_text(const PlacementVerdict& placement);
+
+// " NAME puts ..." if in its first run `other` leaves more pods that require some nodes without one
 // than `first` does; otherwise "".
 std::string crowding_text(const Scene& scene, const ComparedConfiguration& first,
                           const ComparedConfiguration& other);

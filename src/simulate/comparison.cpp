@@ -9,28 +9,25 @@
 
 namespace tightfit {
 
-namespace {
-
-std::vector<std::int64_t> sorted(const std::vector<std::vector<std::int64_t>>& runs,
-                                 std::size_t measure) {
+std::vector<std::int64_t> ComparedConfiguration::column(std::size_t measure) const {
   std::vector<std::int64_t> values;
+  values.reserve(runs.size());
   for (const std::vector<std::int64_t>& run : runs) values.push_back(run[measure]);
-  std::sort(values.begin(), values.end());
   return values;
 }
 
-}  // namespace
-
 std::int64_t ComparedConfiguration::median(std::size_t measure) const {
-  return sorted(runs, measure)[(runs.size() - 1) / 2];
+  std::vector<std::int64_t> values = column(measure);
+  std::ranges::sort(values);
+  return values[(runs.size() - 1) / 2];
 }
 
 std::int64_t ComparedConfiguration::lowest(std::size_t measure) const {
-  return sorted(runs, measure).front();
+  return std::ranges::min(column(measure));
 }
 
 std::int64_t ComparedConfiguration::highest(std::size_t measure) const {
-  return sorted(runs, measure).back();
+  return std::ranges::max(column(measure));
 }
 
 std::vector<ComparedConfiguration> run_study(

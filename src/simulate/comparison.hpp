@@ -22,6 +22,7 @@ struct ComparedConfiguration {
   SimulationRun first;          // where the pods went in the first run
   bool drain_suffices = false;  // see check_drains()
 
+  std::vector<std::int64_t> column(std::size_t measure) const;  // by run
   // The median of all runs; of two middle values the lower one.
   std::int64_t median(std::size_t measure) const;
   std::int64_t lowest(std::size_t measure) const;

@@ -141,6 +141,8 @@ Status add_part(std::string_view text, std::size_t begin, const std::string& key
     const Value* const place = run->find("configuration");
     const Value* const order = run->find("order");
     std::vector<std::int64_t> values = numbers_of(run->find("values"));
+    // A stored run without its capacity is made again.
+    if (!scenario.text.empty() && measurer.prices().empty() && values.size() + 1 == count) continue;
     const auto is_below = [](const Value* number, std::size_t limit) {
       return number != nullptr && number->integral && number->integer >= 0 &&
              static_cast<std::size_t>(number->integer) < limit;

@@ -8,7 +8,7 @@
 #include "base/text.hpp"
 #include "hpa/autoscaler_model.hpp"
 #include "report/explain_words.hpp"
-#include "report/forecast/forecast_report.hpp"
+#include "report/forecast/recommendation_words.hpp"
 #include "simulate/forecast/node_addition.hpp"
 
 namespace tightfit {
@@ -260,84 +260,6 @@ class Story {
   std::vector<ForecastSentence> sentences_;
 };
 
-// "up to 3 running pods lose their node"; "" if it does no more harm than the first.
-std::string harm_text(const Story& first, const Story& other) {
-  const auto excess = [&](MeasureId measure) {
-    return Range{0, other.range(measure).highest - first.range(measure).highest};
-  };
-  const auto up_to = [](Range more, const std::string& what, const char* one, const char* many) {
-    return fmt::format("up to {} {}", counted(more.highest, "more " + what),
-                       more.highest == 1 ? one : many);
-  };
-  if (const Range more = excess(MeasureId::kPodsLost); more.highest > 0) {
-    return up_to(more, "running pod", "loses its node", "lose their node");
-  }
-  if (const Range more = excess(MeasureId::kRolloutsStalled); more.highest > 0) {
-    return up_to(more, "rollout", "stalls", "stall");
-  }
-  const Range more = excess(MeasureId::kPodsWaiting);
-  return more.highest > 0 ? up_to(more, "pod", "is unschedulable", "are unschedulable") : "";
-}
-
-// The measure that configurations are chosen by, and its unit; none if the scenario saves nothing.
-std::optional<std::pair<MeasureId, std::string>> saved_measure(const Forecaster& forecaster) {
-  // What is left after a loss says nothing about the bill.
-  const bool restarts = !forecaster.scenario().pays_empty_nodes();
-  const bool finds = forecaster.scenario().finds_additions;
-  const std::tuple<bool, MeasureId, const char*> choices[] = {
-      {true, MeasureId::kTotalPrice, ""},
-      {true, MeasureId::kNodeHours, "node-hour"},
-      {finds, MeasureId::kAddedPrice, " a month"},
-      {finds, MeasureId::kNodesAdded, "new node"},
-      {restarts, MeasureId::kMonthlyPrice, " a month"},
-      {restarts, MeasureId::kNodesUsed, "node"}};
-  for (const auto& [applies, name, unit] : choices) {
-    if (applies && forecaster.find(name)) return std::pair(name, unit);
-  }
-  return std::nullopt;
-}
-
-// A saving counts only if every run of the one beats every run of the other.
-ForecastSentence recommend(const ForecastView& view) {
-  const Story first(view, 0);
-  const auto saved = saved_measure(view.forecaster);
-  std::string harm;
-  std::string best;
-  Range saving;
-  for (std::size_t i = 1; i < view.count(); ++i) {
-    const Story other(view, i);
-    if (const std::string own = harm_text(first, other); !own.empty()) {
-      if (harm.empty()) harm = fmt::format("with {}, {}", other.name(), own);
-      continue;
-    }
-    if (!saved) continue;
-    const Range before = first.range(saved->first);
-    const Range after = other.range(saved->first);
-    if (before.lowest - after.highest <= saving.lowest) continue;
-    saving = {before.lowest - after.highest, before.highest - after.lowest};
-    best = other.name();
-  }
-  if (!best.empty()) {
-    std::string amount = Measure(saved->first).unit == MeasureUnit::kMoney
-                             ? saving.money(view.currency()) + saved->second
-                             : saving.of(saved->second);
-    if (const auto& period = view.forecaster.scenario().period) {
-      amount += " in " + period_text(period->duration);
-    }
-    return {fmt::format("Choose {}: it saves {} against {}.", best, amount, first.name())};
-  }
-  for (std::size_t i = 1; i < view.count(); ++i) {
-    const Story other(view, i);
-    const std::string avoided = harm_text(other, first);
-    if (avoided.empty() || !harm_text(first, other).empty()) continue;
-    return {fmt::format("Consider {}: with {}, {}.", other.name(), first.name(), avoided)};
-  }
-  if (!harm.empty()) return {fmt::format("Keep {}: {}.", first.name(), harm), true};
-  return {fmt::format("Keep {}: {} {}.", first.name(),
-                      view.count() == 2 ? view.compared(1).name + " is not" : "no other is",
-                      saved ? "cheaper in all runs" : "safer")};
-}
-
 // The cost of packing.
 void tell_exposure(const ForecastView& view, std::vector<ForecastSentence>& sentences) {
   const Story first(view, 0);
@@ -432,7 +354,7 @@ std::string forecast_caveat(const Forecaster& forecaster) {
 
 std::vector<ForecastSentence> forecast_summary(const ForecastView& view) {
   if (view.count() == 1) return Story(view, 0).tell();
-  std::vector<ForecastSentence> sentences = {recommend(view)};
+  std::vector<ForecastSentence> sentences = recommendation_sentences(view);
   for (std::size_t i = 0; i < view.count(); ++i) {
     const std::vector<ForecastSentence> story = Story(view, i).tell();
     for (const bool is_risk : {false, true}) {
@@ -457,6 +379,7 @@ std::vector<std::string> forecast_assumptions(const ForecastView& view) {
       runs == 1 ? "1 run, which shows no range"
                 : fmt::format("{} runs, which differ in ties and timing", runs),
       period_text(scenario.pod_start), period_text(scenario.pod_stop))};
+  if (view.count() > 1 && forecaster.counts_capacity()) all.emplace_back(kCapacityAssumption);
   add_update_assumptions(forecaster, all);
   if (scenario.finds_additions && !has_all_prices(forecaster.groups())) {
     all.emplace_back("Not all groups have a price, so the cheapest is the least cpu and memory.");

@@ -147,7 +147,7 @@ Forecaster::Forecaster(const Measurer& measurer, const loop::LoadedCluster& clus
   }
   zones.erase("");
   const bool has_prices = !measurer.prices().empty();
-  const bool moves_all = scenario_.restarts.rounds > 0 || period;
+  const bool moves_all = moves_all_pods(scenario_);
   const bool adds = scenario_.finds_additions || !scenario_.additions.empty();
   const auto add = [&](bool is_used, std::initializer_list<MeasureId> ids) {
     for (const MeasureId id : ids) {
@@ -253,7 +253,8 @@ Forecast make_forecast(const Forecaster& forecaster,
                                      results[i])
                        .explain();
                  });
-  return {std::move(made), std::move(results)};
+  if (options.shard.count > 1) return {std::move(made), std::move(results)};
+  return {std::move(made), std::move(results), check_placements(forecaster, configurations)};
 }
 
 std::optional<std::pair<Forecaster, Forecast>> find_hidden_failure(

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "simulate/forecast/node_loss.hpp"
+#include "simulate/forecast/recommendation.hpp"
 #include "simulate/forecast/restarts.hpp"
 #include "simulate/forecast/scenario.hpp"
 #include "simulate/forecast/updates.hpp"
@@ -52,7 +53,11 @@ class Forecaster {
   std::size_t place(std::size_t update, UpdateValue value) const {
     return measures_.size() + update * kUpdateValues + static_cast<std::size_t>(value);
   }
-  std::size_t value_count() const { return measures_.size() + updates_.size() * kUpdateValues; }
+  std::size_t value_count() const {
+    return measures_.size() + updates_.size() * kUpdateValues + (counts_capacity() ? 1 : 0);
+  }
+  // Whether the last value of a run is its capacity_of_run(), which stands in for a price.
+  bool counts_capacity() const { return measurer_.prices().empty() && moves_all_pods(scenario_); }
 
   // The places in changes() of the manifests whose pods look as before.
   std::set<std::size_t> alike_manifests() const;
@@ -99,6 +104,7 @@ struct ConfigurationForecast {
 struct Forecast {
   Comparison comparison;                              // without ComparedConfiguration::first
   std::vector<ConfigurationForecast> configurations;  // without details for a shard
+  std::vector<PlacementVerdict> placements{};         // see check_placements(); none for a shard
 };
 
 // The result does not depend on the number of threads. Progress counts runs.

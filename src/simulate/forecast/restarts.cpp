@@ -7,6 +7,7 @@
 #include <span>
 #include <utility>
 
+#include "simulate/forecast/recommendation.hpp"
 #include "simulate/loop/controllers.hpp"
 
 namespace tightfit {
@@ -106,7 +107,8 @@ PeriodResult run_period(loop::EventLoop& events, const loop::NodeGroups& groups,
     events.run_until(begin + time);
     if (time == sample) {
       result.bill = autoscaler.bill(state.now());
-      result.samples.push_back({result.bill.nodes, result.bill.price, state.counts().waiting});
+      result.samples.push_back(
+          {result.bill.nodes, result.bill.price, state.counts().waiting, capacity_of_nodes(state)});
       ++part;
     }
     for (; !changes.empty() && changes.front().time - first_change == time;

@@ -16,6 +16,7 @@ struct Sample {
   std::int64_t nodes = 0;  // that are paid for; during restarts, that are used
   Money price = 0;         // of these, an hour
   std::int64_t waiting = 0;
+  Money capacity = 0;  // in a period: capacity_of_nodes()
 };
 
 // The Deployments and StatefulSets that the configuration schedules, as kubectl lists them.

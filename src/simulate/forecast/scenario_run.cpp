@@ -194,6 +194,9 @@ std::vector<std::int64_t> ScenarioRun::values() {
              (counts.longest_wait + loop::kSecond - 1) / loop::kSecond);
   std::vector<std::int64_t> all = setter.take();
   all.insert(all.end(), update_values_.begin(), update_values_.end());
+  if (forecaster_.counts_capacity()) {
+    all.push_back(capacity_of_run(forecaster_.scenario(), events_.state(), details_.samples));
+  }
   return all;
 }
 

@@ -1,0 +1,176 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "report/forecast/recommendation_words.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <cmath>
+
+#include "report/crowding_text.hpp"
+#include "report/explain_words.hpp"
+
+namespace tightfit {
+namespace {
+
+using Reason = Recommendation::Reason;
+
+long whole_percent(double share) { return std::lround(std::clamp(share, -1e6, 1e6) * 100); }
+
+// "17% (14 to 20%) against default, about 620 USD a month"
+std::string saving_text(const ForecastView& view, const Recommendation& verdict) {
+  const Forecaster& forecaster = view.forecaster;
+  const Scenario& scenario = forecaster.scenario();
+  const ComparedConfiguration& first = view.compared(0);
+  const std::string text = fmt::format("{}{} against {}", estimate_text(verdict.saving.share),
+                                       scenario.finds_additions       ? " on new nodes"
+                                       : forecaster.counts_capacity() ? " of the capacity"
+                                                                      : "",
+                                       first.name);
+  if (forecaster.measurer().prices().empty()) return text;
+  const double money = mean_of(first.column(*cost_place(forecaster))) * verdict.saving.share.mean;
+  return fmt::format("{}, about {} {}", text, rough_money(money, view.currency()),
+                     scenario.period ? "in " + period_text(scenario.period->duration) : "a month");
+}
+
+std::vector<ForecastSentence> choice_sentences(const ForecastView& view, std::size_t chosen,
+                                               const Recommendation& verdict) {
+  const std::string& name = view.compared(chosen).name;
+  const PlacementVerdict& placement = view.forecast.placements[chosen];
+  std::vector<ForecastSentence> sentences = {
+      {fmt::format("Choose {}: {}.", name,
+                   verdict.reason == Reason::kSaves
+                       ? "it saves " + saving_text(view, verdict)
+                       : "with all pods placed afresh, it " + gain_text(placement))}};
+  if (verdict.harm.exists()) {
+    sentences.push_back({fmt::format("With {}, {}.", name, harm_text(verdict)), true});
+  }
+  if (placement.loss.exists()) {
+    sentences.push_back({fmt::format("{} {}.", name, loss_text(placement)), true});
+  }
+  return sentences;
+}
+
+}  // namespace
+
+std::string percent_text(double share) { return fmt::format("{}%", whole_percent(share)); }
+
+std::string interval_text(const Estimate& share) {
+  if (whole_percent(share.low) == whole_percent(share.high)) return percent_text(share.mean);
+  return fmt::format("{} to {}", whole_percent(share.low), percent_text(share.high));
+}
+
+std::string estimate_text(const Estimate& share) {
+  const std::string mean = percent_text(share.mean);
+  const std::string interval = interval_text(share);
+  return interval == mean ? mean : fmt::format("{} ({})", mean, interval);
+}
+
+std::string rough_money(double money, const std::string& currency) {
+  const double amount = money / 1e6;
+  double unit = 0.01;
+  while (std::abs(amount) >= 100 * unit) unit *= 10;
+  // Adding 0 turns a negative zero into a plain one.
+  const double rounded = std::round(amount / unit) * unit + 0.0;
+  return fmt::format("{:.{}f}{}{}", rounded, unit < 0.5 && rounded != 0 ? 2 : 0,
+                     currency.empty() ? "" : " ", currency);
+}
+
+std::string harm_text(const Recommendation& verdict) {
+  const std::int64_t most = verdict.harm.most;
+  const auto up_to = [&](const std::string& what, const char* one, const char* many) {
+    return fmt::format("up to {} {}, in {} of {}", counted(most, "more " + what),
+                       most == 1 ? one : many, verdict.harm.higher,
+                       counted(static_cast<std::int64_t>(verdict.harm.runs), "run"));
+  };
+  if (verdict.harmed == MeasureId::kPodsLost) {
+    return up_to("running pod", "loses its node", "lose their node");
+  }
+  if (verdict.harmed == MeasureId::kRolloutsStalled) return up_to("rollout", "stalls", "stall");
+  return up_to("pod", "is unschedulable", "are unschedulable");
+}
+
+std::string gain_text(const PlacementVerdict& placement) {
+  const auto rounded = [](double mean) { return std::max<std::int64_t>(1, std::llround(mean)); };
+  std::vector<std::string> gains;
+  if (placement.more_devices > 0) {
+    gains.push_back(
+        fmt::format("allocates {} more {}", rounded(placement.more_devices), placement.device));
+  } else if (placement.usable_devices > 0) {
+    gains.push_back(fmt::format("keeps {} more of all {} usable",
+                                percent_text(placement.usable_devices), placement.device));
+  }
+  if (placement.fewer_pending > 0) {
+    gains.push_back(
+        fmt::format("leaves {} Pending", counted(rounded(placement.fewer_pending), "fewer pod")));
+  }
+  return fmt::format("{}", fmt::join(gains, " and "));
+}
+
+std::string refusal_text(const Recommendation& verdict, const PlacementVerdict& placement,
+                         bool frees_nodes) {
+  if (verdict.reason == Reason::kCrowdsOut) return loss_text(placement);
+  if (verdict.harm.exists()) return "does harm: " + harm_text(verdict);
+  const Saving& saving = verdict.saving;
+  const Estimate& share = saving.share;
+  const std::string runs = counted(static_cast<std::int64_t>(saving.runs), "run");
+  if (share.high < 0 && whole_percent(share.mean) < 0) {
+    return fmt::format("costs {} more", estimate_text({-share.mean, -share.high, -share.low}));
+  }
+  if (saving.cheaper == 0) {
+    return fmt::format("{} (0 of {}){}", frees_nodes ? "frees no node" : "saves nothing", runs,
+                       !placement.is_checked      ? ""
+                       : placement.frees_capacity ? ", though it would if all pods moved at once"
+                                                  : ", not even if all pods are placed afresh");
+  }
+  if (verdict.reason == Reason::kUnclear) {
+    return fmt::format("saves {}, which is not clear from {} (--orders)", estimate_text(share),
+                       runs);
+  }
+  return fmt::format("saves {}, which is too little to be worth a change", estimate_text(share));
+}
+
+std::vector<ForecastSentence> recommendation_sentences(const ForecastView& view) {
+  const Forecaster& forecaster = view.forecaster;
+  const ComparedConfiguration& first = view.compared(0);
+  const std::vector<PlacementVerdict>& placements = view.forecast.placements;
+  std::vector<Recommendation> verdicts(view.count());
+  std::size_t best = 1;
+  const auto rank = [&](std::size_t i) {
+    return std::pair(verdicts[i].reason, verdicts[i].saving.share.mean);
+  };
+  for (std::size_t i = 1; i < view.count(); ++i) {
+    verdicts[i] = recommend(forecaster, first, view.compared(i), placements[i]);
+    if (rank(i) > rank(best)) best = i;
+  }
+
+  std::vector<ForecastSentence> sentences;
+  if (verdicts[best].is_chosen()) sentences = choice_sentences(view, best, verdicts[best]);
+  for (std::size_t i = 1; sentences.empty() && i < view.count(); ++i) {
+    const Recommendation back = recommend(forecaster, view.compared(i), first, {});
+    if (!back.harm.is_real() || verdicts[i].is_harmful() || verdicts[i].harm.exists()) continue;
+    sentences.push_back({fmt::format("Consider {}: with {}, {}.", view.compared(i).name, first.name,
+                                     harm_text(back))});
+  }
+  if (sentences.empty()) {
+    const Recommendation& verdict = verdicts[best];
+    const std::string& name = view.compared(best).name;
+    std::string why = name + " is not safer";
+    if (verdict.reason != Reason::kCrowdsOut && verdict.harm.exists()) {
+      why = fmt::format("with {}, {}", name, harm_text(verdict));
+    } else if (verdict.is_harmful() || cost_place(forecaster)) {
+      why = name + " " +
+            refusal_text(verdict, placements[best], !forecaster.scenario().pays_empty_nodes());
+    }
+    sentences.push_back({fmt::format("Keep {}: {}.", first.name, why),
+                         verdict.is_harmful() || verdict.harm.exists()});
+  }
+  for (std::size_t i = 1; i < view.count(); ++i) {
+    if (!placements[i].loses_pods || !placements[i].crowding) continue;
+    sentences.front().text += fmt::format(" Placed afresh, {} {}", view.compared(i).name,
+                                          crowding_advice(*placements[i].crowding));
+  }
+  return sentences;
+}
+
+}  // namespace tightfit

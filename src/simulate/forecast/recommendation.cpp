@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "simulate/forecast/recommendation.hpp"
+
+#include <tuple>
+
+#include "simulate/forecast/forecast.hpp"
+
+namespace tightfit {
+
+bool moves_all_pods(const Scenario& scenario) {
+  return scenario.restarts.rounds > 0 || scenario.period.has_value();
+}
+
+Money capacity_of_nodes(const loop::ClusterState& state, bool only_used) {
+  Money cost = 0;
+  for (const loop::LiveNode& node : state.nodes()) {
+    if (node.source == nullptr || (only_used && node.tenants == 0)) continue;
+    cost += capacity_cost(node.source->allocatable);
+  }
+  return cost;
+}
+
+Money capacity_of_run(const Scenario& scenario, const loop::ClusterState& state,
+                      const std::vector<Sample>& samples) {
+  if (!scenario.period || samples.size() < 2) return capacity_of_nodes(state, true);
+  Int128 sum = 0;
+  for (std::size_t i = 1; i < samples.size(); ++i) sum += samples[i].capacity;
+  return schedule::saturated(sum / (std::ssize(samples) - 1));
+}
+
+std::optional<std::size_t> cost_place(const Forecaster& forecaster) {
+  const Scenario& scenario = forecaster.scenario();
+  if (scenario.finds_additions) {
+    const auto price = forecaster.find(MeasureId::kAddedPrice);
+    return price ? price : forecaster.find(MeasureId::kNodesAdded);
+  }
+  // What is left after a loss says nothing about the bill.
+  if (!scenario.period && scenario.pays_empty_nodes()) return std::nullopt;
+  if (forecaster.counts_capacity()) return forecaster.value_count() - 1;
+  return forecaster.find(scenario.period ? MeasureId::kTotalPrice : MeasureId::kMonthlyPrice);
+}
+
+Recommendation recommend(const Forecaster& forecaster, const ComparedConfiguration& before,
+                         const ComparedConfiguration& after, const PlacementVerdict& placement) {
+  Recommendation made;
+  const auto gravity = [](const Excess& each) {
+    return std::tuple(each.is_frequent(), each.exists());
+  };
+  for (const MeasureId id :
+       {MeasureId::kPodsLost, MeasureId::kRolloutsStalled, MeasureId::kPodsWaiting}) {
+    const std::size_t place = *forecaster.find(id);
+    const Excess excess = excess_of(before.column(place), after.column(place));
+    if (gravity(excess) <= gravity(made.harm)) continue;
+    made.harmed = id;
+    made.harm = excess;
+  }
+  bool costs_more = false;
+  if (const auto cost = cost_place(forecaster)) {
+    const std::size_t nodes = forecaster.measurer().scene().node_count();
+    made.saving = weigh_costs(before.column(*cost), after.column(*cost), nodes);
+    costs_more = weigh_costs(after.column(*cost), before.column(*cost), nodes).verdict ==
+                 Saving::Verdict::kSaves;
+  }
+  using enum Recommendation::Reason;
+  if (placement.loses_pods) {
+    made.reason = kCrowdsOut;
+  } else if (made.harm.is_frequent()) {
+    made.reason = kHarms;
+  } else if (made.saving.verdict == Saving::Verdict::kSaves) {
+    made.reason = kSaves;
+  } else if (placement.places_more() && !costs_more) {
+    made.reason = kPlacesMore;
+  } else if (made.saving.verdict == Saving::Verdict::kUnclear) {
+    made.reason = kUnclear;
+  }
+  return made;
+}
+
+std::vector<PlacementVerdict> check_placements(const Forecaster& forecaster,
+                                               const std::vector<Configuration>& configurations) {
+  std::vector<PlacementVerdict> verdicts(configurations.size());
+  if (configurations.size() < 2 || !moves_all_pods(forecaster.scenario())) return verdicts;
+  const PlacementCheck check(forecaster.measurer().scene().snapshot());
+  const std::vector<Placements> placed = check.place(configurations);
+  for (std::size_t i = 1; i < placed.size(); ++i) verdicts[i] = check.judge(placed[0], placed[i]);
+  return verdicts;
+}
+
+}  // namespace tightfit

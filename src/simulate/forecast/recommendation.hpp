@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+// The one rule by which `suggest`, `validate --suggest` and `compare` recommend a change. All
+// functions only read.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+#include "simulate/comparison.hpp"
+#include "simulate/forecast/restarts.hpp"
+#include "simulate/placement_check.hpp"
+
+namespace tightfit {
+
+class Forecaster;
+
+// Whether the scenario moves all pods, so that a configuration can change the bill.
+bool moves_all_pods(const Scenario& scenario);
+
+// Returns the capacity_cost() of the nodes that the cluster has, or that are used.
+Money capacity_of_nodes(const loop::ClusterState& state, bool only_used = false);
+
+// Returns the mean capacity_cost() of a run that has ended in `state`.
+Money capacity_of_run(const Scenario& scenario, const loop::ClusterState& state,
+                      const std::vector<Sample>& samples);
+
+// Returns where a run has what it costs; nothing if the scenario saves nothing.
+std::optional<std::size_t> cost_place(const Forecaster& forecaster);
+
+struct Recommendation {
+  enum class Reason : std::uint8_t {
+    kCrowdsOut,  // placed afresh, pods lose their node
+    kHarms,      // in the forecast, pods lose their node or rollouts stall
+    kNoGain,
+    kUnclear,
+    kPlacesMore,
+    kSaves,
+  };
+  Reason reason = Reason::kNoGain;
+  Saving saving{};
+  // The worst of podsLost, rolloutsStalled and podsWaiting, also if it is too rare to decide.
+  MeasureId harmed = MeasureId::kPodsLost;
+  Excess harm{};
+
+  bool is_chosen() const { return reason >= Reason::kPlacesMore; }
+  bool is_harmful() const { return reason <= Reason::kHarms; }
+};
+
+// Judges the change from `before` to `after`, by the runs that both have.
+Recommendation recommend(const Forecaster& forecaster, const ComparedConfiguration& before,
+                         const ComparedConfiguration& after, const PlacementVerdict& placement);
+
+// Returns for each configuration how its placement compares with that of the first. They are not
+// checked unless the scenario moves all pods.
+std::vector<PlacementVerdict> check_placements(const Forecaster& forecaster,
+                                               const std::vector<Configuration>& configurations);
+
+}  // namespace tightfit

@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+// Places all pods of a cluster afresh, to find what a configuration does once every pod has moved.
+// A forecast may be too short to show that some pods are crowded out.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "simulate/comparison.hpp"
+#include "simulate/paired_runs.hpp"
+#include "simulate/required_nodes.hpp"
+
+namespace tightfit {
+
+// Pods have no node because others have filled the nodes that they require.
+struct Crowding {
+  RequiredNodes set;
+  std::int64_t pods = 0;
+  std::int64_t others = 0;
+};
+
+// Returns the set of nodes whose pods lose most from `before` to `after`. Thread-safe.
+std::optional<Crowding> find_crowding(const Scene& scene, const std::vector<RequiredNodes>& sets,
+                                      const SimulationRun& before, const SimulationRun& after);
+
+// The placements of one configuration, by order of arrival.
+struct Placements {
+  ComparedConfiguration measured;
+  std::vector<SimulationRun> runs;
+  std::vector<std::int64_t> costs;    // capacity_cost() of the used nodes
+  std::vector<std::int64_t> devices;  // that are allocated
+};
+
+// What a configuration does against another one. Refers to the snapshot.
+struct PlacementVerdict {
+  bool is_checked = false;
+  Excess loss{};  // of Pending pods, or of running ones without a node
+  bool loses_pods = false;
+  // Of the order with the largest loss.
+  std::vector<const SnapshotPod*> victims{};
+  std::optional<Crowding> crowding{};
+
+  bool frees_capacity = false;
+  // Means, and 0 unless the gain is significant. Only where pods are Pending or nodes have devices.
+  double fewer_pending = 0;
+  double more_devices = 0;
+  double usable_devices = 0;  // the share of all devices that is no longer free but unusable
+  std::string device{};
+
+  bool places_more() const { return fewer_pending > 0 || more_devices > 0 || usable_devices > 0; }
+};
+
+// The snapshot must have nodes, and outlive this. Many threads can read it.
+class PlacementCheck {
+ public:
+  explicit PlacementCheck(const Snapshot& snapshot);
+  PlacementCheck(const PlacementCheck&) = delete;
+  PlacementCheck& operator=(const PlacementCheck&) = delete;
+
+  const Measurer& measurer() const { return measurer_; }
+  const std::vector<RequiredNodes>& sets() const { return sets_; }
+  // It depends on the cluster alone, so that all commands come to the same verdict.
+  std::size_t orders() const;
+
+  std::vector<Placements> place(const std::vector<Configuration>& configurations) const;
+  PlacementVerdict judge(const Placements& before, const Placements& after) const;
+
+ private:
+  std::int64_t allocated_devices(const SimulationRun& run) const;
+  void find_gains(const Placements& before, const Placements& after,
+                  PlacementVerdict& verdict) const;
+
+  Scene scene_;
+  Measurer measurer_;
+  std::vector<RequiredNodes> sets_;
+  std::string device_;  // "": the nodes have none
+};
+
+}  // namespace tightfit
