@@ -14,13 +14,10 @@
 
 #include "cli/flag_values.hpp"
 #include "cli/log.hpp"
-#include "cli/named_config.hpp"
 #include "cli/text_file.hpp"
-#include "config/embedded_config.hpp"
 #include "explain/request_explanation.hpp"
 #include "kube/devices/device_counts.hpp"
 #include "kube/source/input_gaps.hpp"
-#include "lint/lint.hpp"
 #include "report/explain_words.hpp"
 
 namespace tightfit::cli {
@@ -219,57 +216,15 @@ void warn_of_lost_pods(std::size_t pods) {
 
 void ConfigOptions::define(CLI::App& app) {
   filled(app.add_option("-c,--config", file,
-                        "KubeSchedulerConfiguration or NodeResourcesFitArgs, or \"-\". Default: "
-                        "kube-scheduler's defaults")
+                        "KubeSchedulerConfiguration or NodeResourcesFitArgs, or \"-\"; one for "
+                        "each scheduler. Default: kube-scheduler's defaults")
+             ->each([this](const std::string& name) { files.push_back(name); })
              ->type_name("FILE")
              ->group("Configuration"));
   filled(app.add_option("--profile", profile,
                         "Scheduler name of the profile to use. Default: the pod's schedulerName")
              ->type_name("NAME")
              ->group("Configuration"));
-}
-
-Result<SchedulerConfig, Failure> ConfigOptions::load(Semantics semantics) const {
-  if (file.empty()) return load_scheduler_config("", semantics);
-  const Result<std::string> read = read_named_config(file);
-  if (!read.ok()) return Failure{ExitCode::kUnreadable, {read.status().message}};
-  const std::string& text = read.value();
-  const std::vector<EmbeddedConfig> embedded = find_embedded_configs(text);
-  if (embedded.size() > 1) {
-    return Failure{ExitCode::kInvalidConfig,
-                   {file + ": expected one configuration, got " + std::to_string(embedded.size())}};
-  }
-  SchedulerConfig loaded =
-      load_scheduler_config(embedded.empty() ? text : embedded.front().text, semantics);
-  // For the loader an empty text means no configuration, but an empty file is refused.
-  if (loaded.findings.empty() && !text.empty()) {
-    const std::string finding = findings_line(text, file, semantics);
-    if (!finding.empty()) log_warning(finding);
-    return loaded;
-  }
-  LintOptions options;
-  options.target.semantics = semantics;
-  Failure failure{ExitCode::kInvalidConfig, {}};
-  for (Finding& problem : lint_configuration(text, options).problems) {
-    if (problem.rule->severity != Severity::kError) continue;
-    problem.place.file = file;
-    failure.messages.push_back(to_string(problem));
-  }
-  return failure;
-}
-
-Result<const schedule::Profile*, Failure> ConfigOptions::profile_of(const SchedulerConfig& config,
-                                                                    const SnapshotPod& pod) const {
-  if (config.bare_args && !profile.empty()) return no_profiles();
-  if (config.bare_args) return &config.profiles.front();
-  const std::string& wanted = profile.empty() ? pod.scheduler_name : profile;
-  for (const schedule::Profile& candidate : config.profiles) {
-    if (candidate.scheduler_name == wanted) return &candidate;
-  }
-  if (!profile.empty()) return no_profile("there is no profile " + profile, config);
-  std::string problem = "pod " + pod_title(pod) + " has the schedulerName " + wanted;
-  if (file.empty()) problem += "; -c takes that scheduler's configuration";
-  return no_profile(problem, config);
 }
 
 Result<const schedule::Profile*, Failure> ConfigOptions::only_profile(

@@ -77,16 +77,14 @@ void doubt_device_counts(const Snapshot& snapshot, Invocation& invocation);
 void warn_of_lost_pods(std::size_t pods);
 
 struct ConfigOptions {
-  std::string file;
+  std::string file;  // of the last -c
   std::string profile;
+  std::vector<std::string> files{};  // of all
 
   void define(CLI::App& app);
 
-  // Without -c it has kube-scheduler's defaults.
+  // Without -c it has kube-scheduler's defaults, and with several the profiles of all.
   Result<SchedulerConfig, Failure> load(Semantics semantics) const;
-  // The profile that places the pod.
-  Result<const schedule::Profile*, Failure> profile_of(const SchedulerConfig& config,
-                                                       const SnapshotPod& pod) const;
   // The profile of --profile, or the only one.
   Result<const schedule::Profile*, Failure> only_profile(const SchedulerConfig& config) const;
 };

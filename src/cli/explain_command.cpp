@@ -8,6 +8,7 @@
 #include "cli/log.hpp"
 #include "cli/node_autoscaler_options.hpp"
 #include "cli/scheduler_choice.hpp"
+#include "cluster/scheduler_names.hpp"
 #include "explain/compat/fit_ranking.hpp"
 #include "explain/pod_answer.hpp"
 #include "explain/scheduler_caveats.hpp"
@@ -104,7 +105,8 @@ class ExplainCommand final : public Command {
                      choose_pod(*input.snapshot, input.query, names.empty() ? "" : names.front()));
     const SnapshotPod& chosen = *pod;
     ASSIGN_OR_RETURN(configuration, pod_configuration(config_, *input.config, snapshot));
-    ASSIGN_OR_RETURN(profile, placing_profile(*configuration, chosen));
+    const std::optional<std::size_t> own = profile_of(*configuration, chosen);
+    const schedule::Profile* const profile = &configuration->profiles[own.value_or(0)];
 
     warn_of_requests({&chosen}, invocation.semantics);
     SnapshotCluster& cluster = keep_cluster(*input.snapshot, {&chosen});
@@ -114,17 +116,20 @@ class ExplainCommand final : public Command {
       rival = cluster.scheduled().find_node(name);
       if (!rival) return Failure{ExitCode::kUsage, {"--node: there is no node " + name}};
     }
-    const PodAnswer answer = explain_pod(cluster, chosen, *profile, rival);
+    PodAnswer answer = explain_pod(cluster, chosen, *profile, rival);
+    if (!own && !answer.placement.kubelet) {
+      answer.unserved = similar_scheduler(*configuration, chosen.scheduler_name);
+    }
     const OutputStyle& style = invocation.style;
 
     const bool is_bare = style.format == OutputFormat::kCsv || style.format == OutputFormat::kName;
-    if (is_bare && (answer.creation || !answer.rejection.empty())) {
+    if (is_bare && (answer.creation || answer.unserved || !answer.rejection.empty())) {
       log_warning(headline(cluster, answer));
     }
     FitRanking by_fit;
     if (style.is_document()) by_fit = rank_by_fit(cluster, chosen, *profile);
     Answer out = explain_report(cluster, answer, style, {all_ ? answer.fit.size() : top_, &by_fit});
-    if (!answer.placement.kubelet && !is_static(chosen)) {
+    if (own && !answer.placement.kubelet && !is_static(chosen)) {
       add_caveats(out.caveats, scheduler_caveats(snapshot, {&chosen}, *configuration),
                   answer.placement.placed() ? kAnyEffect : 0);
     }

@@ -41,7 +41,8 @@ void assign_pods(const Snapshot& snapshot, Configuration& configuration) {
 
 Result<Configuration, Failure> configuration_of(const ConfigOptions& options,
                                                 const SchedulerConfig& config) {
-  Configuration made{visible_text(options.file), config.profiles,
+  const std::string name = options.files.size() < 2 ? options.file : listed_names(options.files);
+  Configuration made{visible_text(name), config.profiles,
                      config.bare_args || !options.profile.empty(), config.fingerprint};
   if (made.takes_all) {
     ASSIGN_OR_RETURN(chosen, options.only_profile(config));

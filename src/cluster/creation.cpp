@@ -2,6 +2,7 @@
 #include "cluster/creation.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <string_view>
@@ -251,8 +252,21 @@ std::optional<CreationRefusal> class_refusal(const Snapshot& snapshot, const Sna
                            fmt::format("PriorityClass {} does not exist", priority),
                            "Create it, or correct priorityClassName."};
   }
+  if (!pod.contradiction.empty()) {
+    const bool of_runtime = pod.contradiction == "overhead";
+    const std::string kind = of_runtime ? "RuntimeClass" : "PriorityClass";
+    return CreationRefusal{
+        kind, of_runtime ? pod.runtime_class : priority,
+        fmt::format("it sets {}, and has no {} with that value", pod.contradiction, kind),
+        fmt::format("Remove {}, or name a {} that has it.", pod.contradiction, kind)};
+  }
   const auto runtime = snapshot.runtime_selectors.find(pod.runtime_class);
-  if (runtime == snapshot.runtime_selectors.end()) return std::nullopt;
+  if (runtime == snapshot.runtime_selectors.end()) {
+    if (pod.runtime_class.empty() || !snapshot.present.all) return std::nullopt;
+    return CreationRefusal{"RuntimeClass", pod.runtime_class,
+                           fmt::format("RuntimeClass {} does not exist", pod.runtime_class),
+                           "Create it, or correct runtimeClassName."};
+  }
   for (const auto& [key, value] : runtime->second) {
     const auto own = std::ranges::find(pod.node_selector, key, &schedule::Label::key);
     if (own == pod.node_selector.end() || own->value == value) continue;
@@ -262,6 +276,47 @@ std::optional<CreationRefusal> class_refusal(const Snapshot& snapshot, const Sna
                            fmt::format("Remove {} from the pod's nodeSelector.", key)};
   }
   return std::nullopt;
+}
+
+std::optional<CreationRefusal> namespace_refusal(const Snapshot& snapshot, const SnapshotPod& pod,
+                                                 Semantics semantics) {
+  const auto found = snapshot.namespace_rules.find(pod.namespace_name);
+  if (found == snapshot.namespace_rules.end()) return std::nullopt;
+  const auto& [name, rules] = *found;
+  // The pods that run there are about to be deleted, so nobody misses their replacements.
+  if (rules.terminating && is_to_be_created(pod)) {
+    return CreationRefusal{"Namespace", name, fmt::format("namespace {} is being deleted", name),
+                           "Wait until it is gone, and create it again."};
+  }
+  const std::string& version = rules.security_version;
+  const auto violations =
+      security_violations(pod.security, rules.security_level, version, semantics);
+  if (violations.empty()) return std::nullopt;
+  return CreationRefusal{
+      "Namespace", name,
+      fmt::format("it violates PodSecurity \"{}:{}\" of namespace {}: {}", rules.security_level,
+                  version.empty() ? "latest" : version, name, fmt::join(violations, ", ")),
+      fmt::format("Change the pod, or the namespace's label {}.", kEnforceLabel)};
+}
+
+// A pod with a request of its own gets a limit too, if all its containers have one.
+// Source: DefaultPodLevelResources of pkg/api/pod.
+void set_default_pod_limits(Pod& pod, Semantics semantics) {
+  if (semantics < Semantics::k137 || pod.requests.empty()) return;
+  const std::vector<const Container*> containers = every_container(pod);
+  const ResourceList sums = totals_for_ranges(pod).limits;
+  for (const ResourceList::Entry& request : pod.requests) {
+    const auto has_limit = [&](const Container* each) {
+      return each->limits.find(request.first) != nullptr;
+    };
+    const Quantity* const sum = sums.find(request.first);
+    if (sum == nullptr || !is_pod_level_resource(request.first) ||
+        pod.limits.find(request.first) != nullptr || !std::ranges::all_of(containers, has_limit)) {
+      continue;
+    }
+    pod.limits.set(request.first,
+                   thousandths(request.second) > thousandths(*sum) ? request.second : *sum);
+  }
 }
 
 }  // namespace
@@ -299,7 +354,8 @@ const PodCreation::Demand& PodCreation::demand_of(const SnapshotPod& pod) {
                       fmt::format("{} {} is suspended", pod.workload_kind, pod.name),
                       "Set suspend to false, or wait until its queue admits it."};
   }
-  const Pod spec = defaulted_resources(snapshot_, pod).value_or(pod.pod);
+  Pod spec = defaulted_resources(snapshot_, pod).value_or(pod.pod);
+  set_default_pod_limits(spec, semantics_);
   for (const LimitRange& range : snapshot_.limit_ranges) {
     if (range.namespace_name != pod.namespace_name || demand.refusal) continue;
     demand.refusal = range_refusal(range, spec, semantics_);
@@ -318,6 +374,7 @@ const PodCreation::Demand& PodCreation::demand_of(const SnapshotPod& pod) {
 
 std::optional<CreationRefusal> PodCreation::create(const SnapshotPod& pod) {
   if (auto refusal = class_refusal(snapshot_, pod)) return refusal;
+  if (auto refusal = namespace_refusal(snapshot_, pod, semantics_)) return refusal;
   if (!pod.suspended && snapshot_.quotas.empty() && snapshot_.limit_ranges.empty()) {
     return std::nullopt;
   }

@@ -28,8 +28,8 @@ bool is_to_be_created(const SnapshotPod& pod);
 
 // Admits copies of pods and keeps track of the quota that they use. Refers to the snapshot and to
 // the pods that it is given. Not thread-safe.
-// Source: the admission plugins LimitRanger, Priority, RuntimeClass and ResourceQuota, and
-// pkg/quota/v1/evaluator/core.
+// Source: the admission plugins NamespaceLifecycle, LimitRanger, PodSecurity, Priority,
+// RuntimeClass and ResourceQuota, and pkg/quota/v1/evaluator/core.
 class PodCreation {
  public:
   PodCreation(const Snapshot& snapshot, Semantics semantics);

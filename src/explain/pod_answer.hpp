@@ -238,6 +238,8 @@ struct PodAnswer {
 
   std::optional<CreationRefusal> creation;  // set if the pod would not be created at all
   std::string rejection;  // by the kubelet, of a pod whose template names its node
+  // Set if no scheduler seems to run for its schedulerName: to a similar name, or to "".
+  std::optional<std::string> unserved;
   // Topology keys of its preferences and anti-affinity that no node has.
   std::vector<std::string> missing_spread_keys;
   std::vector<std::string> missing_affinity_keys;

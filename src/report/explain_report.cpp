@@ -30,6 +30,18 @@ constexpr std::size_t kReasonsShownWide = 20;
 constexpr std::size_t kHoldersShown = 3;
 constexpr std::int64_t kSensibleWeight = 100;
 
+// `meant`: PodAnswer::unserved.
+std::string scheduler_change(const std::string& meant) {
+  return (meant.empty() ? "" : "Did you mean " + meant + "? ") +
+         "Check spec.schedulerName, or that this scheduler runs. To simulate it, pass its "
+         "configuration with -c.";
+}
+
+// Whether a scheduler would give the pod the node of the placement.
+bool gets_node(const PodAnswer& answer) {
+  return answer.placement.placed() && !answer.creation && !answer.unserved;
+}
+
 class TextAnswer {
  public:
   TextAnswer(const SnapshotCluster& cluster, const PodAnswer& answer, const OutputStyle& style,
@@ -44,6 +56,10 @@ class TextAnswer {
     say(headline(cluster_, answer_));
     if (answer_.creation) say(answer_.creation->change);
     say(common_cause_text(answer_));
+    if (answer_.unserved) {
+      say(scheduler_change(*answer_.unserved));
+      return std::move(out_);
+    }
     compare_message();
     say(claim_text(cluster_, answer_.placement));
     if (answer_.oversize) say(oversize_text(*answer_.oversize));
@@ -516,12 +532,11 @@ Json explain_document(const SnapshotCluster& cluster, const PodAnswer& answer,
   document["answer"] = headline(cluster, answer);
   document["pod"] = pod_json(*placement.pod);
   document["profile"] = profile_json(placement);
-  document["node"] = placement.placed() && !answer.creation
-                         ? Json(cluster.node(placement.decision.node).name)
-                         : Json();
+  document["node"] = gets_node(answer) ? Json(cluster.node(placement.decision.node).name) : Json();
   document["certain"] = true;
   document["notConsidered"] = Json::array();
   std::string message = placement.kubelet ? answer.rejection : failure_message(cluster, placement);
+  if (answer.unserved) message = "no profile for schedulerName " + placement.pod->scheduler_name;
   if (answer.creation) message = answer.creation->message;
   document["message"] = text_or_null(message);
   const std::string_view status = schedule_message(*placement.pod);
@@ -551,6 +566,7 @@ Json explain_document(const SnapshotCluster& cluster, const PodAnswer& answer,
     }
   }
   document["change"] = answer.remedy ? Json(remedy_text(cluster, *answer.remedy)) : Json();
+  if (answer.unserved) document["change"] = scheduler_change(*answer.unserved);
   add_causes(cluster, answer, document);
   if (fit_ranking != nullptr) add_deprecated_members(cluster, placement, *fit_ranking, document);
   return document;
@@ -567,10 +583,10 @@ Answer explain_report(const SnapshotCluster& cluster, const PodAnswer& answer,
     out.add(explain_csv(cluster, answer));
   } else if (style.is_document()) {
     out.document = explain_document(cluster, answer, detail.fit_ranking);
-  } else if (answer.placement.placed() && !answer.creation) {
+  } else if (gets_node(answer)) {
     out.name("node/" + cluster.node(answer.placement.decision.node).name);
   }
-  out.caveats = pod_caveats(cluster, answer.placement, answer.doubts);
+  if (!answer.unserved) out.caveats = pod_caveats(cluster, answer.placement, answer.doubts);
   return out;
 }
 

@@ -189,6 +189,13 @@ std::string headline(const SnapshotCluster& cluster, const PodAnswer& answer) {
     return title + " is a static pod: the kubelet of " + pod.controller->name +
            " runs it, and kube-scheduler never places it.";
   }
+  if (answer.unserved && !answer.creation) {
+    const std::string scheduler = " for the scheduler " + tightfit::quoted(pod.scheduler_name) +
+                                  ", which no running pod and no profile has.";
+    if (pod.state == PodState::kTemplate) return "A pod of " + title + " would wait" + scheduler;
+    if (is_to_be_created(pod)) return title + " would wait" + scheduler;
+    return title + " waits" + scheduler + " No scheduler has tried it.";
+  }
   const std::string would =
       is_certain(pod_caveats(cluster, placement, answer.doubts)) ? "would " : "may ";
   const std::string outcome = outcome_text(cluster, answer);

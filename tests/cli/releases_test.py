@@ -168,11 +168,11 @@ class Decisions(Releases):
                 self.check([with_status(node("a"), declaredFeatures=[feature]), pod("new-1", **spec)], fits, True, True)
 
     def test_snapshot_leaves_out_what_needs_no_feature(self):
-        usual = {"securityContext": {"seccompProfile": {"type": "RuntimeDefault"}}}
+        usual = {"securityContext": {"cgroupOptions": {}, "runAsUser": 1000, "runAsGroup": 1000}}
         volumes = [{"name": "v", "projected": {"sources": [{"podCertificate": {"keyType": "ED25519"}}]}}]
         running = with_status(pod("old-1", "a", containers=[container("main", **usual)], volumes=volumes, **usual),
                               containerStatuses=[{"name": "main", "state": {"running": {}}}])
-        self.assertNotRegex(said([node("a"), running], "snapshot"), 'securityContext|"sources"|"state"')
+        self.assertNotRegex(said([node("a"), running], "snapshot"), 'cgroupOptions|runAs|"sources"|"state"')
 
 
 class Devices(Releases):

@@ -84,11 +84,33 @@ class Unserved(unittest.TestCase):
         self.assertIn("team/web-1,,n0,", said(items, "simulate", "-o", "csv", "-c", "own", own=packing("binpacking")))
         self.assertIn("team/web-1,,n0,", said(items, "simulate", "-o", "csv", "--profile", "default-scheduler"))
 
+    def test_explain_names_the_cause(self):
+        items = [*cluster("tightfit"), pod("web-1", schedulerName="tightfti")]
+        self.assertRegex(said(items, "explain"), '^team/web-1 waits for the scheduler "tightfti", .* No scheduler has tried it. Did you mean tightfit')
+        answer = document(items, "explain")
+        self.assertEqual((answer["node"], answer["message"]), (None, "no profile for schedulerName tightfti"))
+        self.assertEqual(said(items, "explain", "-o", "name"), "")
+
     def test_an_update_to_it_stalls(self):
         for name, status in ("tightfti", 1), ("tightfit", 0):
             new = json.dumps(workload("app0", schedulerName=name))
             done = run(cluster("default-scheduler", "tightfit"), "simulate", "--pods", "new", "--fail-on", "rolloutsStalled > 0", new=new)
             self.assertEqual((done.returncode, "did you mean tightfit?" in " ".join(done.stdout.split())), (status, status == 1), done)
+
+
+class SeveralFiles(unittest.TestCase):
+    def test_each_adds_its_profiles(self):
+        items = [*cluster("one", "two"), node("spare"), pod("first-1", schedulerName="one"), pod("second-1", schedulerName="two")]
+        for words in ("explain", "first-1"), ("score",):
+            self.assertEqual(caveats(items, *words, "-c", "one", "-c", "two", one=packing("one"), two=packing("two")), [], words)
+            self.assertEqual(len(caveats(items, *words, "-c", "two", two=packing("two"))), 1, words)
+
+    def test_none_is_dropped_in_silence(self):
+        items = [*cluster("default-scheduler"), node("spare"), pod("web-1")]
+        for last in packing("default-scheduler"), "scoringStrategy: {type: MostAllocated}":
+            done = run(items, "explain", "-o", "name", "-c", "default", "-c", "last", last=last)
+            self.assertRegex(done.stderr, "^warning: -c last replaces ")
+            self.assertEqual(done.stdout, run(items, "explain", "-o", "name", "-c", "last", last=last).stdout)
 
 
 if __name__ == "__main__":

@@ -87,8 +87,30 @@ void Admission::set_priority(const AdmissionFields& fields, bool created, Snapsh
   if (!fields.has_preemption_policy) pod.never_preempts = own->never_preempts;
 }
 
+// A manifest may repeat what the API server takes from a class, but not differ from it.
+std::string Admission::contradiction(const AdmissionFields& fields, bool has_all,
+                                     const SnapshotPod& pod) const {
+  const auto runtime = runtime_classes_.find(fields.runtime_class);
+  const bool has_runtime = runtime != runtime_classes_.end();
+  if (!pod.pod.overhead.empty() &&
+      (has_runtime ? to_resources(runtime->second.overhead) != to_resources(pod.pod.overhead)
+                   : has_all && fields.runtime_class.empty())) {
+    return "overhead";
+  }
+  const auto named = priority_classes_.find(fields.priority_class);
+  const bool is_known = fields.priority_class.empty() ? priority_classes_.contains(kNodeCritical)
+                                                      : named != priority_classes_.end();
+  if (!is_known) return "";
+  const PriorityClass own =
+      fields.priority_class.empty() ? default_priority_.value_or(PriorityClass()) : named->second;
+  if (fields.has_priority && pod.priority != own.value) return "priority";
+  const bool differs = fields.has_preemption_policy && pod.never_preempts != own.never_preempts;
+  return differs ? "preemptionPolicy" : "";
+}
+
 void Admission::admit(const AdmissionFields& fields, bool created, Semantics semantics,
-                      SnapshotPod& pod) const {
+                      SnapshotPod& pod, bool has_all) const {
+  if (!created) pod.contradiction = contradiction(fields, has_all, pod);
   if (!fields.has_priority) set_priority(fields, created, pod);
   if (created) {
     set_default_requests(pod.pod, semantics);
@@ -97,7 +119,7 @@ void Admission::admit(const AdmissionFields& fields, bool created, Semantics sem
   const auto runtime = runtime_classes_.find(fields.runtime_class);
   if (runtime != runtime_classes_.end()) {
     add_runtime_class(runtime->second, pod);
-  } else if (!fields.runtime_class.empty() && pod.pod.overhead.empty()) {
+  } else if (!fields.runtime_class.empty() && pod.pod.overhead.empty() && !has_all) {
     pod.unmodelled.push_back(
         {"NodeResourcesFit",
          "overhead of RuntimeClass " + fields.runtime_class + ", which is not in the input"});
@@ -115,6 +137,15 @@ void Admission::admit(const AdmissionFields& fields, bool created, Semantics sem
   if (pod.workload_kind == "DaemonSet") tolerate_as_daemon(fields.host_network, pod.tolerations);
   tolerate(kNotReady, TaintEffect::kNoExecute, pod.tolerations);
   tolerate(kUnreachable, TaintEffect::kNoExecute, pod.tolerations);
+}
+
+void add_namespace_rules(const schedule::Namespace& added, bool terminating, Snapshot& snapshot) {
+  auto& rules = snapshot.namespace_rules;
+  if (terminating) rules[added.name].terminating = true;
+  for (const auto& [key, value] : added.labels) {
+    if (key == kEnforceLabel) rules[added.name].security_level = value;
+    if (key == kEnforceVersionLabel) rules[added.name].security_version = value;
+  }
 }
 
 bool is_of_eks_or_gke(const SnapshotNode& node) {

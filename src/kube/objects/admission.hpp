@@ -22,6 +22,7 @@ struct AdmissionFields {
   bool has_priority = false;
   bool has_preemption_policy = false;
   bool host_network = false;
+  bool fails_to_create = false;  // of a controller: see PodController
 };
 
 struct PriorityClass {
@@ -49,10 +50,13 @@ class Admission {
   void add(LimitRange added);  // replaces one of the same name
 
   // `created`: the pod comes from an API server, so only its priority may be missing.
-  void admit(const AdmissionFields& fields, bool created, Semantics semantics,
-             SnapshotPod& pod) const;
+  // `has_all`: the input lists all classes.
+  void admit(const AdmissionFields& fields, bool created, Semantics semantics, SnapshotPod& pod,
+             bool has_all = false) const;
 
  private:
+  std::string contradiction(const AdmissionFields& fields, bool has_all,
+                            const SnapshotPod& pod) const;
   void set_priority(const AdmissionFields& fields, bool created, SnapshotPod& pod) const;
 
   std::map<std::string, PriorityClass> priority_classes_;
@@ -60,6 +64,10 @@ class Admission {
   std::map<std::string, RuntimeClass> runtime_classes_;
   std::map<std::string, std::vector<LimitRange>> limit_ranges_;
 };
+
+// Adds what the Namespace says to Snapshot::namespace_rules. As with kubectl apply, labels that it
+// lacks stay.
+void add_namespace_rules(const schedule::Namespace& added, bool terminating, Snapshot& snapshot);
 
 // Every cluster has this PriorityClass, so an input with it lists all of them.
 inline constexpr char kNodeCritical[] = "system-node-critical";

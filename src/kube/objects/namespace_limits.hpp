@@ -27,6 +27,13 @@ struct LimitRange {
   std::vector<LimitBounds> bounds{};
 };
 
+// What a Namespace itself says.
+struct NamespaceRules {
+  std::string security_level;    // the label kEnforceLabel; "": none
+  std::string security_version;  // the label kEnforceVersionLabel
+  bool terminating = false;
+};
+
 struct ResourceQuota {
   std::string namespace_name;
   std::string name;

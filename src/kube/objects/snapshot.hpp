@@ -18,6 +18,7 @@
 #include "kube/objects/input_record.hpp"
 #include "kube/objects/namespace_limits.hpp"
 #include "kube/objects/pod.hpp"
+#include "kube/objects/pod_security.hpp"
 #include "kube/objects/update_strategy.hpp"
 
 // The nodes and pods of a cluster, read from what kubectl prints or from manifests.
@@ -86,6 +87,12 @@ struct SnapshotPod : schedule::Pod {  // of a template: with the workload's name
   bool has_deadline = false;  // activeDeadlineSeconds
   std::string priority_class{};
   std::string runtime_class{};
+  std::string contradiction{};  // a field of a manifest that differs from what its class sets
+  SecurityTraits security = 0;
+  std::string service_account{};
+  // What decides whether it starts.
+  std::string os{};
+  std::vector<std::string> readiness_gates{};
 
   // If it runs cluster-autoscaler: the image, and those of kAutoscalerFlags as "name=value".
   std::string autoscaler_image{};
@@ -106,6 +113,15 @@ struct Workload {
   // Its template. Null if another workload controls this one.
   const SnapshotPod* pod = nullptr;
   std::string template_node_name{};  // spec.template.spec.nodeName
+};
+
+// A ReplicaSet, StatefulSet or ReplicationController that is in the cluster.
+struct PodController {
+  std::string namespace_name;
+  std::string kind;
+  std::string name;
+  SecurityTraits security = 0;   // of its template
+  bool fails_to_create = false;  // by its condition ReplicaFailure
 };
 
 // A NodePool of Karpenter. Texts are as written; "" stands for the default.
@@ -151,6 +167,7 @@ struct KindsPresent {
   bool runtime_classes = false;
   bool limit_ranges = false;
   bool disruption_budgets = false;
+  bool all = false;  // every kind of kClusterKinds was listed
 };
 
 // Moving it does not move its pods in memory. It cannot be copied: the workloads of the copy would
@@ -174,6 +191,9 @@ struct Snapshot {
   bool lacks_device_classes = false;  // and these may provide extended resources
   std::vector<LimitRange> limit_ranges;
   std::vector<ResourceQuota> quotas;
+  std::map<std::string, NamespaceRules> namespace_rules;  // of those that have any
+  std::vector<PodController> pod_controllers;
+  std::set<std::string> service_accounts;  // only manifests have any
   std::set<std::string> priority_classes;
   std::map<std::string, schedule::Labels>
       runtime_selectors;  // the nodeSelector of each RuntimeClass

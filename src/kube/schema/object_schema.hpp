@@ -15,6 +15,7 @@
 #include "document/document.hpp"
 #include "kube/objects/admission.hpp"
 #include "kube/objects/snapshot.hpp"
+#include "kube/schema/creation_schema.hpp"
 #include "kube/schema/device_schema.hpp"
 #include "kube/schema/disruption_schema.hpp"
 #include "kube/schema/limits_schema.hpp"
@@ -61,6 +62,9 @@ class ObjectSchema {
     if (!result.kind) result.kind = otherwise;
     if (!result.kind) {
       result.other_kind = kind_for_message(version, kind);
+      if (kind == "ServiceAccount") {
+        result.pod.service_account = disruption_.word(disruption_.member(metadata, path, "name"));
+      }
       if (kind == kStatus && version == "v1") {
         const auto [message] = fields_.template members<1>(root, path, {"message"});
         result.refusal = fields_.text(message, path.child("message"));
@@ -270,6 +274,7 @@ class ObjectSchema {
     SnapshotPod& pod = object.pod;
     pod.controller = object.owner;
     pods_.read_spec(spec, spec_path, pod, object.admission);
+    CreationSchema(fields_).read_spec(spec, pod);
     if (pod.controller && pod.controller->kind == "Node") pod.controller->name = pod.node_name;
     const auto [nominated, start] = pods_.read_status(status, status_path, pod.pod);
     pods_.read_claim_statuses(status, status_path, pod);
@@ -423,6 +428,7 @@ class ObjectSchema {
       const auto [running] = fields_.template members<1>(status, status_path, {"replicas"});
       object.workload.replicas = replica_count(replicas, spec_path.child("replicas"));
       object.workload.status_replicas = replica_count(running, status_path.child("replicas"));
+      object.admission.fails_to_create = CreationSchema(fields_).fails_to_create(status);
       count = object.workload.replicas;
     }
     object.pod.replicas = count.value_or(1);
@@ -490,6 +496,7 @@ class ObjectSchema {
       pod.labels.insert(place, {std::string(kTemplateHash), std::string(kNewTemplate)});
     }
     pods_.read_spec(spec, path.child("spec"), pod, object.admission);
+    CreationSchema(fields_).read_spec(spec, pod);
     object.has_template = node.kind() != ValueKind::kNull;
     pod.pinned = !pod.node_name.empty();
     object.workload.template_node_name = pod.node_name;
