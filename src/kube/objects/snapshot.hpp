@@ -31,6 +31,7 @@ struct SnapshotNode : schedule::Node {
   bool not_ready = false;           // it has a Ready condition that is not True
   bool terminating = false;         // it has a deletionTimestamp
   std::int64_t heartbeat_time = 0;  // of the Ready condition, in seconds since 1970; 0: none
+  std::int64_t creation_time = 0;   // likewise
   std::string kubelet_version{};
   // Of status.capacity, by which node autoscalers measure nodes; 0: not in the input.
   std::int64_t capacity_milli_cpu = 0;
@@ -77,6 +78,7 @@ struct SnapshotPod : schedule::Pod {  // of a template: with the workload's name
   std::vector<std::string> gates{};  // the names of its schedulingGates
 
   std::int32_t deletion_cost = 0;  // the annotation kDeletionCost; 0 if it is invalid
+  bool has_deletion_cost = false;
 
   std::vector<PodResourceClaim> resource_claims{};
   std::string extended_claim{};  // the claim that kube-scheduler has made for extended resources

@@ -168,12 +168,14 @@ class ObjectSchema {
 
   void read_node(const Node& metadata, const Node& spec, const Node& status, const FieldPath& meta,
                  const FieldPath& spec_path, const FieldPath& status_path, SnapshotNode& node) {
-    const auto [name, labels, annotations, deletion] = fields_.template members<4>(
-        metadata, meta, {"name", "labels", "annotations", "deletionTimestamp"});
+    const auto [name, labels, annotations, creation, deletion] = fields_.template members<5>(
+        metadata, meta,
+        {"name", "labels", "annotations", "creationTimestamp", "deletionTimestamp"});
     node.name = fields_.name(name, meta.child("name"));
     require(node.name, name, meta.child("name"), "a name");
     node.labels = fields_.labels(labels, meta.child("labels"));
     node.annotations = disruption_.annotations(annotations, meta.child("annotations"));
+    node.creation_time = disruption_.seconds(creation);
     node.terminating = deletion.kind() == ValueKind::kString;
     const auto [cordoned, taints] =
         fields_.template members<2>(spec, spec_path, {"unschedulable", "taints"});
@@ -256,6 +258,7 @@ class ObjectSchema {
     // The others are how Volcano, the KAI scheduler and Coscheduling name a pod's group.
     const auto [strategy, volcano, kai, cost] = fields_.template members<4>(
         annotations, path, {kKey, "scheduling.k8s.io/group-name", "pod-group-name", kDeletionCost});
+    pod.has_deletion_cost = cost.kind() != ValueKind::kNull;
     const std::string_view digits = disruption_.word(cost);
     const char* const last = digits.data() + digits.size();
     if (std::from_chars(digits.data(), last, pod.deletion_cost).ptr != last) pod.deletion_cost = 0;
