@@ -72,13 +72,14 @@ inline bool starts_before(const SnapshotPod& a, const SnapshotPod& b) {
 }
 
 // By the role labels of kubeadm, RKE and k3s.
+inline bool is_control_plane_role(const schedule::Label& label) {
+  return label.key == "node-role.kubernetes.io/control-plane" ||
+         label.key == "node-role.kubernetes.io/master" ||
+         label.key == "node-role.kubernetes.io/controlplane" ||
+         label.key == "node-role.kubernetes.io/etcd";
+}
 inline bool is_control_plane(const SnapshotNode& node) {
-  return std::ranges::any_of(node.labels, [](const schedule::Label& label) {
-    return label.key == "node-role.kubernetes.io/control-plane" ||
-           label.key == "node-role.kubernetes.io/master" ||
-           label.key == "node-role.kubernetes.io/controlplane" ||
-           label.key == "node-role.kubernetes.io/etcd";
-  });
+  return std::ranges::any_of(node.labels, is_control_plane_role);
 }
 
 // Whether the node is not ready or is being deleted. Its taints may lag behind that.

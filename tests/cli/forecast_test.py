@@ -295,8 +295,10 @@ class LostNodes(unittest.TestCase):
         first = {"nodeAffinity": {"preferredDuringSchedulingIgnoredDuringExecution": [
             {"weight": 100, "preference": {"matchExpressions": [{"key": "kubernetes.io/hostname", "operator": "In", "values": ["a1"]}]}}]}}
         items = [*nodes("a1 a2 b1"), *pods("other", "a2"), *storage, pod("web-0", affinity=first, volumes=[{"name": "v", "persistentVolumeClaim": {"claimName": "data"}}])]
-        self.assertEqual([each["node"] for each in document(items, "simulate", "--remove-nodes", "a1")["pods"]], ["a2"])
-        self.assertEqual(span(outcome(items, "--remove-nodes", f"{ZONE}=a"), "podsWaiting"), (1, 1))
+        earlier = "--rollouts", "1"  # a step before the loss, in which the pod gets its node and its volume
+        placed = document(items, "simulate", *earlier, "--remove-nodes", "a1")["pods"]
+        self.assertEqual([each["node"] for each in placed if "web" in each["pod"]], ["a2"])
+        self.assertEqual(span(outcome(items, *earlier, "--remove-nodes", f"{ZONE}=a"), "podsWaiting"), (1, 1))
 
     def test_all_nodes_may_go(self):
         self.assertEqual(span(outcome([*nodes("a1"), *pods("web", "a1")], "--remove-nodes", "a1"), "podsLost"), (1, 1))

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <vector>
 
 namespace tightfit {
 
@@ -14,10 +15,15 @@ struct CountOrPercent {
   bool operator==(const CountOrPercent&) const = default;
 };
 
-// How a Deployment, StatefulSet or DaemonSet replaces its pods. What the object leaves out is
-// absent here, because the API's defaults differ by kind.
+// How a Deployment, StatefulSet, DaemonSet or Argo Rollout replaces its pods. What the object
+// leaves out is absent here, because the API's defaults differ by kind.
 struct UpdateStrategy {
-  enum class Type : std::uint8_t { kRollingUpdate, kRecreate, kOnDelete };
+  enum class Type : std::uint8_t {
+    kRollingUpdate,  // also a Rollout's canary without trafficRouting
+    kRecreate,
+    kOnDelete,
+    kTrafficShift,  // a Rollout's blueGreen, or its canary with trafficRouting
+  };
 
   std::string namespace_name;
   std::string kind;
@@ -29,9 +35,13 @@ struct UpdateStrategy {
   std::optional<CountOrPercent> max_surge;
   std::optional<CountOrPercent> max_unavailable;
   std::int32_t min_ready_seconds = 0;
-  bool paused = false;         // of a Deployment
-  std::int32_t partition = 0;  // of a StatefulSet
-  bool parallel = false;       // the same: podManagementPolicy Parallel
+  bool paused = false;                        // of a Deployment
+  std::int32_t partition = 0;                 // of a StatefulSet
+  bool parallel = false;                      // the same: podManagementPolicy Parallel
+  std::optional<std::int32_t> first_ordinal;  // the same: ordinals.start
+
+  std::vector<std::int32_t> weights;  // of kTrafficShift: the setWeight steps, 0 to 100 percent
+  bool dynamic_stable_scale = false;  // the stable pods go step by step, not after the last one
 };
 
 }  // namespace tightfit

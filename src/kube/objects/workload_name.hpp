@@ -11,6 +11,20 @@ namespace tightfit {
 
 // The label by which a Deployment distinguishes the pods of its ReplicaSets.
 inline constexpr std::string_view kTemplateHash = "pod-template-hash";
+// The same for an Argo Rollout.
+inline constexpr std::string_view kRolloutHash = "rollouts-pod-template-hash";
+
+// Whether a workload of this kind has a ReplicaSet for each of its templates.
+constexpr bool has_replica_sets(std::string_view kind) {
+  return kind == "Deployment" || kind == "Rollout";
+}
+// The label that tells them apart.
+constexpr std::string_view hash_label(std::string_view kind) {
+  return kind == "Rollout" ? kRolloutHash : kTemplateHash;
+}
+constexpr bool is_hash_label(std::string_view key) {
+  return key == kTemplateHash || key == kRolloutHash;
+}
 
 struct WorkloadName {
   std::string_view namespace_name;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <algorithm>
 #include <charconv>
 #include <cstdint>
 #include <optional>
@@ -19,13 +20,18 @@ class UpdateSchema {
 
   // `field`: the member of the spec that has the strategy. The caller names the workload.
   UpdateStrategy read(const Node& spec, const FieldPath& spec_path, std::string_view field) {
-    const auto [strategy, min_ready, paused, management] = fields_.template members<4>(
-        spec, spec_path, {field, "minReadySeconds", "paused", "podManagementPolicy"});
+    const auto [strategy, min_ready, paused, management, ordinals] = fields_.template members<5>(
+        spec, spec_path, {field, "minReadySeconds", "paused", "podManagementPolicy", "ordinals"});
     UpdateStrategy update;
     update.min_ready_seconds = count(min_ready, spec_path.child("minReadySeconds"));
     update.paused = fields_.flag(paused, spec_path.child("paused"));
     update.parallel =
         fields_.text(management, spec_path.child("podManagementPolicy")) == "Parallel";
+    const FieldPath ordinals_path = spec_path.child("ordinals");
+    const auto [start] = fields_.template members<1>(ordinals, ordinals_path, {"start"});
+    if (start.kind() != ValueKind::kNull) {
+      update.first_ordinal = count(start, ordinals_path.child("start"));
+    }
 
     const FieldPath path = spec_path.child(field);
     const auto [type, rolling] =
@@ -48,7 +54,42 @@ class UpdateSchema {
     return update;
   }
 
+  // The same for an Argo Rollout: what decides how many pods it has at its peak.
+  UpdateStrategy read_rollout(const Node& spec, const FieldPath& spec_path) {
+    UpdateStrategy update = read(spec, spec_path, "strategy");
+    const FieldPath path = spec_path.child("strategy");
+    const auto [strategy] = fields_.template members<1>(spec, spec_path, {"strategy"});
+    if (strategy.kind() != ValueKind::kMap) return update;
+    const auto [canary, blue_green] =
+        fields_.template members<2>(strategy, path, {"canary", "blueGreen"});
+    const FieldPath within = path.child("canary");
+    const auto [surge, unavailable, routing, dynamic, steps] = fields_.template members<5>(
+        canary, within,
+        {"maxSurge", "maxUnavailable", "trafficRouting", "dynamicStableScale", "steps"});
+    const bool is_blue_green = is_present(blue_green, path.child("blueGreen"));
+    if (!is_present(routing, within.child("trafficRouting")) && !is_blue_green) {
+      update.max_surge = count_or_percent(surge, within.child("maxSurge"));
+      update.max_unavailable = count_or_percent(unavailable, within.child("maxUnavailable"));
+      return update;
+    }
+    update.type = UpdateStrategy::Type::kTrafficShift;
+    update.dynamic_stable_scale = fields_.flag(dynamic, within.child("dynamicStableScale"));
+    fields_.items(steps, within.child("steps"), [&](const Node& step, const FieldPath& at) {
+      const auto [weight] = fields_.template members<1>(step, at, {"setWeight"});
+      if (weight.kind() == ValueKind::kNull) return;
+      update.weights.push_back(std::clamp(count(weight, at.child("setWeight")), 0, 100));
+    });
+    return update;
+  }
+
  private:
+  bool is_present(const Node& node, const FieldPath& path) {
+    if (node.kind() != ValueKind::kNull && node.kind() != ValueKind::kMap) {
+      fields_.report().wrong(node, path, "an object");
+    }
+    return node.kind() == ValueKind::kMap;
+  }
+
   std::int32_t count(const Node& node, const FieldPath& path) {
     const std::int64_t value = fields_.count(node, path).value_or(0);
     if (value < 0) {

@@ -3,6 +3,7 @@
 
 #include "base/time.hpp"
 #include "report/forecast/forecast_report.hpp"
+#include "report/forecast/loss_words.hpp"
 
 namespace tightfit {
 namespace {
@@ -24,6 +25,7 @@ Json update_json(const ForecastView& view, std::size_t configuration, std::size_
   json["workload"] = forecaster.cluster().state.workload(index).facts->title;
   json["verdict"] = update_verdict(view, configuration, update);
   json["stalledRuns"] = stalled_runs(view, configuration, update);
+  json["skewedRuns"] = skewed_runs(view, configuration, update);
   json["pods"] = highest(UpdateValue::kWanted);
   json["updated"] = lowest(UpdateValue::kUpdated);
   json["leastAvailable"] = lowest(UpdateValue::kLeastAvailable);
@@ -47,6 +49,13 @@ Json loss_json(const LossResult& loss) {
     item["running"] = hit.before;
     item["survivors"] = hit.survivors;
     item["inTheEnd"] = hit.after;
+  }
+  json["controlPlaneFailure"] =
+      loss.control_plane ? Json(cause_name(loss.control_plane->cause)) : Json();
+  Json& delayed = json["untilDeleted"] = Json::array();
+  for (const DelayedWorkload& each : loss.delayed) {
+    delayed.push_back(
+        Json{{"workload", each.title}, {"pods", each.pods}, {"cause", cause_name(each.cause)}});
   }
   return json;
 }

@@ -63,6 +63,8 @@ std::vector<std::string> forecast_assumptions(const ForecastView& view);
 std::string_view update_verdict(const ForecastView& view, std::size_t configuration,
                                 std::size_t update);
 std::size_t stalled_runs(const ForecastView& view, std::size_t configuration, std::size_t update);
+// Those in which it finishes beyond the maxSkew of a hard spread constraint.
+std::size_t skewed_runs(const ForecastView& view, std::size_t configuration, std::size_t update);
 
 // "7d", "36h", "1m30s".
 std::string period_text(loop::Millis duration);

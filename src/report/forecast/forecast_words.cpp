@@ -8,6 +8,7 @@
 #include "base/text.hpp"
 #include "hpa/autoscaler_model.hpp"
 #include "report/explain_words.hpp"
+#include "report/forecast/loss_words.hpp"
 #include "report/forecast/recommendation_words.hpp"
 #include "simulate/forecast/node_addition.hpp"
 
@@ -53,12 +54,14 @@ class Story {
   }
 
   std::vector<ForecastSentence> tell() {
+    if (details_.loss.control_plane) say(control_plane_text(details_.loss), true);
     if (scenario_.finds_additions) tell_additions();
     tell_updates();
     if (!scenario_.pays_empty_nodes()) tell_restarts();  // later steps change the number
     if (scenario_.loss.kind != NodeLoss::Kind::kNone) tell_loss();
     if (scenario_.period) tell_period();
     tell_pods();
+    for (std::string& text : delay_texts(details_.loss)) say(std::move(text), true);
     return std::move(sentences_);
   }
 
@@ -87,12 +90,22 @@ class Story {
   }
 
   void tell_additions() {
+    std::string need = "; --node-group takes another one";
+    if (const auto& missing = details_.missing_nodes; !missing.empty()) {
+      need = fmt::format(": {} needs one with {} (--node-group)", missing.front().workload,
+                         missing.front().labels);
+    }
     if (range(MeasureId::kNodesAdded).highest > 0) {
       say("The cheapest addition found is " + additions_text() + ".");
+      if (!details_.missing_nodes.empty()) say("That is not enough" + need + ".", true);
     } else if (range(MeasureId::kPodsWaiting).highest + range(MeasureId::kPodsLost).highest == 0) {
       say("No node needs to be added.");
-    } else if (scenario_.loss.selectors.empty()) {
-      say("No new node would help.");
+    } else if (scenario_.loss.selectors.empty() || details_.loss.control_plane) {
+      // In a zone that is lost, the nodes of another group are lost too.
+      const bool is_open = details_.has_pending && details_.loss.zone.empty();
+      say(is_open && !details_.loss.control_plane
+              ? "No node of the known groups would help" + need + "."
+              : "No new node would help.");
     } else {
       say("No new node would help, since those that match the selector are lost too. Name the lost "
           "nodes to find replacements.");
@@ -142,10 +155,33 @@ class Story {
     const std::string& settings = view_.forecast.configurations[configuration_].settings[update];
     if (!settings.empty()) text += " With " + settings + " it finishes.";
     if (!stall.remedy.empty()) text += " " + stall.remedy;
-    if (settings.empty() && stall.remedy.empty() && !scenario_.finds_additions) {
+    if (settings.empty() && stall.needs_room && !scenario_.finds_additions) {
       text += " --add-nodes auto looks for nodes that would help.";
     }
     say(std::move(text), true);
+  }
+
+  void tell_skew(std::size_t update, const std::string& title) {
+    const std::size_t skewed = skewed_runs(view_, configuration_, update);
+    if (skewed == 0) return;
+    const SnapshotPod& pod = *forecaster_.updates()[update].manifest.pod;
+    const schedule::TopologySpreadConstraint& constraint =
+        pod.spread_constraints[range(forecaster_.place(update, UpdateValue::kFinished)).highest -
+                               kEndsSkewed];
+    const std::string_view hash = hash_label(pod.workload_kind);
+    const bool counts_old_pods = constraint.label_selector &&
+                                 std::ranges::count(constraint.label_selector->match_expressions,
+                                                    hash, &schedule::SelectorRequirement::key) == 0;
+    std::string text = fmt::format("In {} of {} the pods of {} end beyond maxSkew {} of {}", skewed,
+                                   counted(std::ssize(view_.compared(configuration_).runs), "run"),
+                                   title, constraint.max_skew, constraint.topology_key);
+    if (counts_old_pods) {
+      text += fmt::format(
+          ", since old pods count while new ones are placed. Add matchLabelKeys: [{}] to that "
+          "constraint",
+          hash);
+    }
+    say(text + ".", true);
   }
 
   void tell_updates() {
@@ -161,11 +197,13 @@ class Story {
       }
     }
     if (finishing.size() > kMostTold) {
-      return say(
-          fmt::format("{} of {} updates finish.", finishing.size(), forecaster_.updates().size()));
+      say(fmt::format("{} of {} updates finish.", finishing.size(), forecaster_.updates().size()));
     }
     for (const auto& [update, title] : finishing) {
-      say(fmt::format("The update of {} finishes. {}", title, peak_text(update)));
+      if (finishing.size() <= kMostTold) {
+        say(fmt::format("The update of {} finishes. {}", title, peak_text(update)));
+      }
+      tell_skew(update, title);
     }
   }
 
@@ -193,8 +231,12 @@ class Story {
     }
     say(fmt::format("{} {} {} a new node.", text, counted(loss.displaced, "pod"),
                     loss.displaced == 1 ? "needs" : "need"));
-    const Range down = range(MeasureId::kWorkloadsDown);
-    if (down.highest == 0) return say("Every workload keeps a replica.");
+    Range down = range(MeasureId::kWorkloadsDown);
+    if (loss.control_plane) down = {down.lowest - 1, down.highest - 1};
+    if (down.highest == 0) {
+      if (!loss.control_plane) say("Every workload keeps a replica.");
+      return;
+    }
     std::vector<std::string> names;
     for (const HitWorkload& hit : loss.workloads) {
       if (hit.survivors == 0) names.push_back(hit.title);
@@ -236,11 +278,16 @@ class Story {
       say(fmt::format("In the end {} {} than now.", lost.of("fewer pod"), lost.verb("runs", "run")),
           true);
     }
+    if (!details_.unattached.empty()) {
+      const auto& [title, why] = details_.unattached.front();
+      say(fmt::format("A pod of {} does not start: {}.", title, why), true);
+    }
     if (waiting.highest > 0) {
       say(fmt::format("{} {} no node ({} now).", waiting.of("pod"), waiting.verb("has", "have"),
                       now(MeasureId::kPodsWaiting)),
           waiting.highest > now(MeasureId::kPodsWaiting));
-    } else if (lost.highest == 0 && (is_plain || forecaster_.updates().empty())) {
+    } else if (lost.highest == 0 && !details_.loss.control_plane &&
+               (is_plain || forecaster_.updates().empty())) {
       say("Every pod has a node.");
     }
     if (const Range preempted = range(MeasureId::kPodsPreempted); preempted.highest > 0) {
@@ -249,6 +296,9 @@ class Story {
     if (!details_.stalled_restarts.empty()) {
       const Range stalled = range(MeasureId::kRolloutsStalled);
       say(fmt::format("{} {}.", stalled.of("rollout"), stalled.verb("stalls", "stall")), true);
+    }
+    if (const std::string& next = details_.loss.next_worst; !next.empty()) {
+      say(fmt::format("The worst loss that the control plane outlives is that of {}.", next));
     }
   }
 
@@ -339,6 +389,13 @@ std::size_t stalled_runs(const ForecastView& view, std::size_t configuration, st
       view.compared(configuration).runs, [&](const auto& run) { return run[finished] == 0; }));
 }
 
+std::size_t skewed_runs(const ForecastView& view, std::size_t configuration, std::size_t update) {
+  const std::size_t finished = view.forecaster.place(update, UpdateValue::kFinished);
+  return static_cast<std::size_t>(
+      std::ranges::count_if(view.compared(configuration).runs,
+                            [&](const auto& run) { return run[finished] >= kEndsSkewed; }));
+}
+
 std::string_view update_verdict(const ForecastView& view, std::size_t configuration,
                                 std::size_t update) {
   const std::size_t stalled = stalled_runs(view, configuration, update);
@@ -402,8 +459,7 @@ std::vector<std::string> forecast_assumptions(const ForecastView& view) {
   }
   if (scenario.loss.kind != NodeLoss::Kind::kNone) {
     all.emplace_back(
-        "The Node objects are deleted. Until then, their StatefulSet pods are not replaced, and "
-        "their zone still counts for topology spread.");
+        "The lost nodes are NotReady at first, and then their Node objects are deleted.");
   }
   if (scenario.period) add_period_assumptions(forecaster, all);
   return all;

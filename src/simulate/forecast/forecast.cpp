@@ -59,7 +59,7 @@ class ConfigurationRuns {
 
   RunDetails details_of(std::size_t number) const {
     ScenarioRun run = start(number);
-    run.run();
+    run.run(/*for_details=*/true);
     return run.details();
   }
 
@@ -239,9 +239,10 @@ Forecast make_forecast(const Forecaster& forecaster,
   });
   const auto make = [&](std::size_t i, std::size_t number) {
     ScenarioRun run(forecaster, configurations[i], results[i].additions, seeds[number]);
-    run.run();
+    const bool for_details = number == 0 && options.shard.count == 1;
+    run.run(for_details);
     std::vector<std::int64_t> values = run.values();
-    if (number == 0 && options.shard.count == 1) results[i].details = run.details();
+    if (for_details) results[i].details = run.details();
     if (options.progress != nullptr) ++options.progress->done;
     return values;
   };

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "simulate/forecast/missing_nodes.hpp"
 #include "simulate/forecast/node_loss.hpp"
 #include "simulate/forecast/recommendation.hpp"
 #include "simulate/forecast/restarts.hpp"
@@ -20,7 +21,7 @@ namespace tightfit {
 
 // A run has a value for each measure, and then these for each update.
 enum class UpdateValue : std::uint8_t {
-  kFinished,  // 0 or 1
+  kFinished,  // 0, 1, or kEndsSkewed plus the place of the spread constraint that it exceeds
   kUpdated,   // new pods that are available in the end
   kWanted,
   kLeastAvailable,
@@ -30,6 +31,7 @@ enum class UpdateValue : std::uint8_t {
   kExtraMemory,
 };
 inline constexpr std::size_t kUpdateValues = 7;
+inline constexpr std::int64_t kEndsSkewed = 2;
 
 // A cluster, and what is to happen to it. Refers to the first three arguments, which must be of one
 // scene. Many threads can read it.
@@ -88,6 +90,10 @@ ScenarioKey scenario_key(const Forecaster& forecaster);
 struct RunDetails : Outcomes {
   std::vector<Stall> stalls;  // by update; empty texts for one that finishes
   std::vector<std::pair<std::string, Stall>> stalled_restarts;  // the first few, by title
+  std::vector<std::pair<std::string, std::string>>
+      unattached;                          // why its pods do not start, by title
+  std::vector<MissingNode> missing_nodes;  // only if additions are to be found
+  bool has_pending = false;                // a pod waits for the scheduler, and not for admission
   LossResult loss;
   std::vector<Sample> samples;  // of the period, or else of the restarts
 };

@@ -12,6 +12,7 @@
 
 #include "base/names.hpp"
 #include "base/text.hpp"
+#include "schedule/cycle/decide.hpp"
 #include "simulate/loop/controllers.hpp"
 
 namespace tightfit {
@@ -48,9 +49,15 @@ struct SoleHosts {
   std::map<std::string_view, std::int64_t> zones;
 };
 
-LossResult delete_nodes(loop::EventLoop& events, const std::vector<NodeId>& nodes) {
+LossResult delete_nodes(loop::EventLoop& events, const ControlPlane& control_plane,
+                        const std::vector<NodeId>& nodes) {
   loop::ClusterState& state = events.state();
   LossResult result;
+  result.control_plane = control_plane.without(nodes);
+  if (result.control_plane) {
+    events.halt();
+    ++result.down;
+  }
   std::vector<HitWorkload> all;
   for (const loop::LiveWorkload& workload : state.workloads()) {
     all.push_back({.title = "", .before = workload.running});
@@ -82,8 +89,77 @@ LossResult delete_nodes(loop::EventLoop& events, const std::vector<NodeId>& node
   return result;
 }
 
+// Only a toleration with the effect NoExecute can have tolerationSeconds. One that has the effect
+// is taken for the API server's default, which ends after five minutes.
+bool is_never_evicted(const schedule::Pod& pod) {
+  const schedule::Taint taint{"node.kubernetes.io/unreachable", "",
+                              schedule::TaintEffect::kNoExecute};
+  return std::ranges::any_of(pod.tolerations, [&](const schedule::Toleration& each) {
+    return each.effect == schedule::TaintEffect::kAny && schedule::tolerates(each, taint);
+  });
+}
+
+bool fits_if_taints_are_honored(loop::EventLoop& events, const schedule::Pod& waiting) {
+  const auto profile = profile_of(events.configuration(), waiting);
+  if (!profile || waiting.spread_constraints.empty()) return false;
+  schedule::Pod pod = waiting;
+  for (auto& constraint : pod.spread_constraints) constraint.honor_node_taints = true;
+  schedule::Memory memory;
+  return schedule::decide(events.state().cluster(), events.configuration().profiles[*profile], pod,
+                          memory)
+             .outcome == schedule::Outcome::kScheduled;
+}
+
+// Lets the nodes become unreachable, and evicts their pods as the taint manager does.
+void fail_nodes(loop::EventLoop& events, const std::vector<NodeId>& nodes) {
+  loop::ClusterState& state = events.state();
+  for (const NodeId node : nodes) state.fail_node(node);
+  for (const NodeId node : nodes) {
+    for (const schedule::PodId id : std::vector(state.cluster().node(node).pods)) {
+      const loop::LivePod& pod = state.pod(state.index_of(id));
+      if (belongs_to_node(*pod.source) || is_never_evicted(*pod.spec)) continue;
+      state.delete_pod(state.index_of(id));
+    }
+  }
+  events.settle();
+}
+
+// Compares the cluster with unreachable nodes to that without them.
+std::vector<DelayedWorkload> find_delays(loop::EventLoop& outage, const loop::ClusterState& end) {
+  using Cause = DelayedWorkload::Cause;
+  const loop::ClusterState& state = outage.state();
+  std::vector<DelayedWorkload> delayed;
+  for (loop::WorkloadIndex index = 0; index < state.workloads().size(); ++index) {
+    const loop::LiveWorkload& workload = state.workload(index);
+    // Jobs and custom controllers may or may not wait for a terminating pod.
+    if (workload.kind >= loop::WorkloadKind::kDaemonSet) continue;
+    std::int64_t fewer = end.workload(index).running - workload.running;
+    std::optional<Cause> cause;
+    const schedule::Pod* pending = nullptr;
+    for (const loop::PodIndex each : workload.pods) {
+      const loop::LivePod& pod = state.pod(each);
+      if (pod.phase == loop::Phase::kPending) pending = pod.spec;
+      if (pod.unattached) cause = Cause::kVolume;
+      if (pod.node == kNoNode || !state.nodes()[pod.node].failed) continue;
+      if (pod.is_running()) {
+        ++fewer;
+        cause = Cause::kTolerated;
+      } else if (workload.kind == loop::WorkloadKind::kStatefulSet) {
+        cause = Cause::kStatefulSet;
+      }
+    }
+    if (fewer <= 0) continue;
+    if (!cause && pending != nullptr && fits_if_taints_are_honored(outage, *pending)) {
+      cause = Cause::kSpread;
+    }
+    if (cause) delayed.push_back({workload.facts->title, *cause, fewer});
+  }
+  return delayed;
+}
+
 // The sets of nodes of which one is lost.
 std::vector<std::vector<NodeId>> loss_candidates(const loop::ClusterState& state,
+                                                 const ControlPlane& control_plane,
                                                  const NodeLoss& loss) {
   std::vector<NodeId> nodes;
   for (NodeId node = 0; node < state.nodes().size(); ++node) {
@@ -111,6 +187,8 @@ std::vector<std::vector<NodeId>> loss_candidates(const loop::ClusterState& state
     std::ranges::stable_sort(nodes, std::greater<>(), [&](NodeId node) {
       return std::pair(hosts.nodes[node], state.nodes()[node].tenants);
     });
+    std::ranges::stable_partition(
+        nodes, [&](NodeId node) { return control_plane.without({node}).has_value(); });
     nodes.resize(std::min(nodes.size(), most_nodes_tried(state.scene().snapshot().pods.size())));
     for (const NodeId node : nodes) candidates.push_back({node});
   }
@@ -123,25 +201,37 @@ std::size_t most_nodes_tried(std::size_t pods) {
   return std::max<std::size_t>(10, 3'000'000 / std::max<std::size_t>(1, pods));
 }
 
-LossResult lose_nodes(loop::EventLoop& events, const NodeLoss& loss) {
-  const std::vector<std::vector<NodeId>> candidates = loss_candidates(events.state(), loss);
+LossResult lose_nodes(loop::EventLoop& events, const NodeLoss& loss, bool finds_delays) {
+  const loop::ClusterState& state = events.state();
+  const ControlPlane control_plane(state.scene());
+  const std::vector<std::vector<NodeId>> candidates = loss_candidates(state, control_plane, loss);
   if (candidates.empty()) return {};
-  std::size_t worst = 0;
-  std::tuple<std::int64_t, std::int64_t, std::int64_t> most;
+  using Harm = std::tuple<bool, std::int64_t, std::int64_t, std::int64_t>;
+  std::vector<Harm> harms(candidates.size());
   for (std::size_t i = 0; i < candidates.size() && candidates.size() > 1; ++i) {
     loop::EventLoop trial(events);
-    const LossResult result = delete_nodes(trial, candidates[i]);
-    if (const auto harm = std::tuple(result.missing, result.down, result.displaced); harm > most) {
-      most = harm;
-      worst = i;
-    }
+    const LossResult tried = delete_nodes(trial, control_plane, candidates[i]);
+    harms[i] = {tried.control_plane.has_value(), tried.missing, tried.down, tried.displaced};
   }
-  std::string zone;
-  if (loss.kind == NodeLoss::Kind::kWorstZone) {
-    zone = zone_name(*events.state().nodes()[candidates[worst].front()].source);
-  }
-  LossResult result = delete_nodes(events, candidates[worst]);
+  const bool by_zone = loss.kind == NodeLoss::Kind::kWorstZone;
+  const auto nodes_of = [&](auto harm) -> const auto& { return candidates[harm - harms.begin()]; };
+  const auto name_of = [&](const std::vector<NodeId>& nodes) {
+    return std::string(by_zone ? zone_name(*state.nodes()[nodes.front()].source)
+                               : state.cluster().node_name(nodes.front()));
+  };
+  const std::vector<NodeId>& worst = nodes_of(std::ranges::max_element(harms));
+  std::string zone = by_zone ? name_of(worst) : "";
+  std::string next_worst;
+  const auto next = std::ranges::max_element(
+      harms, {}, [](const Harm& harm) { return std::pair(!std::get<bool>(harm), harm); });
+  if (&nodes_of(next) != &worst && !std::get<bool>(*next)) next_worst = name_of(nodes_of(next));
+
+  std::optional<loop::EventLoop> outage;
+  if (finds_delays && !control_plane.without(worst)) fail_nodes(outage.emplace(events), worst);
+  LossResult result = delete_nodes(events, control_plane, worst);
   result.zone = std::move(zone);
+  result.next_worst = std::move(next_worst);
+  if (outage) result.delayed = find_delays(*outage, state);
   return result;
 }
 

@@ -4,9 +4,11 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
+#include "cluster/control_plane.hpp"
 #include "simulate/forecast/scenario.hpp"
 #include "simulate/loop/event_loop.hpp"
 
@@ -20,13 +22,29 @@ struct HitWorkload {
   std::int64_t after = 0;      // running pods once the cluster is at rest
 };
 
+// A workload that runs fewer pods while the lost nodes still exist as NotReady than in the end.
+struct DelayedWorkload {
+  enum class Cause : std::uint8_t {
+    kSpread,       // the nodes still count as domains, and would not with nodeTaintsPolicy: Honor
+    kStatefulSet,  // a pod is created again only once it is gone
+    kVolume,       // a terminating pod keeps a ReadWriteOnce volume
+    kTolerated,    // its pods are never evicted from an unreachable node
+  };
+  std::string title;
+  Cause cause = Cause::kSpread;
+  std::int64_t pods = 0;  // how many fewer
+};
+
 struct LossResult {
   std::vector<std::string> nodes;
   std::string zone;                    // of kWorstZone
   std::vector<HitWorkload> workloads;  // the worst first
   std::int64_t displaced = 0;          // pods on the nodes, without those of DaemonSets
-  std::int64_t down = 0;               // workloads without survivors
+  std::int64_t down = 0;               // workloads without survivors; a failed control plane is one
   std::int64_t missing = 0;            // how many fewer pods run afterwards
+  std::optional<ControlPlaneFailure> control_plane;  // then no pod is replaced
+  std::string next_worst;  // if it fails: the worst node or zone that it outlives; "": none
+  std::vector<DelayedWorkload> delayed;
 };
 
 // Reads names of nodes, label selectors, "worst-node" or "worst-zone". An error is one line.
@@ -36,9 +54,10 @@ Result<NodeLoss, std::string> find_loss(const std::vector<std::string>& words, c
 // with the most workloads that have no other node, then those with the most pods.
 std::size_t most_nodes_tried(std::size_t pods);
 
-// Deletes the nodes and lets the cluster come to rest. The worst node or zone is the one that
-// leaves most pods missing, then takes most workloads down, then has most pods. Not thread-safe.
-LossResult lose_nodes(loop::EventLoop& events, const NodeLoss& loss);
+// Deletes the nodes and lets the cluster come to rest. The worst node or zone is one that stops
+// the control plane, then leaves most pods missing, then takes most workloads down, then has most
+// pods. `finds_delays`: fill in LossResult::delayed, which takes as long again. Not thread-safe.
+LossResult lose_nodes(loop::EventLoop& events, const NodeLoss& loss, bool finds_delays);
 
 // Whether a new node of that shape would be among the lost ones.
 bool is_lost(const loop::NodeShape& shape, const NodeLoss& loss, const LossResult& result);

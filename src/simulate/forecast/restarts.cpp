@@ -19,6 +19,19 @@ using loop::WorkloadIndex;
 // The default of progressDeadlineSeconds, after which `kubectl rollout status` gives up.
 constexpr Millis kProgressDeadline = 10 * loop::kMinute;
 
+// Without a control plane the nodes and pods stay as they are.
+PeriodResult idle_period(const loop::ClusterState& state, Millis duration) {
+  Sample sample{.waiting = state.counts().waiting};
+  for (const loop::LiveNode& node : state.nodes()) {
+    if (node.source == nullptr) continue;
+    ++sample.nodes;
+    sample.price += node.price;
+  }
+  return {{sample.nodes, sample.price, Int128{sample.nodes} * duration,
+           Int128{sample.price} * duration},
+          std::vector<Sample>(kPeriodSamples + 1, sample)};
+}
+
 }  // namespace
 
 std::vector<WorkloadIndex> restartable_workloads(const loop::ClusterState& state,
@@ -81,6 +94,7 @@ std::vector<Sample> restart_all(loop::EventLoop& events, const Restarts& restart
 PeriodResult run_period(loop::EventLoop& events, const loop::NodeGroups& groups,
                         const Period& period, const std::vector<WorkloadIndex>& exempt) {
   loop::ClusterState& state = events.state();
+  if (events.is_halted()) return idle_period(state, period.duration);
   loop::ClusterAutoscaler autoscaler(state, events.configuration(), groups, period.autoscaling,
                                      period.boot);
   events.set_periodic(&autoscaler);

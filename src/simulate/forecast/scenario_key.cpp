@@ -28,6 +28,10 @@ void add_strategy(Digest& digest, const UpdateStrategy& strategy) {
   }
   digest.add(static_cast<int>(strategy.type), strategy.min_ready_seconds, strategy.paused,
              strategy.partition, strategy.parallel);
+  if (strategy.first_ordinal) digest.add(*strategy.first_ordinal);
+  for (const std::int32_t weight : strategy.weights) {
+    digest.add(weight, strategy.dynamic_stable_scale);
+  }
 }
 
 void add_period(Digest& digest, const Period& period) {

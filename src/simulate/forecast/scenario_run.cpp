@@ -23,6 +23,13 @@ Int128 hourly_price(const loop::ClusterState& state) {
   return price;
 }
 
+// Then the nodes are lost as the input has them: a Pending pod that fits does not run yet.
+bool begins_with_loss(const Forecaster& forecaster) {
+  const Scenario& scenario = forecaster.scenario();
+  return scenario.loss.kind != NodeLoss::Kind::kNone && scenario.additions.empty() &&
+         !scenario.finds_additions && forecaster.changes().empty() && scenario.restarts.rounds == 0;
+}
+
 class ValueSetter {
  public:
   ValueSetter(const Forecaster& forecaster, const loop::ClusterState& state, bool pays_empty_nodes)
@@ -108,7 +115,7 @@ ScenarioRun::ScenarioRun(const Forecaster& forecaster, const Configuration& conf
   for (const auto& [shape, nodes] : additions) {
     for (std::int64_t i = 0; i < nodes; ++i) loop::join_node(state, *shape);
   }
-  events_.settle();
+  if (!begins_with_loss(forecaster)) events_.settle();
   details_.stalls.resize(forecaster.updates().size());
 }
 
@@ -132,6 +139,11 @@ void ScenarioRun::judge_update(std::size_t update) {
   };
   const std::int64_t wanted = loop::pods_to_update(workload);
   set(UpdateValue::kFinished, workload.rolling ? 0 : 1);
+  if (!workload.rolling && !forecaster_.updates()[update].keeps_pods()) {
+    if (const auto place = exceeded_spread(events_, index)) {
+      set(UpdateValue::kFinished, kEndsSkewed + static_cast<std::int64_t>(*place));
+    }
+  }
   set(UpdateValue::kUpdated, std::min(wanted, workload.revisions[workload.current].available));
   set(UpdateValue::kWanted, wanted);
   set(UpdateValue::kLeastAvailable, workload.least_available);
@@ -141,9 +153,9 @@ void ScenarioRun::judge_update(std::size_t update) {
   details_.stalls[update] = workload.rolling ? explain_stall(events_, index) : Stall();
 }
 
-void ScenarioRun::run() {
+void ScenarioRun::run(bool for_details) {
   const Scenario& scenario = forecaster_.scenario();
-  apply_manifests();
+  if (!begins_with_loss(forecaster_)) apply_manifests();
   std::vector<loop::WorkloadIndex> updated;
   for (std::size_t update = 0; update < before_.size(); ++update) {
     judge_update(update);
@@ -151,7 +163,7 @@ void ScenarioRun::run() {
   }
   if (scenario.restarts.rounds > 0) details_.samples = restart_all(events_, scenario.restarts);
   if (scenario.loss.kind != NodeLoss::Kind::kNone) {
-    details_.loss = lose_nodes(events_, scenario.loss);
+    details_.loss = lose_nodes(events_, scenario.loss, for_details);
   }
   if (!scenario.period) return;
   PeriodResult period = run_period(events_, forecaster_.groups(), *scenario.period, updated);
@@ -211,6 +223,16 @@ RunDetails ScenarioRun::details() {
     if (workload.rolling && !is_update && details.stalled_restarts.size() < kMostStalls) {
       details.stalled_restarts.emplace_back(workload.facts->title, explain_stall(events_, index));
     }
+    const auto stuck = std::ranges::find_if(workload.pods, [&](loop::PodIndex pod) {
+      return state.pod(pod).unattached && state.pod(pod).is_active();
+    });
+    if (stuck != workload.pods.end() && !workload.rolling) {
+      details.unattached.emplace_back(workload.facts->title, why_unattached(state, *stuck));
+    }
+  }
+  details.has_pending = !state.pending().empty();
+  if (forecaster_.scenario().finds_additions) {
+    details.missing_nodes = find_missing_nodes(state, forecaster_.groups());
   }
   list_pods(events_, details);
   details.fill = loop::live_fill(state);

@@ -11,7 +11,7 @@ namespace tightfit {
 // One run of a scenario. Not thread-safe. The first two arguments must outlive it.
 class ScenarioRun {
  public:
-  // Adds the nodes, and lets Pending pods try them.
+  // Adds the nodes, and lets Pending pods try them, unless a loss is the first step.
   ScenarioRun(const Forecaster& forecaster, const Configuration& configuration,
               const NodeAdditions& additions, std::uint64_t seed);
   ScenarioRun(const ScenarioRun&) = delete;
@@ -19,8 +19,8 @@ class ScenarioRun {
 
   // The first step alone. `other`: if not null, a manifest in place of that of its workload.
   void apply_manifests(const Change* other = nullptr);
-  // All steps.
-  void run();
+  // All steps. `for_details`: also what only details() needs.
+  void run(bool for_details = false);
 
   loop::EventLoop& events() { return events_; }
   const LossResult& loss() const { return details_.loss; }

@@ -5,6 +5,8 @@
 
 #include <algorithm>
 
+#include "cluster/node_fit.hpp"
+#include "cluster/spread.hpp"
 #include "kube/objects/pod_request.hpp"
 #include "kube/schema/object_kinds.hpp"
 
@@ -19,7 +21,7 @@ bool has_all(const std::vector<Item>& all, const std::vector<Item>& some) {
 // Admission and controllers add labels and tolerations to a pod.
 bool looks_like(const SnapshotPod& manifest, const SnapshotPod& pod) {
   schedule::Labels labels = manifest.labels;
-  std::erase_if(labels, [](const schedule::Label& label) { return label.key == kTemplateHash; });
+  std::erase_if(labels, [](const schedule::Label& label) { return is_hash_label(label.key); });
   std::vector<schedule::Toleration> tolerations = manifest.tolerations;
   std::erase_if(tolerations,
                 [](const auto& each) { return each.key.starts_with("node.kubernetes.io/"); });
@@ -54,7 +56,8 @@ ChangeKind kind_of_change(const loop::ClusterState& state, const loop::Manifest&
   if (!is_same) return ChangeKind::kTemplate;
   const bool scales = workload.kind != loop::WorkloadKind::kDaemonSet &&
                       manifest.replicas.value_or(workload.replicas) != workload.replicas;
-  return scales ? ChangeKind::kReplicas : ChangeKind::kNone;
+  const bool shifts = manifest.strategy->first_ordinal.value_or(0) != workload.first_ordinal;
+  return scales || shifts ? ChangeKind::kReplicas : ChangeKind::kNone;
 }
 
 std::vector<std::string> injected_containers(const Pod& manifest, const Pod& running) {
@@ -72,6 +75,44 @@ std::vector<std::string> injected_containers(const Pod& manifest, const Pod& run
   // If none of the names stays, the containers were renamed, as in a redacted snapshot.
   if (names.size() >= running.containers.size() + running.init_containers.size()) names.clear();
   return names;
+}
+
+// A new pod without a node is the likeliest cause, and the oldest of them came first.
+std::optional<loop::PodIndex> likeliest_obstacle(const loop::ClusterState& state,
+                                                 const loop::LiveWorkload& workload) {
+  const auto suspicion = [&](loop::PodIndex each) {
+    const loop::LivePod& pod = state.pod(each);
+    return std::tuple(pod.phase == loop::Phase::kAvailable, !pod.is_waiting(),
+                      pod.revision != workload.current, pod.serial);
+  };
+  const auto first = std::ranges::min_element(workload.pods, {}, suspicion);
+  if (first == workload.pods.end() || state.pod(*first).phase == loop::Phase::kAvailable) {
+    return std::nullopt;
+  }
+  return *first;
+}
+
+Stall find_obstacle(loop::EventLoop& events, loop::WorkloadIndex index) {
+  const loop::ClusterState& state = events.state();
+  const loop::LiveWorkload& workload = state.workload(index);
+  if (workload.strategy->paused) return {"it is paused", ""};
+  if (workload.strategy->type == UpdateStrategy::Type::kOnDelete) {
+    return {"with the strategy OnDelete, pods are replaced only when you delete them", ""};
+  }
+  const std::optional<loop::PodIndex> first = likeliest_obstacle(state, workload);
+  if (!first) return {"its controller has nothing left to do", ""};
+  const loop::LivePod& pod = state.pod(*first);
+  if (pod.phase == loop::Phase::kRefused) {
+    return {events.why_waiting(*first), state.refusal(*first).change};
+  }
+  if (pod.is_waiting()) return {events.why_waiting(*first), "", true};
+  if (const SnapshotNode& node = *state.nodes()[pod.node].source; node.not_ready) {
+    return {fmt::format("it waits for a pod on node {}, which is not ready", node.name),
+            "Repair or delete that node."};
+  }
+  if (pod.unattached) return {why_unattached(state, *first), ""};
+  return {fmt::format("it waits for pod {}, which is not Ready", pod.source->name),
+          "Make that pod Ready, or delete it."};
 }
 
 }  // namespace
@@ -104,38 +145,49 @@ void apply_change(loop::ClusterState& state, const Change& change) {
 }
 
 Stall explain_stall(loop::EventLoop& events, loop::WorkloadIndex index) {
+  Stall stall = find_obstacle(events, index);
   const loop::ClusterState& state = events.state();
   const loop::LiveWorkload& workload = state.workload(index);
-  if (workload.strategy->paused) return {"it is paused", ""};
-  if (workload.strategy->type == UpdateStrategy::Type::kOnDelete) {
-    return {"with the strategy OnDelete, pods are replaced only when you delete them", ""};
+  const UpdateStrategy& strategy = *workload.strategy;
+  if (stall.needs_room && strategy.type == UpdateStrategy::Type::kTrafficShift) {
+    const RolloutStep step =
+        traffic_step(strategy, workload.replicas, workload.revisions[workload.current].available);
+    stall.remedy = fmt::format(
+        "Make room for {} pods: the stable ones stay until the new ones are available.",
+        strategy.dynamic_stable_scale ? step.updated + step.outdated : 2 * workload.replicas);
   }
-  // A new pod without a node is the likeliest cause, and the oldest of them came first.
-  const auto suspicion = [&](loop::PodIndex each) {
-    const loop::LivePod& pod = state.pod(each);
-    return std::tuple(pod.phase == loop::Phase::kAvailable, !pod.is_waiting(),
-                      pod.revision != workload.current, pod.serial);
-  };
-  const auto first = std::ranges::min_element(workload.pods, {}, suspicion);
-  if (first == workload.pods.end() || state.pod(*first).phase == loop::Phase::kAvailable) {
-    return {"its controller has nothing left to do", ""};
-  }
-  const loop::LivePod& pod = state.pod(*first);
-  if (pod.is_waiting()) {
-    return {events.why_waiting(*first),
-            pod.phase == loop::Phase::kRefused ? state.refusal(*first).change : ""};
-  }
-  if (const SnapshotNode& node = *state.nodes()[pod.node].source; node.not_ready) {
-    return {fmt::format("it waits for a pod on node {}, which is not ready", node.name),
-            "Repair or delete that node."};
-  }
-  if (const std::string_view claim = state.awaited_claim(*first); !claim.empty()) {
-    return {
-        fmt::format("the volume of claim {} is ReadWriteOnce, and attached to another node", claim),
-        ""};
-  }
-  return {fmt::format("it waits for pod {}, which is not Ready", pod.source->name),
-          "Make that pod Ready, or delete it."};
+  if (!stall.needs_room || workload.kind != loop::WorkloadKind::kStatefulSet) return stall;
+
+  // The controller waits for a pod that is not Ready before it replaces any, even that one.
+  const loop::PodIndex stuck = *likeliest_obstacle(state, workload);
+  if (state.pod(stuck).revision == workload.current) return stall;
+  loop::EventLoop trial(events);
+  trial.state().delete_pod(stuck);
+  trial.settle();
+  const bool helps = !trial.state().workload(index).rolling;
+  const Stall next = helps ? Stall() : find_obstacle(trial, index);
+  if (next.cause == stall.cause) return stall;
+  const std::string& name = state.pod(stuck).spec->name;
+  return {fmt::format("it waits for pod {}, which is Pending with the old template", name),
+          helps ? fmt::format("Delete pod {} after applying, and it finishes.", name)
+                : fmt::format("Deleting that pod is not enough: {}{}", next.cause,
+                              next.cause.ends_with('.') ? "" : ".")};
+}
+
+std::optional<std::size_t> exceeded_spread(loop::EventLoop& events, loop::WorkloadIndex index) {
+  loop::ClusterState& state = events.state();
+  const loop::LiveWorkload& workload = state.workload(index);
+  if (workload.kind != loop::WorkloadKind::kDeployment) return std::nullopt;
+  const schedule::Pod& pod = state.spec_of(index, workload.current, 0);
+  const auto profile = profile_of(events.configuration(), pod);
+  if (!profile) return std::nullopt;
+  return exceeded_spread(
+      make_cycle(state.cluster(), events.configuration().profiles[*profile], pod));
+}
+
+std::string why_unattached(const loop::ClusterState& state, loop::PodIndex pod) {
+  return fmt::format("the volume of claim {} is ReadWriteOnce, and attached to another node",
+                     state.awaited_claim(pod));
 }
 
 std::vector<std::pair<std::string, UpdateStrategy>> other_strategies(loop::WorkloadKind kind,
@@ -159,15 +211,26 @@ std::vector<std::pair<std::string, UpdateStrategy>> other_strategies(loop::Workl
   } else if (strategy.type == Type::kOnDelete) {
     add("the strategy RollingUpdate").type = Type::kRollingUpdate;
   } else if (kind == loop::WorkloadKind::kDaemonSet) {
-    if (loop::daemon_set_limits(strategy, replicas).surge > 0) add_without_surge(1);
+    const RollingLimits limits = daemon_set_limits(strategy, replicas);
+    if (limits.surge > 0) add_without_surge(1);
+    // Nodes that are not ready use it up.
+    for (std::int64_t down = 2 * limits.unavailable; limits.surge == 0 && down < replicas;
+         down *= 2) {
+      add(fmt::format("maxUnavailable: {}", down)).max_unavailable = pods(down);
+    }
+  } else if (strategy.type == Type::kTrafficShift) {
+    if (!strategy.dynamic_stable_scale && !strategy.weights.empty()) {
+      add("dynamicStableScale: true").dynamic_stable_scale = true;
+    }
   } else if (kind == loop::WorkloadKind::kDeployment && strategy.type == Type::kRollingUpdate) {
-    const loop::RollingLimits limits = loop::deployment_limits(strategy, replicas);
+    const RollingLimits limits = deployment_limits(strategy, replicas);
     if (limits.unavailable == 0) add("maxUnavailable: 1").max_unavailable = pods(1);
     const std::int64_t least = std::max<std::int64_t>(1, limits.unavailable);
     if (limits.surge > 0) add_without_surge(least);
     for (std::int64_t down = 2 * least; down < replicas; down *= 2) {
       add(fmt::format("maxUnavailable: {}", down)).max_unavailable = pods(down);
     }
+    if (strategy.kind == "Rollout") return others;
     add("the strategy Recreate, which stops all pods first,").type = Type::kRecreate;
   }
   return others;

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -37,11 +38,19 @@ std::vector<Change> find_changes(const loop::LoadedCluster& cluster, const Clust
 void apply_change(loop::ClusterState& state, const Change& change);
 
 struct Stall {
-  std::string cause;   // one line
-  std::string remedy;  // a sentence; "" if none is known without trying
+  std::string cause;        // one line
+  std::string remedy;       // a sentence; "" if none is known without trying
+  bool needs_room = false;  // a new pod is Pending, so new nodes may help
 };
 // For a workload whose rollout has come to rest unfinished.
 Stall explain_stall(loop::EventLoop& events, loop::WorkloadIndex index);
+
+// For a workload whose rollout is complete: the place among its pods' spread constraints of a hard
+// one that they exceed now.
+std::optional<std::size_t> exceeded_spread(loop::EventLoop& events, loop::WorkloadIndex index);
+
+// Why a pod with LivePod::unattached does not start, in one line.
+std::string why_unattached(const loop::ClusterState& state, loop::PodIndex pod);
 
 // Strategies that might finish where this one stalls, the mildest first, each with the settings
 // that differ: "maxSurge: 0 and maxUnavailable: 1".

@@ -132,7 +132,7 @@ void ClusterState::count(PodIndex index, int sign) {
   if (pod.is_waiting()) return;
   if (pod.is_running()) {
     counts_.lost -= lost_pods(workload);
-    workload.running += sign;
+    if (!pod.unattached) workload.running += sign;
     counts_.lost += lost_pods(workload);
     if (!pod.in_input || pod.source->state != PodState::kBound) counts_.placed += sign;
     if (pod.origin == kNoIndex) {
@@ -298,19 +298,33 @@ void ClusterState::note_volumes(const LivePod& pod) {
 std::string_view ClusterState::awaited_claim(PodIndex index) const {
   const LivePod& pod = pods_[index];
   const LiveWorkload& workload = workloads_[pod.workload];
-  if (workload.kind == WorkloadKind::kStatefulSet) return {};  // it has claims of its own
   for (const schedule::PodClaim& claim : pod.spec->claims) {
     const auto holds = [&](PodIndex other) {
       const LivePod& holder = pods_[other];
-      return holder.node != kNoNode && holder.node != pod.node && !unattached_.contains(other) &&
+      return holder.node != kNoNode && holder.node != pod.node && !holder.unattached &&
              std::ranges::count(holder.spec->claims, claim) > 0;
     };
-    if (std::ranges::any_of(workload.pods, holds) &&
+    const auto has_holder = [&](WorkloadIndex other) {
+      return std::ranges::any_of(workloads_[other].pods, holds);
+    };
+    if (std::ranges::any_of(workload.facts->claim_sharers, has_holder) &&
         attaches_to_one_node(cluster_.volumes(), pod.spec->namespace_name, claim.name)) {
       return claim.name;
     }
   }
   return {};
+}
+
+void ClusterState::set_unattached(PodIndex index, bool unattached) {
+  if (pods_[index].unattached == unattached) return;
+  count(index, -1);
+  pods_[index].unattached = unattached;
+  count(index, 1);
+  if (unattached) {
+    unattached_.insert(index);
+  } else {
+    unattached_.erase(index);
+  }
 }
 
 void ClusterState::set_timer(PodIndex index) {
@@ -322,11 +336,8 @@ void ClusterState::set_timer(PodIndex index) {
   };
   Millis delay = 0;
   if (pod.phase == Phase::kStarting) {
-    if (!awaited_claim(index).empty()) {
-      unattached_.insert(index);
-      return;
-    }
-    unattached_.erase(index);
+    set_unattached(index, !awaited_claim(index).empty());
+    if (pod.unattached) return;
     delay = varied(timing_.start);
   } else if (pod.phase == Phase::kTerminating) {
     const std::int64_t grace = std::clamp<std::int64_t>(pod.source->grace_seconds, 0, 1'000'000);
@@ -416,9 +427,12 @@ void ClusterState::take_off_node(PodIndex index) {
   indexes_[pod.id] = kNoIndex;
   changes_.freed.push_back(std::exchange(pod.node, kNoNode));
   changes_.moved.push_back(pod.spec);
-  if (unattached_.erase(index) > 0 || pod.spec->claims.empty()) return;
+  if (pod.unattached) return set_unattached(index, false);
+  if (pod.spec->claims.empty()) return;
+  const std::vector<WorkloadIndex>& sharers = workloads_[pod.workload].facts->claim_sharers;
   for (const PodIndex other : std::set(unattached_)) {
-    if (pods_[other].workload == pod.workload && pods_[other].phase == Phase::kStarting) {
+    if (pods_[other].phase == Phase::kStarting &&
+        std::ranges::count(sharers, pods_[other].workload) > 0) {
       set_timer(other);
     }
   }
@@ -500,6 +514,12 @@ void ClusterState::remove_node(NodeId node) {
   if (live.shape != nullptr) numbers_[live.shape->group].erase(live.number);
   counts_.nodes_used -= live.tenants > 0 ? 1 : 0;
   live = {.version = ++versions_};
+  changes_.nodes = true;
+}
+
+void ClusterState::fail_node(NodeId node) {
+  nodes_[node].failed = true;
+  set_taint(node, schedule::Taint{"node.kubernetes.io/unreachable", ""});
   changes_.nodes = true;
 }
 

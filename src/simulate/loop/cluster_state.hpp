@@ -92,6 +92,8 @@ class ClusterState {
 
   schedule::NodeId add_node(const NodeShape& shape);
   void remove_node(schedule::NodeId node);  // with its pods
+  // Makes the node unreachable. It stays, and no pod on it starts or ends any more.
+  void fail_node(schedule::NodeId node);
   // Gives the node this taint besides its own ones, in place of an earlier one.
   void set_taint(schedule::NodeId node, const std::optional<schedule::Taint>& taint);
 
@@ -112,8 +114,8 @@ class ClusterState {
                                std::int64_t ordinal);
   // Why a pod is kRefused.
   const CreationRefusal& refusal(PodIndex pod) const { return refusals_.at(pod); }
-  // The claim that keeps a pod from starting, since another pod of its workload has the volume on
-  // another node; "" if there is none.
+  // The claim that keeps a pod from starting, since another pod has the volume on another node;
+  // "" if there is none.
   std::string_view awaited_claim(PodIndex index) const;
   // The name of the node that LivePod::origin ran on.
   const std::string& origin_node(std::uint32_t origin) const;
@@ -156,9 +158,12 @@ class ClusterState {
   void erase(PodIndex index);
   void hand_over_origin(PodIndex index);
   void set_timer(PodIndex index);
+  void set_unattached(PodIndex index, bool unattached);
   void note_volumes(const LivePod& pod);
   schedule::Node node_object(schedule::NodeId node) const;
-  bool is_reachable(schedule::NodeId node) const { return !nodes_[node].source->not_ready; }
+  bool is_reachable(schedule::NodeId node) const {
+    return !nodes_[node].source->not_ready && !nodes_[node].failed;
+  }
 
   const Scene* scene_;
   Semantics semantics_;

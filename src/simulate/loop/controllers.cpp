@@ -35,10 +35,6 @@ bool rolls_out(WorkloadKind kind) {
 
 }  // namespace
 
-std::int64_t pod_count(const CountOrPercent& amount, std::int64_t replicas, bool round_up) {
-  return amount.percent ? (amount.value * replicas + (round_up ? 99 : 0)) / 100 : amount.value;
-}
-
 std::int64_t pods_to_update(const LiveWorkload& workload) {
   if (workload.kind != WorkloadKind::kStatefulSet || workload.facts->members.empty()) {
     return workload.replicas;
@@ -96,6 +92,7 @@ void apply_manifest(ClusterState& state, const Manifest& manifest, bool new_temp
   const WorkloadIndex index = manifest.workload;
   LiveWorkload& workload = state.workload(index);
   workload.strategy = manifest.strategy;
+  workload.first_ordinal = manifest.strategy->first_ordinal.value_or(0);
   // The Deployment controller scales the old ReplicaSet before it begins the rollout.
   if (manifest.replicas && workload.kind != WorkloadKind::kDaemonSet) {
     scale_workload(state, index, *manifest.replicas);

@@ -5,6 +5,7 @@
 
 #include <cstdint>
 
+#include "cluster/rollout.hpp"
 #include "simulate/loop/cluster_state.hpp"
 #include "simulate/loop/input_workloads.hpp"
 
@@ -22,18 +23,10 @@ void apply_manifest(ClusterState& state, const Manifest& manifest, bool new_temp
 // How many pods a rollout has to make available.
 std::int64_t pods_to_update(const LiveWorkload& workload);
 
-// A number of pods; percentages are of `replicas`.
-std::int64_t pod_count(const CountOrPercent& amount, std::int64_t replicas, bool round_up);
-
 // Source: pkg/controller/replicaset. It serves all revisions of the workload.
 void sync_replica_sets(ClusterState& state, WorkloadIndex index);
 
-// Source: pkg/controller/deployment.
-struct RollingLimits {
-  std::int64_t surge = 0;
-  std::int64_t unavailable = 0;
-};
-RollingLimits deployment_limits(const UpdateStrategy& strategy, std::int64_t replicas);
+// Source: pkg/controller/deployment. It serves Rollouts, too.
 void sync_deployment(ClusterState& state, WorkloadIndex index);
 // Spreads a change of replicas over the ReplicaSets, in proportion to their sizes.
 void scale_replica_sets(LiveWorkload& workload, std::int64_t replicas);
@@ -42,7 +35,6 @@ void scale_replica_sets(LiveWorkload& workload, std::int64_t replicas);
 void sync_stateful_set(ClusterState& state, WorkloadIndex index);
 
 // Source: pkg/controller/daemon.
-RollingLimits daemon_set_limits(const UpdateStrategy& strategy, std::int64_t nodes);
 void sync_daemon_set(ClusterState& state, WorkloadIndex index);
 // Whether a node of the cluster should have a pod of the DaemonSet. `shape`: if it is a new node.
 bool wants_daemon(ClusterState& state, WorkloadIndex index, schedule::NodeId node,

@@ -13,7 +13,24 @@ struct NodeDaemons {
   PodIndex updated = kNoIndex;
   PodIndex outdated = kNoIndex;
   bool terminating = false;
+
+  bool empty() const { return updated == kNoIndex && outdated == kNoIndex && !terminating; }
 };
+
+// Whether a pod may stay on a node that would get no new one: NoSchedule taints do not count.
+// Source: shouldContinueRunning of nodeShouldRunDaemonPod.
+bool keeps_daemon(ClusterState& state, WorkloadIndex index, schedule::NodeId node) {
+  const LiveWorkload& workload = state.workload(index);
+  const SnapshotPod& source = *workload.revisions[workload.current].source;
+  if (state.nodes()[node].source == nullptr ||
+      (source.pinned && state.cluster().node_name(node) != source.node_name)) {
+    return false;
+  }
+  schedule::Pod pod = state.spec_of(index, workload.current, -1);
+  pod.tolerations.push_back(
+      {"", schedule::TolerationOperator::kExists, "", schedule::TaintEffect::kNoSchedule});
+  return NodeRules(state.cluster(), nullptr, pod).allow(node);
+}
 
 class DaemonSetSync {
  public:
@@ -27,9 +44,14 @@ class DaemonSetSync {
       const LivePod& pod = state.pod(each);
       if (pod.ordinal < 0) continue;
       const auto node = static_cast<std::size_t>(pod.ordinal);
-      if (node >= nodes_.size() || !workload_.nodes[node]) {
+      const bool is_known = node < nodes_.size();
+      if (pod.is_active() &&
+          !(is_known && (workload_.nodes[node] ||
+                         keeps_daemon(state, index, static_cast<schedule::NodeId>(node))))) {
         state.delete_pod(each);
-      } else if (!pod.is_active()) {
+      }
+      if (!is_known || pod.phase == Phase::kGone) continue;
+      if (!pod.is_active()) {
         nodes_[node].terminating = true;
       } else {
         (pod.revision == workload_.current ? nodes_[node].updated : nodes_[node].outdated) = each;
@@ -63,7 +85,13 @@ class DaemonSetSync {
   }
 
   void replace(std::size_t start) {
-    std::int64_t budget = limits_.unavailable - (workload_.replicas - workload_.available);
+    // A node with a terminating pod is unavailable even if it should have no pod.
+    std::int64_t budget = limits_.unavailable;
+    for (std::size_t node = 0; node < nodes_.size(); ++node) {
+      const NodeDaemons& pods = nodes_[node];
+      if (!workload_.nodes[node] && pods.empty()) continue;
+      if (!is_available(pods.updated) && !is_available(pods.outdated)) --budget;
+    }
     for (std::size_t i = 0; i < nodes_.size(); ++i) {
       const PodIndex old = nodes_[(start + i) % nodes_.size()].outdated;
       if (old != kNoIndex && (!is_available(old) || budget-- > 0)) state_.delete_pod(old);
@@ -72,7 +100,9 @@ class DaemonSetSync {
 
   void surge(std::size_t start) {
     std::int64_t budget = limits_.surge;
+    std::int64_t spare = -workload_.replicas;  // nodes with an available pod, beyond those needed
     for (const NodeDaemons& pods : nodes_) {
+      if (is_available(pods.outdated != kNoIndex ? pods.outdated : pods.updated)) ++spare;
       if (pods.outdated == kNoIndex || pods.updated == kNoIndex) continue;
       if (is_available(pods.updated)) {
         state_.delete_pod(pods.outdated);
@@ -84,7 +114,11 @@ class DaemonSetSync {
       const std::size_t node = (start + i) % nodes_.size();
       const NodeDaemons& pods = nodes_[node];
       if (pods.outdated == kNoIndex || pods.updated != kNoIndex) continue;
-      if (!is_available(pods.outdated) || budget-- > 0) create(node);
+      if (!workload_.nodes[node]) {
+        if (!is_available(pods.outdated) || spare-- > 0) state_.delete_pod(pods.outdated);
+      } else if (!is_available(pods.outdated) || budget-- > 0) {
+        create(node);
+      }
     }
   }
 
@@ -96,13 +130,6 @@ class DaemonSetSync {
 };
 
 }  // namespace
-
-RollingLimits daemon_set_limits(const UpdateStrategy& strategy, std::int64_t nodes) {
-  const std::int64_t surge = pod_count(strategy.max_surge.value_or(CountOrPercent{}), nodes, true);
-  const std::int64_t down =
-      pod_count(strategy.max_unavailable.value_or(CountOrPercent{1, false}), nodes, true);
-  return {surge, surge == 0 && down == 0 ? 1 : down};
-}
 
 void sync_daemon_set(ClusterState& state, WorkloadIndex index) {
   DaemonSetSync(state, index).run();

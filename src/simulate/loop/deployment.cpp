@@ -17,7 +17,7 @@ std::vector<Revision*> old_replica_sets(LiveWorkload& workload) {
   return old;
 }
 
-// These two take one step, and return whether they changed the replicas of a ReplicaSet.
+// These three take one step, and return whether they changed the replicas of a ReplicaSet.
 
 bool recreate(LiveWorkload& workload) {
   const std::vector<Revision*> old = old_replica_sets(workload);
@@ -59,22 +59,34 @@ bool roll(LiveWorkload& workload) {
   return changed;
 }
 
-}  // namespace
-
-RollingLimits deployment_limits(const UpdateStrategy& strategy, std::int64_t replicas) {
-  if (strategy.type == UpdateStrategy::Type::kRecreate) return {0, replicas};
-  constexpr CountOrPercent kDefault{25, true};
-  const std::int64_t surge = pod_count(strategy.max_surge.value_or(kDefault), replicas, true);
-  const std::int64_t down = pod_count(strategy.max_unavailable.value_or(kDefault), replicas, false);
-  return {surge, std::min(replicas, surge == 0 && down == 0 ? 1 : down)};
+bool shift_traffic(LiveWorkload& workload) {
+  Revision& current = workload.revisions[workload.current];
+  const RolloutStep step = traffic_step(*workload.strategy, workload.replicas, current.available);
+  bool changed = std::exchange(current.replicas, step.updated) != step.updated;
+  const std::vector<Revision*> old = old_replica_sets(workload);
+  std::int64_t surplus = -step.outdated;
+  for (const Revision* each : old) surplus += each->replicas;
+  for (Revision* each : old) {
+    const std::int64_t count = std::clamp<std::int64_t>(surplus, 0, each->replicas);
+    each->replicas -= count;
+    surplus -= count;
+    changed = changed || count > 0;
+  }
+  return changed;
 }
+
+}  // namespace
 
 void sync_deployment(ClusterState& state, WorkloadIndex index) {
   LiveWorkload& workload = state.workload(index);
   sync_replica_sets(state, index);
   if (!workload.rolling || workload.strategy->paused) return;
-  const bool recreates = workload.strategy->type == UpdateStrategy::Type::kRecreate;
-  if (!(recreates ? recreate(workload) : roll(workload))) return;
+  using Type = UpdateStrategy::Type;
+  const Type type = workload.strategy->type;
+  const auto step = type == Type::kRecreate       ? recreate
+                    : type == Type::kTrafficShift ? shift_traffic
+                                                  : roll;
+  if (!step(workload)) return;
   sync_replica_sets(state, index);
   state.mark_dirty(index);
 }

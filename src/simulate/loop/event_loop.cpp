@@ -18,12 +18,13 @@ EventLoop::EventLoop(ClusterState state, const Configuration& configuration, std
 EventLoop::EventLoop(const EventLoop& other)
     : EventLoop(other.state_, other.configuration_, other.seed_) {
   queue_ = other.queue_;
+  halted_ = other.halted_;
   state_.on_wait = nullptr;
   state_.on_preemption = nullptr;
 }
 
 void EventLoop::react() {
-  while (state_.has_dirty() || !state_.changes().empty()) {
+  while (!halted_ && (state_.has_dirty() || !state_.changes().empty())) {
     for (const WorkloadIndex workload : state_.take_dirty()) sync_workload(state_, workload);
     // The scheduler races with a controller's next step, such as deleting the pods just replaced.
     if (!state_.has_dirty() || (state_.is_random() && state_.random() % 2 == 0)) {

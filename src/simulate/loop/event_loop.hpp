@@ -35,6 +35,10 @@ class EventLoop {
   // It must outlive its use; null: none.
   void set_periodic(PeriodicController* controller) { periodic_ = controller; }
 
+  // From now on no controller and no scheduler acts, as without an API server.
+  void halt() { halted_ = true; }
+  bool is_halted() const { return halted_; }
+
   // Does all that takes no time.
   void react();
   // Goes to the next moment at which a pod changes. Returns false if there is none.
@@ -53,6 +57,7 @@ class EventLoop {
   schedule::Schedulers schedulers_;
   SchedulingQueue queue_;
   PeriodicController* periodic_ = nullptr;
+  bool halted_ = false;
 };
 
 }  // namespace tightfit::loop

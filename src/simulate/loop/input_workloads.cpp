@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <charconv>
 #include <deque>
+#include <set>
 
 #include "base/text.hpp"
 #include "cluster/find_pods.hpp"
@@ -19,7 +20,7 @@ const UpdateStrategy& default_strategy() {
 }
 
 WorkloadKind kind_named(std::string_view kind) {
-  if (kind == "Deployment") return WorkloadKind::kDeployment;
+  if (has_replica_sets(kind)) return WorkloadKind::kDeployment;
   if (kind == "ReplicaSet" || kind == "ReplicationController") return WorkloadKind::kReplicaSet;
   if (kind == "StatefulSet") return WorkloadKind::kStatefulSet;
   return kind == "DaemonSet" ? WorkloadKind::kDaemonSet : WorkloadKind::kOther;
@@ -45,6 +46,7 @@ struct Draft {
   std::vector<InputPod*> pods;
   const SnapshotPod* stored = nullptr;  // its template in the input
   std::optional<std::int64_t> replicas;
+  std::optional<std::int64_t> first_ordinal;  // as the input has it, without manifests
 };
 
 class Loader {
@@ -60,6 +62,7 @@ class Loader {
           &update);
     }
     collect_templates();
+    find_claim_sharers();
     for (Draft& draft : drafts_) {
       complete(draft);
       draft.workload.facts = std::make_shared<const WorkloadFacts>(std::move(draft.facts));
@@ -161,7 +164,44 @@ class Loader {
       Draft& draft = drafts_[known->second];
       draft.workload.strategy = strategies.back();
       draft.facts.has_strategy = true;
-      if (strategies.front()->created) draft.replicas = strategies.front()->replicas;
+      if (!strategies.front()->created) continue;
+      draft.replicas = strategies.front()->replicas;
+      draft.first_ordinal = strategies.front()->first_ordinal;
+    }
+  }
+
+  void find_claim_sharers() {
+    // By namespace and claim, with a workload for each pod or template that has it.
+    std::map<std::pair<std::string_view, std::string_view>, std::multiset<WorkloadIndex>> users;
+    const auto add = [&](const SnapshotPod& pod, WorkloadIndex workload, bool stands_for_many) {
+      for (const schedule::PodClaim& claim : pod.claims) {
+        if (claim.ephemeral) continue;
+        auto& all = users[{pod.namespace_name, claim.name}];
+        while (all.count(workload) < 2) {
+          all.insert(workload);
+          if (!stands_for_many) break;
+        }
+      }
+    };
+    // Only a StatefulSet never has a pod and its successor at once.
+    for (const InputPod& input : pods_) {
+      const WorkloadIndex workload = input.pod.workload;
+      add(*input.pod.source, workload,
+          drafts_[workload].workload.kind != WorkloadKind::kStatefulSet);
+    }
+    for (const Manifest& manifest : loaded_.manifests) add(*manifest.pod, manifest.workload, true);
+    for (const auto& [claim, all] : users) {
+      if (all.size() < 2) continue;
+      const std::set<WorkloadIndex> workloads(all.begin(), all.end());
+      for (const WorkloadIndex workload : workloads) {
+        std::vector<WorkloadIndex>& sharers = drafts_[workload].facts.claim_sharers;
+        sharers.insert(sharers.end(), workloads.begin(), workloads.end());
+      }
+    }
+    for (Draft& draft : drafts_) {
+      std::vector<WorkloadIndex>& sharers = draft.facts.claim_sharers;
+      std::ranges::sort(sharers);
+      sharers.erase(std::unique(sharers.begin(), sharers.end()), sharers.end());
     }
   }
 
@@ -200,6 +240,8 @@ class Loader {
   }
 
   static void find_ordinals(Draft& draft) {
+    std::int64_t& first = draft.workload.first_ordinal;
+    first = draft.first_ordinal.value_or(draft.workload.strategy->first_ordinal.value_or(0));
     if (draft.pods.empty()) return;
     auto& members = draft.facts.members;
     for (InputPod* input : draft.pods) {
@@ -211,13 +253,14 @@ class Loader {
     if (std::ssize(members) != count || span() > 2 * count + draft.replicas.value_or(0)) {
       members.clear();  // the names do not tell
       for (InputPod* input : draft.pods) {
-        input->pod.ordinal = std::ssize(members);
+        input->pod.ordinal = first + std::ssize(members);
         members.emplace(input->pod.ordinal, input->pod.source);
       }
     }
-    // spec.ordinals.start shows in the names.
-    if (!draft.replicas || members.rbegin()->first >= *draft.replicas) {
-      draft.facts.first_ordinal = members.begin()->first;
+    // Where the input lacks spec.ordinals.start, it shows in the names.
+    if (!draft.first_ordinal) {
+      const bool is_shifted = !draft.replicas || members.rbegin()->first >= *draft.replicas;
+      first = is_shifted ? members.begin()->first : 0;
     }
     draft.workload.replicas = draft.replicas.value_or(span());
   }

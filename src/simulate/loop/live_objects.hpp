@@ -41,7 +41,8 @@ struct LivePod {
   const SnapshotPod* source = nullptr;  // the pod itself, or what it is a copy of
   const schedule::Pod* spec = nullptr;  // what the scheduler sees; replicas share it
   Phase phase = Phase::kGone;
-  bool in_input = false;  // it is `source` itself
+  bool in_input = false;    // it is `source` itself
+  bool unattached = false;  // it cannot start: see ClusterState::awaited_claim()
   WorkloadIndex workload = 0;
   std::uint32_t revision = 0;
   std::uint32_t position = 0;  // in LiveWorkload::pods
@@ -73,7 +74,7 @@ struct Revision {
 };
 
 enum class WorkloadKind : std::uint8_t {
-  kDeployment,
+  kDeployment,  // or an Argo Rollout
   kReplicaSet,  // or a ReplicationController
   kStatefulSet,
   kDaemonSet,  // or the static pods of one name
@@ -95,7 +96,8 @@ struct WorkloadFacts {
   std::string name;
   // The pods of the input, by LivePod::ordinal; only of StatefulSets and DaemonSets.
   std::map<std::int64_t, const SnapshotPod*> members;
-  std::int64_t first_ordinal = 0;
+  // The workloads with pods that may have one of its claims; also itself, if its pods share one.
+  std::vector<WorkloadIndex> claim_sharers;
   std::int64_t running = 0;   // in the input
   bool has_strategy = false;  // the input has its update strategy
 };
@@ -105,6 +107,7 @@ struct LiveWorkload {
   WorkloadKind kind = WorkloadKind::kOther;
   const UpdateStrategy* strategy = nullptr;  // never null
   std::int64_t replicas = 0;                 // of a DaemonSet: how many nodes should have a pod
+  std::int64_t first_ordinal = 0;            // of a StatefulSet
   std::vector<Revision> revisions;
   std::uint32_t current = 0;
   std::vector<PodIndex> pods;
@@ -114,7 +117,7 @@ struct LiveWorkload {
   bool rolling = false;  // a rollout has begun and is not complete
   Millis progress = 0;   // when a pod of it last came, went or became available
 
-  std::int64_t running = 0;
+  std::int64_t running = 0;  // without unattached pods
   std::int64_t available = 0;
   std::int64_t refused = 0;
   std::int64_t admitted = 0;  // new pods so far
@@ -138,6 +141,7 @@ struct LiveNode {
   Money price = 0;                       // an hour
   std::int64_t tenants = 0;              // pods that could run elsewhere
   std::uint64_t version = 0;             // changes with its pods
+  bool failed = false;                   // its kubelet has stopped since the input was taken
 };
 
 // What new nodes of one group in one zone look like.

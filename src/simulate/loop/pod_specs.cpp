@@ -5,30 +5,12 @@
 
 #include <algorithm>
 
-#include "kube/objects/workload_name.hpp"
+#include "cluster/rollout.hpp"
 
 namespace tightfit::loop {
 namespace {
 
 constexpr std::string_view kRevisionHash = "controller-revision-hash";
-
-// Also in the selectors that matchLabelKeys has extended by the label.
-void relabel(schedule::Pod& pod, std::string_view key, const std::string& value) {
-  const std::string before(value_at(pod.labels, key));
-  const auto update = [&](std::optional<schedule::LabelSelector>& selector) {
-    if (!selector) return;
-    for (schedule::SelectorRequirement& each : selector->match_expressions) {
-      if (each.key == key && each.values == std::vector{before}) each.values = {value};
-    }
-  };
-  for (auto& constraint : pod.spread_constraints) update(constraint.label_selector);
-  for (schedule::PodAffinity* affinity : {&pod.pod_affinity, &pod.pod_anti_affinity}) {
-    for (auto& term : affinity->required) update(term.label_selector);
-    for (auto& preferred : affinity->preferred) update(preferred.term.label_selector);
-  }
-  std::erase_if(pod.labels, [&](const schedule::Label& label) { return label.key == key; });
-  pod.labels.push_back({std::string(key), value});
-}
 
 // Gives the pod the name and the claims of its ordinal. A claim that does not exist yet is left
 // out: its volume would be created where the pod goes.
@@ -94,10 +76,11 @@ schedule::Pod make_spec(const Snapshot& snapshot, const LiveWorkload& workload,
     return true;
   });
   if (const std::string& hash = workload.revisions[revision].hash; !hash.empty()) {
-    const bool is_deployment = workload.kind == WorkloadKind::kDeployment;
-    relabel(pod, is_deployment ? kTemplateHash : kRevisionHash, hash);
-    // The cluster does not know the new ReplicaSet, whose selector the default spreading uses.
-    if (is_deployment) pod.default_selector = {{{std::string(kTemplateHash), hash}}, {}};
+    if (workload.kind == WorkloadKind::kDeployment) {
+      set_replica_set(pod, hash);
+    } else {
+      relabel(pod, kRevisionHash, hash);
+    }
   }
   return pod;
 }

@@ -16,7 +16,7 @@ class StatefulSetSync {
         strategy_(*workload_.strategy),
         replicas_(static_cast<std::size_t>(workload_.replicas), kNoIndex) {
     for (const PodIndex pod : workload_.pods) {
-      const std::int64_t place = state.pod(pod).ordinal - workload_.facts->first_ordinal;
+      const std::int64_t place = state.pod(pod).ordinal - workload_.first_ordinal;
       (place >= 0 && place < workload_.replicas ? replicas_[place] : condemned_.emplace_back()) =
           pod;
     }
@@ -74,8 +74,7 @@ class StatefulSetSync {
   bool create_missing() {
     for (std::size_t place = 0; place < replicas_.size(); ++place) {
       if (replicas_[place] == kNoIndex) {
-        const std::int64_t ordinal =
-            workload_.facts->first_ordinal + static_cast<std::int64_t>(place);
+        const std::int64_t ordinal = workload_.first_ordinal + static_cast<std::int64_t>(place);
         replicas_[place] = state_.create_pod(index_, revision_at(place), ordinal);
       }
       if (!strategy_.parallel && !is_available(replicas_[place])) return false;

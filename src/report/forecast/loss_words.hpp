@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+// What a loss of nodes does to the control plane, and before the Node objects are deleted. All
+// functions only read.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "simulate/forecast/node_loss.hpp"
+
+namespace tightfit {
+
+// REQUIRES: the control plane fails.
+std::string control_plane_text(const LossResult& loss);
+
+// Returns the delayed workloads and the remedy, for each cause.
+std::vector<std::string> delay_texts(const LossResult& loss);
+
+// The names in documents.
+std::string_view cause_name(ControlPlaneFailure::Cause cause);
+std::string_view cause_name(DelayedWorkload::Cause cause);
+
+}  // namespace tightfit
