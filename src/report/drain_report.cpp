@@ -46,6 +46,8 @@ HoldLabel hold_label(HoldReason reason) {
       return {"Pinned", "pinned by nodeName, so it returns"};
     case HoldReason::kToleratesCordon:
       return {"ToleratesCordon", "tolerates the cordon and returns to {}"};
+    case HoldReason::kSharedVolume:
+      return {"SharedVolume", "pods that share the ReadWriteOnce claim {} may part"};
     case HoldReason::kProtected:
       return {"Protected", "protected by {}"};
     case HoldReason::kHostPath:
@@ -68,6 +70,8 @@ HoldLabel hold_label(HoldReason reason) {
       return {"LastNode", "the last node that takes pods"};
     case HoldReason::kMaxUtilization:
       return {"MaxUtilization", "the remaining nodes would be at {} (--max-utilization)"};
+    case HoldReason::kRolloutStalls:
+      return {"RolloutStalls", "the next rollout would stall"};
     case HoldReason::kNotVerified:
       return {"NotVerified", "no list with it was found that passes all replays"};
   }
@@ -77,7 +81,8 @@ HoldLabel hold_label(HoldReason reason) {
 // Whether the detail is about one pod, and follows its name.
 bool follows_pod(HoldReason reason) {
   return reason == HoldReason::kNoNode || reason == HoldReason::kNoNodeInSomeOrders ||
-         reason == HoldReason::kNotSimulated || reason == HoldReason::kNotRecreated;
+         reason == HoldReason::kNotSimulated || reason == HoldReason::kNotRecreated ||
+         reason == HoldReason::kRolloutStalls;
 }
 
 // "emptyDir (--delete-emptydir-data): shop/web-1 and 2 more; no other node: ...".
@@ -97,7 +102,10 @@ std::string holds_text(const std::vector<Hold>& holds) {
   for (const auto& [key, group] : groups) {
     text += (text.empty() ? "" : "; ") + key.second;
     if (group.first->pod == nullptr) continue;
-    text += ": " + pod_title(*group.first->pod);
+    const SnapshotPod& pod = *group.first->pod;
+    text += ": ";
+    text += key.first == HoldReason::kRolloutStalls ? workload_title(workload_name(pod))
+                                                    : pod_title(pod);
     if (group.pods.size() > 1) text += fmt::format(" and {} more", group.pods.size() - 1);
     if (follows_pod(key.first)) text += ": " + group.first->detail;
   }

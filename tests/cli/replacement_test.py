@@ -16,7 +16,8 @@ def answer(items, *words, **files):
 
 def drain_reasons(items):
     drained = answer(items, "drain", "a", "--max-utilization=100")["nodes"][0]
-    return [hold["reason"] for hold in drained["holds"] + drained["warnings"]]
+    # These clusters are too small for a later rollout, which is another question.
+    return [hold["reason"] for hold in drained["holds"] + drained["warnings"] if hold["reason"] != "RolloutStalls"]
 
 
 def pods_lost(items):

@@ -64,6 +64,58 @@ func TestListedNodesCanBeDrained(t *testing.T) {
 	}
 }
 
+// A rollout that needs a spare node still finishes after the listed drain, and stalls without the node that was held.
+func TestRolloutFinishesAfterDrain(t *testing.T) {
+	const nodes = 5
+	liveCluster(t, quickKubelet)
+	useKubectl(t)
+	app := updatedWorkload{Kind: "Deployment", Namespace: "default", Name: "api", Replicas: 3, MilliCPU: 1000, Version: 1, AntiAffinity: true}
+	var spare []string
+	for i := range nodes {
+		n := node(fmt.Sprint("node-", i), quantities("cpu", "4", "memory", "16Gi"))
+		n.Labels["pool"] = app.Namespace
+		must(t, createNode(t.Context(), n))
+		spare = append(spare, n.Name)
+	}
+	awaitNodes(t, start(t, inTree, configuration("")), nodes)
+	applyObjects(t, app.manifest(t))
+	awaitRollout(t, app, app.Replicas)
+
+	// drain carries out what `tightfit drain` lists, and returns that with its warnings.
+	drain := func(named ...string) ([]string, string) {
+		var warnings strings.Builder
+		command := exec.CommandContext(t.Context(), commandLine(t), append([]string{"drain", "-o", "name"}, named...)...)
+		command.Stderr = &warnings
+		out, err := command.Output()
+		listed := strings.Fields(strings.ReplaceAll(string(out), "node/", ""))
+		if err != nil || len(listed) != 1 {
+			t.Fatalf("tightfit drain %v lists %v, want one node: %v %s", named, listed, err, warnings.String())
+		}
+		must(t, kubectl.Drain(kubectl.Drainer(t.Context(), client, patience), listed...))
+		return listed, warnings.String()
+	}
+	gone, _ := drain()
+	app.Version++
+	applyObjects(t, app.manifest(t))
+	awaitRollout(t, app, app.Replicas)
+
+	for _, p := range podsAtRest(t, app.Namespace, false) {
+		gone = append(gone, p.Spec.NodeName)
+	}
+	spare = slices.DeleteFunc(spare, func(name string) bool { return slices.Contains(gone, name) })
+	if _, warnings := drain(spare...); !strings.Contains(warnings, "the next rollout would stall: default/deployment/api") {
+		t.Errorf("tightfit drain %v warns of %q", spare, warnings)
+	}
+	app.Version++
+	applyObjects(t, app.manifest(t))
+	isUnschedulable := func(p v1.Pod) bool {
+		return slices.ContainsFunc(p.Status.Conditions, func(c v1.PodCondition) bool { return c.Reason == v1.PodReasonUnschedulable })
+	}
+	if pods := podsAtRest(t, app.Namespace, true); len(pods) != app.Replicas+1 || !slices.ContainsFunc(pods, isUnschedulable) {
+		t.Errorf("the rollout has not stalled with an unschedulable pod: there are %d pods", len(pods))
+	}
+}
+
 // drainWorkload fills in testdata/drain.yaml.tmpl.
 type drainWorkload struct {
 	Name, Annotation                     string

@@ -32,6 +32,7 @@ class DrainPlanner {
   DrainPlan drain(const NodeList& named) {
     if (progress_ != nullptr) progress_->total = check_.effort();
     for (const NodeId node : named) replay_.cluster().cordon(node);
+    check_.allow_stalls();
     NodeList list = evictable(named);
     if (!check_.passes(list, 1)) drop_what_never_fits(list);
     const NodeList tried = list;
@@ -44,6 +45,9 @@ class DrainPlanner {
     for (const NodeId node : list) {
       add_to_named(node, remaining.objections(node));
       remaining.remove(node);
+    }
+    for (const auto& [hold, suspects] : check_.find_stalls(list)) {
+      add_to_named(suspects.front(), {hold});
     }
     carry_out(list);
     return finish(named);
@@ -111,7 +115,8 @@ class DrainPlanner {
   void carry_out(const NodeList& list) {
     plan_.replays = list.empty() ? 0 : check_.replays_for(list);
     const ReplayResult result = replay_.apply(list, where_);
-    for (const ReplayResult::Move& move : result.moves) {
+    replay_.rollouts().keep(result.moves);
+    for (const ReplayedMove& move : result.moves) {
       const SnapshotPod* const pod = move.pod.pod->source;
       if (pod->state == PodState::kBound) nodes_[move.from].moved.push_back({pod, move.to});
     }

@@ -2,6 +2,7 @@
 #include "disruption/drain/drain_replay.hpp"
 
 #include <algorithm>
+#include <map>
 #include <random>
 #include <string>
 #include <utility>
@@ -14,6 +15,7 @@ namespace {
 using schedule::kNoNode;
 using schedule::NodeId;
 using schedule::PodId;
+using ClaimName = std::pair<std::string_view, std::string_view>;  // with its namespace
 
 // A drain that needs preemption has failed: it costs other pods their node.
 std::vector<schedule::Profile> without_preemption(std::vector<schedule::Profile> profiles) {
@@ -180,6 +182,10 @@ class DrainReplay::Run {
       if (is_being_drained(to)) {
         fail(each, HoldReason::kToleratesCordon, std::string(cluster_.node_name(to)));
       }
+      for (const std::string_view claim : each.pod->shared_claims) {
+        const auto holder = attached_.try_emplace({each.pod->source->namespace_name, claim}, to);
+        if (holder.first->second != to) fail(each, HoldReason::kSharedVolume, std::string(claim));
+      }
       result_.moves.push_back({{each.pod, run_.id(each.number)}, each.from, to});
       return true;
     });
@@ -219,6 +225,7 @@ class DrainReplay::Run {
   std::vector<PodId> terminating_;
   std::vector<Replacement> waiting_;
   std::vector<Replacement> postponed_;
+  std::map<ClaimName, NodeId> attached_;  // where the volumes of shared claims have gone
   ReplayResult result_;
 };
 
@@ -240,8 +247,10 @@ DrainReplay::DrainReplay(const Scene& scene, const Configuration& configuration,
     }
     if (is_out_of_service(scene.node(node))) cluster_.cordon(node);
   }
+  find_shared_claims();
   add_pending();
   measure_pods();
+  rollouts_.emplace(scene, configuration, schedulers_, pods_);
 }
 
 void DrainReplay::add_leaving(const SnapshotPod& pod, PodId id, const Eviction& eviction) {
@@ -277,6 +286,38 @@ void DrainReplay::add_pending() {
   }
 }
 
+// Pods can share a ReadWriteOnce volume only while they are on one node.
+void DrainReplay::find_shared_claims() {
+  std::map<const SnapshotPod*, LeavingPod*> leaving;
+  for (LeavingPod& pod : leaving_) {
+    if (!pod.source->claims.empty()) leaving[pod.source] = &pod;
+  }
+  for (NodeId node = 0; node < pods_.size() && !leaving.empty(); ++node) {
+    std::map<ClaimName, std::vector<LeavingPod*>> users;  // null: a pod that stays
+    for (const PodId id : cluster_.node(node).pods) {
+      const SnapshotPod& pod = scene_.snapshot_cluster().pod(id);
+      const auto found = leaving.find(&pod);
+      LeavingPod* const user = found != leaving.end() ? found->second : nullptr;
+      if (user != nullptr && !needs_node(user->fate)) continue;
+      for (const schedule::PodClaim& claim : pod.claims) {
+        users[{pod.namespace_name, claim.name}].push_back(user);
+      }
+    }
+    for (const auto& [claim, pods] : users) {
+      if (pods.size() < 2 || !attaches_to_one_node(cluster_.volumes(), claim.first, claim.second)) {
+        continue;
+      }
+      const bool stays = std::ranges::count(pods, nullptr) > 0;
+      for (LeavingPod* pod : pods) {
+        if (pod == nullptr) continue;
+        pod->shared_claims.push_back(claim.second);
+        if (!stays) continue;
+        holds_[node].push_back({pod->source, HoldReason::kSharedVolume, std::string(claim.second)});
+      }
+    }
+  }
+}
+
 void DrainReplay::measure_pods() {
   std::vector<double> unused(cluster_.facts().resource_count(), 1);
   for (schedule::ResourceId resource = 0; resource < unused.size(); ++resource) {
@@ -294,9 +335,19 @@ void DrainReplay::measure_pods() {
 }
 
 ReplayResult DrainReplay::replay(const NodeList& nodes, std::uint64_t order,
-                                 std::size_t most_failures) {
+                                 std::size_t most_failures, std::size_t most_stalls) {
+  // So much work is too little to save on.
+  constexpr std::size_t kFreeWork = 20;
   const schedule::Trial trial(cluster_);
-  return Run(*this, order, most_failures).drain(nodes, pods_);
+  ReplayResult result = Run(*this, order, most_failures).drain(nodes, pods_);
+  if (!result.failures.empty() || most_stalls == 0 || nodes.empty()) return result;
+  if (order > kSmallestFirst) {
+    rollout_credit_ += kFreeWork + result.moves.size() / 3;
+    if (rollout_credit_ < rollouts_->cost()) return result;
+    rollout_credit_ -= rollouts_->cost();
+  }
+  result.stalls = rollouts_->find_stalls(nodes, result.moves, most_stalls);
+  return result;
 }
 
 ReplayResult DrainReplay::apply(const NodeList& nodes, PodsByNode& where) {
@@ -305,14 +356,14 @@ ReplayResult DrainReplay::apply(const NodeList& nodes, PodsByNode& where) {
   if (!result.failures.empty()) return result;
   trial.commit();
   for (const NodeId node : nodes) where[node].clear();
-  for (const ReplayResult::Move& move : result.moves) where[move.to].push_back(move.pod);
+  for (const ReplayedMove& move : result.moves) where[move.to].push_back(move.pod);
   return result;
 }
 
 std::optional<Hold> DrainReplay::probe(NodeId node, const PodsByNode& where) {
   const schedule::Trial trial(cluster_);
   const ReplayResult result = Run(*this, kListedOrder, 1).drain({node}, where);
-  if (result.failures.empty()) return std::nullopt;
+  if (result.failures.empty()) return rollouts_->find_known_stall(result.moves);
   return result.failures.front().hold;
 }
 

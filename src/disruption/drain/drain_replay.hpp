@@ -9,39 +9,19 @@
 #include <vector>
 
 #include "base/status.hpp"
-#include "disruption/drain/eviction.hpp"
+#include "disruption/drain/next_rollouts.hpp"
 #include "schedule/run/place.hpp"
 
 namespace tightfit {
 
-// A pod that leaves its node in a drain.
-struct LeavingPod {
-  const SnapshotPod* source = nullptr;
-  PodFate fate = PodFate::kDeleted;
-  const schedule::DisruptionBudget* budget = nullptr;  // see Eviction
-  schedule::Pod replacement;
-  std::size_t profile = 0;
-  double size = 0;  // its largest request, as a share of what is free in the cluster
-};
-
-struct PodOnNode {
-  const LeavingPod* pod = nullptr;
-  schedule::PodId id = 0;
-};
-using PodsByNode = std::vector<std::vector<PodOnNode>>;
-
 struct ReplayResult {
-  struct Move {
-    PodOnNode pod;
-    schedule::NodeId from = schedule::kNoNode;
-    schedule::NodeId to = schedule::kNoNode;
-  };
   struct Failure {
     schedule::NodeId node = schedule::kNoNode;
     Hold hold;
   };
-  std::vector<Move> moves;
+  std::vector<ReplayedMove> moves;
   std::vector<Failure> failures;  // at most one for each node, in the order in which they occur
+  std::vector<NextRollouts::Stall> stalls;  // only looked for if nothing fails
 };
 
 // Not thread-safe. The arguments of the constructor must outlive this.
@@ -64,15 +44,19 @@ class DrainReplay {
   // Pending pods that fit nowhere even without a drain.
   std::size_t unschedulable_pods() const { return unschedulable_; }
   // How many pods all replays have placed. It measures effort alike on all machines.
-  std::uint64_t work() const { return work_; }
+  std::uint64_t work() const { return work_ + rollouts_->work(); }
+  NextRollouts& rollouts() { return *rollouts_; }
 
   // Cordons all the nodes, drains one after another, and rolls the cluster back. It stops after
-  // `most_failures`.
-  ReplayResult replay(const NodeList& nodes, std::uint64_t order, std::size_t most_failures = 1);
+  // `most_failures`. If nothing fails, it looks for up to `most_stalls` rollouts that would stall
+  // then: in the first two orders, and in as many others as adds a third to their work.
+  ReplayResult replay(const NodeList& nodes, std::uint64_t order, std::size_t most_failures,
+                      std::size_t most_stalls);
   // The same in the listed order, with the pods where `where` has them. If nothing fails, the
   // changes stay in the cluster and in `where`: call it within a Trial.
   ReplayResult apply(const NodeList& nodes, PodsByNode& where);
-  // The same for one node, but nothing stays. Returns what fails.
+  // The same for one node, but nothing stays. Returns what fails, or a rollout that stalls and
+  // has done so in a replay.
   std::optional<Hold> probe(schedule::NodeId node, const PodsByNode& where);
 
  private:
@@ -80,6 +64,7 @@ class DrainReplay {
 
   void add_pending();
   void add_leaving(const SnapshotPod& pod, schedule::PodId id, const Eviction& eviction);
+  void find_shared_claims();
   void measure_pods();
 
   const Scene& scene_;
@@ -92,6 +77,8 @@ class DrainReplay {
   std::vector<std::vector<Hold>> holds_;  // by node
   std::size_t unschedulable_ = 0;
   std::uint64_t work_ = 0;
+  std::optional<NextRollouts> rollouts_;  // set by the constructor
+  std::uint64_t rollout_credit_ = 0;      // work that may be spent on them
 };
 
 }  // namespace tightfit

@@ -193,31 +193,46 @@ std::size_t DrainCheck::replays_for(const NodeList& nodes) const {
   return std::clamp<std::size_t>(effort_ / pods, kFewestReplays, kMostReplays);
 }
 
-NodeList DrainCheck::find_failing(const NodeList& nodes, std::size_t replays, std::size_t most) {
-  NodeList failing;
-  for (std::size_t i = 0; i < replays && failing.empty(); ++i) {
+ReplayResult DrainCheck::find_failing(const NodeList& nodes, std::size_t replays,
+                                      std::size_t most_failures, std::size_t most_stalls) {
+  for (std::size_t i = 0; i < replays; ++i) {
     const std::uint64_t order = i <= DrainReplay::kSmallestFirst ? i : ++last_order_;
-    ReplayResult result = replay_.replay(nodes, order, most);
-    for (auto& [node, hold] : result.failures) {
-      failing.push_back(node);
-      failures_[node] = std::move(hold);
-    }
+    ReplayResult result = replay_.replay(nodes, order, most_failures, most_stalls);
+    for (const auto& [node, hold] : result.failures) failures_[node] = hold;
+    if (!result.failures.empty() || !result.stalls.empty()) return result;
   }
-  return failing;
+  return {};
 }
 
 bool DrainCheck::passes(const NodeList& nodes, std::size_t replays) {
-  return find_failing(nodes, replays, 1).empty();
+  const ReplayResult result = find_failing(nodes, replays, 1, most_stalls_);
+  return result.failures.empty() && result.stalls.empty();
 }
 
 void DrainCheck::trim(NodeList& nodes, std::size_t most_replays) {
-  while (true) {
-    NodeList failing = find_failing(nodes, std::min(most_replays, replays_for(nodes)), SIZE_MAX);
-    if (failing.empty()) return;
+  for (std::size_t stalls = 0;;) {
+    const ReplayResult result =
+        find_failing(nodes, std::min(most_replays, replays_for(nodes)), SIZE_MAX, most_stalls_);
+    if (result.failures.empty() && result.stalls.empty()) return;
     // A node that stays leaves room for others, so most of the later failures go away with it.
-    failing.resize((failing.size() + 2) / 3);
-    for (const NodeId node : failing) std::erase(nodes, node);
+    for (std::size_t i = 0; i < (result.failures.size() + 2) / 3; ++i) {
+      std::erase(nodes, result.failures[i].node);
+    }
+    // One node is mostly enough for a rollout. Where it is not, the steps grow.
+    for (const auto& [hold, suspects] : result.stalls) {
+      const std::size_t count = std::min(suspects.size(), 1 + stalls++ / 4);
+      for (std::size_t i = 0; i < count; ++i) {
+        failures_[suspects[i]] = hold;
+        std::erase(nodes, suspects[i]);
+      }
+    }
   }
+}
+
+std::vector<NextRollouts::Stall> DrainCheck::find_stalls(const NodeList& nodes) {
+  constexpr std::size_t kMostNamed = 100;
+  if (replay_.rollouts().cost() == 0) return {};
+  return find_failing(nodes, replays_for(nodes) / 5, 1, kMostNamed).stalls;
 }
 
 std::optional<Hold> DrainCheck::failure(NodeId node) const {

@@ -20,6 +20,9 @@ class DrainCheck {
  public:
   explicit DrainCheck(DrainReplay& replay);
 
+  // From now on a list passes even if a rollout would stall after it.
+  void allow_stalls() { most_stalls_ = 0; }
+
   // How many pods the replays of one list may place.
   std::uint64_t effort() const { return effort_; }
   // The same for the search. Placing a pod costs more in a large cluster, and one node matters
@@ -31,16 +34,21 @@ class DrainCheck {
   // Drops nodes until the rest passes its replays, or `most_replays` of them.
   void trim(NodeList& nodes, std::size_t most_replays = SIZE_MAX);
 
-  // The last failure of a pod of the node.
+  // The first few rollouts that would stall after the list, in the first replay in which any does.
+  std::vector<NextRollouts::Stall> find_stalls(const NodeList& nodes);
+
+  // The last failure of a pod of the node, or the stall that it was dropped for.
   std::optional<Hold> failure(schedule::NodeId node) const;
 
  private:
-  // The nodes that fail in the first replay in which any does.
-  NodeList find_failing(const NodeList& nodes, std::size_t replays, std::size_t most);
+  // The first replay with a failure or a stall; an empty result if there is none.
+  ReplayResult find_failing(const NodeList& nodes, std::size_t replays, std::size_t most_failures,
+                            std::size_t most_stalls);
 
   DrainReplay& replay_;
   std::uint64_t effort_ = 0;
   std::uint64_t last_order_ = DrainReplay::kSmallestFirst;
+  std::size_t most_stalls_ = 1;
   std::map<schedule::NodeId, Hold> failures_;
 };
 

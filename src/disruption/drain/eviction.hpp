@@ -38,6 +38,7 @@ enum class HoldReason : std::uint8_t {
   kNoNodeInSomeOrders,  // the same, depending on the order in which pods come back
   kPinned,              // its template has a nodeName
   kToleratesCordon,     // detail: the cordoned node that it would go to
+  kSharedVolume,        // the pods with one ReadWriteOnce volume may part; detail: its claim
   // kubectl would go ahead: see is_advice().
   kProtected,     // detail: the annotation
   kHostPath,      // detail: the volume
@@ -50,6 +51,7 @@ enum class HoldReason : std::uint8_t {
   kLastOfZone,    // detail: the zone
   kLastNode,
   kMaxUtilization,  // detail: "cpu 93.5%"
+  kRolloutStalls,   // of the pod's workload; detail: why its new pod fits nowhere
   kNotVerified,     // no plan with this node was found that passes all replays
 };
 
