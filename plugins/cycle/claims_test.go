@@ -40,10 +40,24 @@ const keepGPUsFree = `profiles:
 
 // The engine answers for pods without devices, with the plugin's counts, while other pods allocate devices.
 func TestShadowAgreesAboutDevices(t *testing.T) {
-	featuregatetesting.SetFeatureGateDuringTest(t, utilfeature.DefaultFeatureGate, "DRAExtendedResource", true) // off in 1.35
+	t.Run("whole", func(t *testing.T) { shadowAgreesAboutDevices(t, false) })
+	t.Run("shares", func(t *testing.T) { shadowAgreesAboutDevices(t, true) })
+}
+
+func shadowAgreesAboutDevices(t *testing.T, shares bool) {
+	featuregatetesting.SetFeatureGateDuringTest(t, utilfeature.DefaultFeatureGate, "DRAConsumableCapacity", true) // off in 1.35
+	featuregatetesting.SetFeatureGateDuringTest(t, utilfeature.DefaultFeatureGate, "DRAExtendedResource", true)   // off in 1.35
 	s := newSchedulerWith(t, keepGPUsFree, cycleargs.Shadow, frameworkruntime.Registry{tightfit.Name: tightfit.New})
 	c := twins.New(twins.ExtendedResource, 1, 36, 0, 4, 8)
 	c.Source = twins.Claims
+	if shares {
+		for _, slice := range c.Slices {
+			twins.Share(slice, "40Gi")
+		}
+		for i, claim := range c.Claims {
+			twins.AskForShare(claim, fmt.Sprint(1+i, "Gi"))
+		}
+	}
 	s.create(t, c.DRAObjects()...)
 	for i := range c.Nodes {
 		s.create(t, c.Nodes[i], c.Pods[i])
@@ -57,6 +71,9 @@ func TestShadowAgreesAboutDevices(t *testing.T) {
 				for i := range 2 * rounds {
 					pod, claim := c.Pod(fmt.Sprint("pod-", i), 1, i%2*2)
 					if claim != nil {
+						if shares {
+							twins.AskForShare(claim, "13Gi")
+						}
 						s.create(t, claim)
 					}
 					s.create(t, pod)

@@ -45,6 +45,8 @@ type Strategy struct {
 	Policy *capi.Policy
 	// Resources are those that Policy uses, in its order.
 	Resources []Resource
+
+	scored []capi.ScoredResource // of TightFitArgs
 }
 
 // Resource is a resource that a policy uses.

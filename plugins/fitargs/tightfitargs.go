@@ -286,7 +286,7 @@ func ownStrategy(resources []capi.ScoredResource) (*Strategy, error) {
 	if err != nil {
 		return nil, err
 	}
-	strategy := &Strategy{}
+	strategy := &Strategy{scored: resources}
 	if strategy.Policy, err = capi.NewMixedPolicy(linked, resources); err != nil {
 		return nil, err
 	}

@@ -31,7 +31,8 @@ type cycle struct {
 	extra      *release.ExtraResources // nil: the pod requests the same on all nodes
 	claimed    []devices.Request       // what the pod claims of devices
 	devices    deviceCounts
-	pressures  *pressure.Table // nil without scarceNodeLabels
+	wanted     [][]devices.Wanted // if there are shares, which differ by node, and the pod requests a column of devices
+	pressures  *pressure.Table    // nil without scarceNodeLabels
 	// upstreams means that NodeResourcesFit gives this pod the same scores.
 	upstreams bool
 	// alone means that there is no batch, because there are few nodes, because the request differs by node, or because

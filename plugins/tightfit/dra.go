@@ -4,6 +4,7 @@ package tightfit
 
 import (
 	"context"
+	"math"
 	"slices"
 	"strings"
 
@@ -132,21 +133,69 @@ type deviceCounts struct {
 	counts  *devices.Counts
 }
 
-// add completes the amounts that were read from a node, for resources that its allocatable lacks.
-func (d deviceCounts) add(node fwk.NodeInfo, allocatable, allocated []int64) {
-	if d.counts == nil || node.Node() == nil {
+// inThousandths multiplies the amounts of the columns that have devices.
+func (d deviceCounts) inThousandths(amounts []int64) {
+	for i, c := range d.columns {
+		if !slices.ContainsFunc(d.columns[:i], func(earlier deviceColumn) bool { return earlier.column == c.column }) {
+			amounts[c.column] = thousandths(amounts[c.column])
+		}
+	}
+}
+
+func thousandths(amount int64) int64 {
+	return min(max(amount, math.MinInt64/devices.Whole), math.MaxInt64/devices.Whole) * devices.Whole
+}
+
+// each visits the columns for which the node's devices count: of resources that its allocatable lacks.
+func (d deviceCounts) each(node fwk.NodeInfo, visit func(deviceColumn, devices.Amount)) {
+	if node.Node() == nil {
 		return
 	}
 	amounts := d.counts.Of(node.Node().Name)
 	if amounts == nil {
 		return
 	}
-	has, requested := node.GetAllocatable().GetScalarResources(), node.GetRequested().GetScalarResources()
+	has := node.GetAllocatable().GetScalarResources()
 	for _, c := range d.columns {
 		if amount := amounts[c.counted]; amount.Total > 0 && has[c.name] == 0 {
-			allocatable[c.column] = saturatingAdd(allocatable[c.column], amount.Total)
-			// Pods that request the extended resource on this node have got devices for it, so they would count twice.
-			allocated[c.column] = saturatingAdd(allocated[c.column]-requested[c.name], amount.Used)
+			visit(c, amount)
 		}
 	}
+}
+
+// add completes the amounts that were read from a node. If there are shares, the columns with devices become
+// thousandths.
+func (d deviceCounts) add(node fwk.NodeInfo, allocatable, allocated []int64) {
+	if d.counts == nil {
+		return
+	}
+	shares := d.counts.HasShares()
+	if shares {
+		d.inThousandths(allocatable)
+		d.inThousandths(allocated)
+	}
+	d.each(node, func(c deviceColumn, amount devices.Amount) {
+		// Pods that request the extended resource on this node have got devices for it, so they would count twice.
+		twice := node.GetRequested().GetScalarResources()[c.name]
+		if shares {
+			twice = thousandths(twice)
+		} else {
+			amount = devices.Amount{Total: amount.Total / devices.Whole, Used: amount.Used / devices.Whole}
+		}
+		allocatable[c.column] = saturatingAdd(allocatable[c.column], amount.Total)
+		allocated[c.column] = saturatingAdd(allocated[c.column]-twice, amount.Used)
+	})
+}
+
+// request is a pod's request on a node if there are shares. In whole, each device counts as 1.
+func (d deviceCounts) request(node fwk.NodeInfo, whole []int64, wanted [][]devices.Wanted) []int64 {
+	request := slices.Clone(whole)
+	d.inThousandths(request)
+	d.each(node, func(c deviceColumn, _ devices.Amount) {
+		for _, some := range wanted[c.counted] {
+			less := devices.Whole - d.counts.Part(node.Node().Name, c.counted, some)
+			request[c.column] = max(request[c.column]-thousandths(some.Count)/devices.Whole*less, 1)
+		}
+	})
+	return request
 }

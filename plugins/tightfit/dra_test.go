@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	v1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
 	"k8s.io/apimachinery/pkg/runtime"
 	utilfeature "k8s.io/apiserver/pkg/util/feature"
 	featuregatetesting "k8s.io/component-base/featuregate/testing"
@@ -37,7 +38,7 @@ type twin struct {
 	waiting []*v1.Pod
 }
 
-func newTwin(t *testing.T, source twins.Source) *twin {
+func newTwin(t *testing.T, source twins.Source, changes ...func(*twins.Cluster, []*v1.Pod)) *twin {
 	t.Helper()
 	featuregatetesting.SetFeatureGateDuringTest(t, utilfeature.DefaultFeatureGate, "DRAExtendedResource", true) // off in 1.35
 	c, w := twins.New(source, 1, 60, 0, 4, 8), &twin{}
@@ -46,6 +47,9 @@ func newTwin(t *testing.T, source twins.Source) *twin {
 		if w.waiting = append(w.waiting, pod); claim != nil {
 			c.Claims = append(c.Claims, claim)
 		}
+	}
+	for _, change := range changes {
+		change(c, w.waiting)
 	}
 	snapshot := cache.NewSnapshot(c.Pods, c.Nodes)
 	var err error
@@ -71,9 +75,52 @@ func (w *twin) plugin(t *testing.T, args string) *Plugin {
 	return plugin.(*Plugin)
 }
 
+// shareAll lets claims share each GPU of 40Gi.
+func shareAll(c *twins.Cluster, _ []*v1.Pod) {
+	for _, slice := range c.Slices {
+		twins.Share(slice, "40Gi")
+	}
+}
+
+// Claims for a quarter of each GPU score like a device plugin that offers each GPU four times.
+func TestSharesScoreLikeSmallerDevices(t *testing.T) {
+	setShadow(t, ShadowOptions{Fraction: 1})
+	registerMetrics()
+	mismatches := value(t, shadow.Mismatches.WithLabelValues(Name))
+	plain := newTwin(t, twins.DevicePlugin, func(c *twins.Cluster, _ []*v1.Pod) {
+		for _, node := range c.Nodes {
+			if gpus, has := node.Status.Allocatable[twins.GPU]; has {
+				node.Status.Allocatable[twins.GPU] = *resource.NewQuantity(4*gpus.Value(), resource.DecimalSI)
+			}
+		}
+	})
+	shared := newTwin(t, twins.Claims, shareAll, func(c *twins.Cluster, _ []*v1.Pod) {
+		for _, claim := range c.Claims {
+			twins.AskForShare(claim, "10Gi")
+		}
+	})
+	const bestFit = `"scoringStrategy":{"type":"BestFit","resources":[{"name":"nvidia.com/*","largestNode":8},{"name":"nvidia.com/gpu","type":"Pairing"}]},`
+	for _, strategy := range []string{mostAllocated, scarceGPUs, bestFit + scarceGPUs} {
+		reference := plain.plugin(t, ownArgs+strings.Replace(strategy, ":8}", ":32}", 1))
+		p := shared.plugin(t, ownArgs+listedClass+strategy)
+		for gpus, pod := range shared.waiting {
+			want := scores(t, reference, plain.waiting[gpus], plain.nodes)
+			for _, count := range []int{9, len(want)} {
+				if got := scores(t, p, pod, shared.nodes[:count]); !slices.Equal(got, want[:count]) {
+					t.Errorf("%s, %d shares:\n got %v\nwant %v", strategy, gpus, got, want[:count])
+				}
+			}
+		}
+	}
+	if value(t, shadow.Mismatches.WithLabelValues(Name)) != mismatches {
+		t.Error("the shadow check found a mismatch")
+	}
+}
+
 func TestTwinClustersGetEqualScores(t *testing.T) {
 	setShadow(t, ShadowOptions{Fraction: 1})
-	plain, others := newTwin(t, twins.DevicePlugin), []*twin{newTwin(t, twins.Claims), newTwin(t, twins.ExtendedResource)}
+	plain, others := newTwin(t, twins.DevicePlugin), []*twin{newTwin(t, twins.Claims), newTwin(t, twins.ExtendedResource),
+		newTwin(t, twins.Claims, shareAll), newTwin(t, twins.ExtendedResource, shareAll)}
 	registerMetrics()
 	mismatches, left := value(t, shadow.Mismatches.WithLabelValues(Name)), value(t, fallbacks.WithLabelValues(fallbackDRA))
 	for _, strategy := range []string{mostAllocated, scarceGPUs,

@@ -73,7 +73,10 @@ func NewWithFeatures(ctx context.Context, args runtime.Object, handle fwk.Handle
 	p := &Plugin{strategies: strategies, handle: handle, requests: newRequestRules(features), tracker: newTracker(loaded), untested: !release.Tested()}
 	p.dra = newDRA(loaded, handle, features.EnableDRAExtendedResource)
 	for _, s := range strategies {
-		s.devices = deviceColumnsOf(s.resources, p.dra.counter)
+		if err := s.countDevices(p.dra.counter); err != nil {
+			p.Close()
+			return nil, err
+		}
 	}
 	if strategies[0].scorer != nil {
 		p.shadow = shadow.New(Name)
@@ -103,7 +106,7 @@ func (p *Plugin) PreScore(ctx context.Context, state fwk.CycleState, pod *v1.Pod
 		}
 	} else {
 		c.nodes = nodes
-		if p.untested || c.extra != nil || release.InPodGroupCycle(state) {
+		if p.untested || c.extra != nil || c.wanted != nil || release.InPodGroupCycle(state) {
 			c.alone = true
 		} else if len(nodes) < fewNodes {
 			c.alone = true
@@ -128,9 +131,15 @@ func (p *Plugin) newCycle(ctx context.Context, state fwk.CycleState, pod *v1.Pod
 		}
 	}
 	c.podRequest = c.by.resources.amounts(requests)
-	c.upstreams = c.by.upstreams && !slices.ContainsFunc(c.by.devices, func(d deviceColumn) bool { return c.podRequest[d.column] != 0 })
+	wantsDevices := slices.ContainsFunc(c.by.devices, func(d deviceColumn) bool { return c.podRequest[d.column] != 0 })
+	c.upstreams = c.by.upstreams && !wantsDevices
 	if counts := p.dra.counts(ctx, c.by, pod, requests); len(c.by.devices) > 0 {
 		c.devices = deviceCounts{c.by.devices, counts}
+	}
+	if c.devices.counts.HasShares() {
+		if c.by = c.by.withShares; wantsDevices {
+			c.wanted = p.dra.counter.Wanted(requests, claimed)
+		}
 	}
 	switch {
 	case c.by.scorer == nil:
@@ -300,9 +309,7 @@ func (p *Plugin) Close() error {
 	p.current.Store(nil)
 	p.closed.Do(p.dra.counter.Close)
 	for _, s := range p.strategies {
-		if s.scorer != nil {
-			s.scorer.close()
-		}
+		s.close()
 	}
 	return nil
 }

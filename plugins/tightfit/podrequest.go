@@ -65,6 +65,15 @@ func PodRequests(pod *v1.Pod) v1.ResourceList {
 
 // requestOn is the pod's request on one node, in the policy's order.
 func (p *Plugin) requestOn(c *cycle, pod *v1.Pod, node fwk.NodeInfo) []int64 {
+	whole := p.wholeRequestOn(c, pod, node)
+	if c.wanted == nil {
+		return whole
+	}
+	return c.devices.request(node, whole, c.wanted)
+}
+
+// wholeRequestOn counts each device as 1.
+func (p *Plugin) wholeRequestOn(c *cycle, pod *v1.Pod, node fwk.NodeInfo) []int64 {
 	placed := c.extra.On(pod, node.Node())
 	if placed == nil {
 		return c.podRequest

@@ -11,6 +11,7 @@ import (
 	"k8s.io/kubernetes/pkg/scheduler/framework/plugins/noderesources"
 
 	"tightfit.dev/plugins/fitargs"
+	"tightfit.dev/plugins/internal/devices"
 )
 
 // strategy scores some of a profile's pods.
@@ -22,6 +23,9 @@ type strategy struct {
 	scorer    *scorer // nil when there is no resource to score
 	resources resources
 	devices   []deviceColumn
+	from      fitargs.Strategy
+	// withShares is the same with the columns of devices in thousandths; nil without such columns.
+	withShares *strategy
 }
 
 func newStrategy(ctx context.Context, from fitargs.Strategy, handle fwk.Handle, features plfeature.Features) (*strategy, error) {
@@ -29,13 +33,41 @@ func newStrategy(ctx context.Context, from fitargs.Strategy, handle fwk.Handle, 
 	if err != nil {
 		return nil, err
 	}
-	s := &strategy{fit: fit.(*noderesources.Fit), upstreams: from.Upstreams}
+	s := &strategy{fit: fit.(*noderesources.Fit), upstreams: from.Upstreams, from: from}
 	if from.Policy == nil {
 		return s, nil
 	}
 	s.resources = resourcesOf(from.Resources)
 	s.scorer = newScorer(from.Policy, s.resources)
 	return s, nil
+}
+
+// countDevices makes the counter's devices, if there is one, part of the scored resources.
+func (s *strategy) countDevices(counter *devices.Counter) error {
+	if s.devices = deviceColumnsOf(s.resources, counter); len(s.devices) == 0 {
+		return nil
+	}
+	columns := make([]int, len(s.devices))
+	for i, c := range s.devices {
+		columns[i] = c.column
+	}
+	policy, err := s.from.InThousandths(columns)
+	if err != nil {
+		return err
+	}
+	withShares := *s
+	withShares.scorer = newScorer(policy, s.resources)
+	s.withShares = &withShares
+	return nil
+}
+
+func (s *strategy) close() {
+	if s.scorer != nil {
+		s.scorer.close()
+	}
+	if s.withShares != nil {
+		s.withShares.close()
+	}
 }
 
 // newStrategies are the strategies of the rules, in their order, then that of all other pods.

@@ -206,7 +206,7 @@ PodMix::PodMix(SnapshotCluster& cluster)
       }
     }
     PodKind kind{0, cluster.scheduled().facts().amounts_of(pod.filter_request), open->second};
-    merge_amounts(devices_.claimed(pod.devices), kind.requests);
+    devices_.add_to_requests(pod.devices, kind.requests);
     std::vector<std::int64_t> key = {static_cast<std::int64_t>(kind.nodes)};
     for (const schedule::Amount& request : kind.requests) {
       key.push_back(request.resource);

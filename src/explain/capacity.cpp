@@ -224,13 +224,17 @@ void add_use(const ResourceUse& from, ResourceUse& to) {
   to.allocatable = saturating_add(to.allocatable, from.allocatable);
   to.requested = saturating_add(to.requested, from.requested);
   to.limits = saturating_add(to.limits, from.limits);
+  to.unused += from.unused;
+  to.requested -= to.unused / schedule::kWholeDevice;
+  to.unused %= schedule::kWholeDevice;
 }
 
 }  // namespace
 
 std::int64_t ResourceUse::percent() const {
   if (allocatable == 0) return requested == 0 ? 0 : 100;
-  return static_cast<std::int64_t>(static_cast<Int128>(requested) * 100 / allocatable);
+  return static_cast<std::int64_t>((Int128{requested} * schedule::kWholeDevice - unused) * 100 /
+                                   (Int128{allocatable} * schedule::kWholeDevice));
 }
 
 void NodeUse::add(const NodeUse& other) {
@@ -273,6 +277,7 @@ std::vector<NodeUse> node_uses(const Snapshot& snapshot, const LabelQuery& nodes
     ResourceUse& use = uses[place->second].resources[count.resource];
     use.allocatable = count.total;
     use.requested = count.in_use;
+    use.unused = count.unused;
   }
   return uses;
 }

@@ -56,6 +56,8 @@ struct ResourceUse {
   std::int64_t allocatable = 0;
   std::int64_t requested = 0;
   std::int64_t limits = 0;
+  std::int64_t unused =
+      0;  // with shares of devices: `requested` is rounded up by so many thousandths
 
   std::int64_t free() const { return allocatable - requested; }  // below 0: over-committed
   // Whole percent, rounded down; 100 if something is requested but nothing is allocatable.

@@ -24,6 +24,9 @@ void name_device_cause(SnapshotCluster& cluster, const Placement& placement, sch
 // For a node that DynamicResources refuses: whether it has any devices of the kind that it lacks.
 bool has_matching_devices(const SnapshotCluster& cluster, const Placement& placement,
                           schedule::NodeId node);
+// For a pod that is refused because a DeviceClass does not exist: who asks for it, what the cluster
+// has instead, and what to do, as sentences. Otherwise "".
+std::string missing_class_text(const SnapshotCluster& cluster, const Placement& placement);
 
 // The part of find_doubts() that is about devices, but for claims that are in Pod::unmodelled.
 void add_device_doubts(const Snapshot& snapshot, const Placement& placement,

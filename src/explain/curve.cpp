@@ -35,7 +35,7 @@ std::vector<Use> uses(const schedule::Columns& columns, const SnapshotCluster& c
       use.requested.push_back(
           saturating_add(schedule::allocated_amount(cluster.scheduled(), node, columns[i],
                                                     /*non_zero=*/true, devices),
-                         pod_request[i]));
+                         devices.request(cluster.scheduled(), node, columns[i], pod_request[i])));
     }
   }
   return all;
@@ -61,14 +61,16 @@ std::pair<std::int64_t, std::int64_t> place_on(const ResourceSpec& spec,
   return {utilization_percent(amounts.allocated, amounts.allocatable), score};
 }
 
-std::vector<Curve> draw(const Policy& policy, const SnapshotCluster& cluster,
-                        const std::vector<Use>& nodes, const std::vector<bool>& left_out) {
+// `in_units`: the policy for the amounts of `nodes`.
+std::vector<Curve> draw(const Policy& policy, const Policy& in_units,
+                        const SnapshotCluster& cluster, const std::vector<Use>& nodes,
+                        const std::vector<bool>& left_out) {
   std::vector<Curve> curves;
   for (std::size_t i = 0; i < policy.resources.size(); ++i) {
     if (policy.resources[i].strategy == ScoringStrategyType::kCompanion) continue;
     Curve& curve = curves.emplace_back();
     curve.spec = &policy.resources[i];
-    ResourceSpec spec = policy.resources[i];
+    ResourceSpec spec = in_units.resources[i];
     spec.scalar = false;
     draw_line(spec, curve);
     if (left_out[i]) continue;
@@ -99,9 +101,10 @@ std::vector<Curve> resource_curves(const schedule::Profile& profile, SnapshotClu
   const auto add = [&](const Policy& policy, const schedule::FitRule* rule) {
     const schedule::Columns columns = schedule::columns_of(policy, {}, cluster.scheduled().facts());
     const std::vector<std::int64_t> nothing(columns.size());
-    for (Curve& curve : draw(policy, cluster,
-                             uses(columns, cluster, cluster.scheduled().order(), nothing, devices),
-                             std::vector<bool>(columns.size()))) {
+    for (Curve& curve :
+         draw(policy, devices.in_units(cluster.scheduled(), policy, columns), cluster,
+              uses(columns, cluster, cluster.scheduled().order(), nothing, devices),
+              std::vector<bool>(columns.size()))) {
       // Pods that request a scarce resource are not scored by it.
       const bool unused = curve.spec->strategy == ScoringStrategyType::kScarce && rule != nullptr &&
                           matches_name(curve.spec->name, rule->pods.requests);
@@ -127,8 +130,8 @@ std::vector<Curve> resource_curves(SnapshotCluster& cluster, const Placement& pl
   for (std::size_t i = 0; i < columns.size(); ++i) {
     left_out.push_back(is_left_out(policy.resources[i], request[i]));
   }
-  return draw(policy, cluster, uses(columns, cluster, placement.account.feasible, request, devices),
-              left_out);
+  return draw(policy, devices.in_units(cluster.scheduled(), policy, columns), cluster,
+              uses(columns, cluster, placement.account.feasible, request, devices), left_out);
 }
 
 }  // namespace tightfit

@@ -7,6 +7,7 @@
 #include <set>
 #include <utility>
 
+#include "api/quantity.hpp"
 #include "explain/causes.hpp"
 #include "schedule/devices/allocator.hpp"
 
@@ -21,12 +22,41 @@ struct DeviceCensus {
   std::set<schedule::DeviceId> in_use;  // by Device::first
   std::int64_t tainted = 0;             // of those that are not in use
   std::string taint;                    // the key of one
+  // Of the shared device in use that lacks least: its capacity, what is left and what is needed.
+  const schedule::SharedCapacity* capacity = nullptr;
+  std::int64_t left = 0;
+  std::int64_t wanted = 0;
 
   std::int64_t needed() const {
     return choice->all ? std::max<std::int64_t>(matching, 1) : choice->count;
   }
   bool is_enough() const { return matching - std::ssize(in_use) - tainted >= needed(); }
 };
+
+// Whether a shared device has too little left for the choice. The census keeps the nearest miss.
+bool lacks_capacity(const schedule::DeviceUse& use, const schedule::Device& device,
+                    DeviceCensus& census) {
+  const schedule::DeviceShare* const share = use.objects()->share_of(*census.choice, device);
+  for (std::size_t i = 0; share != nullptr && i < share->amounts.size(); ++i) {
+    const schedule::SharedCapacity& capacity = use.objects()->models[device.model][i];
+    const Int128 left = capacity.amount - use.tally().consumed[device.slots[i]];
+    if (left >= share->amounts[i]) continue;
+    if (census.capacity == nullptr ||
+        (census.capacity->name == capacity.name && left > census.left)) {
+      census.capacity = &capacity;
+      census.left = schedule::saturated(std::max<Int128>(left, 0));
+      census.wanted = share->amounts[i];
+    }
+    return true;
+  }
+  return false;
+}
+
+std::string capacity_text(const schedule::SharedCapacity& capacity, std::int64_t thousandths) {
+  return Quantity(Decimal(false, Natural(static_cast<std::uint64_t>(thousandths)), -3),
+                  capacity.is_binary ? QuantityFormat::kBinarySI : QuantityFormat::kDecimalSI)
+      .canonical_text(Semantics::k138);
+}
 
 DeviceCensus take_census(const schedule::DeviceUse& use, const schedule::NodeDevices& node,
                          const schedule::DeviceChoice& choice) {
@@ -40,8 +70,9 @@ DeviceCensus take_census(const schedule::DeviceUse& use, const schedule::NodeDev
     if (!may_match(devices.matches[choice.matches][id])) continue;
     ++census.matching;
     const schedule::Device& device = devices.devices[id];
-    if (use.users()[device.first] > 0 && !choice.admin_access &&
-        device.form != schedule::DeviceForm::kShareable) {
+    if (device.model != schedule::Device::kNotShared
+            ? lacks_capacity(use, device, census)
+            : use.tally().users[device.first] > 0 && !choice.admin_access) {
       census.in_use.insert(device.first);
     } else if (const schedule::Taint* const taint = blocking_taint(device, choice.tolerations)) {
       ++census.tainted;
@@ -71,8 +102,8 @@ std::vector<DeviceCensus> first_shortage(const schedule::DeviceUse& use,
 std::string holders_of(const SnapshotCluster& cluster, const std::set<schedule::DeviceId>& held) {
   const schedule::DeviceUse& use = cluster.scheduled().devices();
   const schedule::Devices& devices = *use.objects();
-  const auto holds = [&](const std::vector<schedule::DeviceId>& own) {
-    return std::any_of(own.begin(), own.end(), [&](auto device) { return held.contains(device); });
+  const auto holds = [&](const std::vector<schedule::HeldDevice>& own) {
+    return std::any_of(own.begin(), own.end(), [&](auto one) { return held.contains(one.device); });
   };
   const auto claim_holds = [&](std::uint32_t claim) {
     return claim != schedule::PodDeviceClaim::kOwn && use.claim(claim).allocation &&
@@ -111,6 +142,11 @@ std::string census_text(const SnapshotCluster& cluster, const DeviceCensus& cens
     text += fmt::format(", {} in use by {}", with_verb(std::ssize(census.in_use), "is", "are"),
                         holders_of(cluster, census.in_use));
   }
+  if (census.capacity != nullptr) {
+    text += fmt::format(" ({}: {} left, {} requested)", census.capacity->name,
+                        capacity_text(*census.capacity, census.left),
+                        capacity_text(*census.capacity, census.wanted));
+  }
   if (census.tainted > 0) {
     text +=
         fmt::format(", {} the taint {}", with_verb(census.tainted, "has", "have"), census.taint);
@@ -135,7 +171,56 @@ std::string change_for_devices(const DeviceCensus& census) {
     return fmt::format("Tolerate {} in request {}, or remove that taint from the devices.",
                        census.taint, choice.name);
   }
+  if (census.capacity != nullptr) {
+    return fmt::format(
+        "Request less {} in {}, stop a pod that shares such a device, or add devices: preemption "
+        "does not free them.",
+        census.capacity->name, choice.name);
+  }
   return "Stop a pod that has such a device, or add devices: preemption does not free them.";
+}
+
+// The drivers of the devices that match, if none of those has the attribute.
+std::set<std::string> drivers_without(const schedule::Devices& devices,
+                                      const schedule::NodeDevices& node,
+                                      const schedule::DeviceChoice& choice,
+                                      const std::string& attribute) {
+  std::set<std::string> drivers;
+  for (const auto& [id, reachable] : node.candidates) {
+    if (!reachable || !may_match(devices.matches[choice.matches][id])) continue;
+    const schedule::Device& device = devices.devices[id];
+    if (std::ranges::count(device.attributes, attribute, &schedule::Label::key) > 0) return {};
+    drivers.insert(devices.slices[device.slice].driver);
+  }
+  return drivers;
+}
+
+// For a request that can never be filled, because a constraint of each of its choices is on an
+// attribute that no matching device has. Returns false if there is none.
+bool name_missing_attribute(const schedule::Devices& devices, const schedule::NodeDevices& node,
+                            const std::vector<schedule::WantedRequest>& wanted,
+                            Obstacle& obstacle) {
+  for (const schedule::WantedRequest& each : wanted) {
+    std::set<std::string> attributes;
+    std::set<std::string> drivers;
+    const auto lacks_one = [&](const schedule::DeviceChoice& choice) {
+      return std::ranges::any_of(choice.constraints, [&](const auto& constraint) {
+        const auto found = drivers_without(devices, node, choice, constraint.attribute);
+        if (!found.empty()) attributes.insert(constraint.attribute);
+        drivers.insert(found.begin(), found.end());
+        return !found.empty();
+      });
+    };
+    if (!std::ranges::all_of(each.request->choices, lacks_one)) continue;
+    const std::string& name = each.request->choices.front().name;
+    obstacle.cause = fmt::format("no device for request {} has the attribute {}",
+                                 name.substr(0, name.find('/')), fmt::join(attributes, " or "));
+    obstacle.change =
+        fmt::format("Make driver {} publish {}, or remove that constraint from the claim.",
+                    fmt::join(drivers, " or "), fmt::join(attributes, " or "));
+    return true;
+  }
+  return false;
 }
 
 void name_conflict(const std::vector<schedule::WantedRequest>& wanted, Obstacle& obstacle) {
@@ -181,7 +266,82 @@ void name_allocated_claim(SnapshotCluster& cluster, const schedule::DeviceNeeds&
   }
 }
 
+// "ResourceClaimTemplate one-gpu"
+std::string source_of(const SnapshotPod& pod, const std::string& entry) {
+  const auto found = std::ranges::find(pod.resource_claims, entry, &PodResourceClaim::name);
+  if (found == pod.resource_claims.end()) return "its claim " + entry;
+  return found->claim.empty() ? "ResourceClaimTemplate " + found->claim_template
+                              : "ResourceClaim " + found->claim;
+}
+
+// An extended resource of a node that is in the domain of the class: nvidia.com/gpu for
+// gpu.nvidia.com. "" if there is none.
+std::string similar_resource(const Snapshot& snapshot, const std::string& device_class) {
+  for (const SnapshotNode& node : snapshot.nodes) {
+    for (const auto& [name, amount] : node.allocatable.scalars) {
+      const std::size_t slash = name.find('/');
+      if (amount > 0 && slash != name.npos && device_class.ends_with("." + name.substr(0, slash))) {
+        return name;
+      }
+    }
+  }
+  return "";
+}
+
+std::string missing_class_words(const Snapshot& snapshot, const std::string& source,
+                                const std::string& missing) {
+  constexpr std::size_t kShown = 4;
+  const schedule::Devices& devices = *snapshot.surroundings.devices;
+  std::vector<std::string_view> classes;
+  for (const auto& [name, each] : devices.classes) {
+    if (classes.size() < kShown) classes.push_back(name);
+  }
+  std::string text = fmt::format("{} asks for DeviceClass {}. ", source, missing);
+  if (classes.empty()) {
+    text += "The cluster has no DeviceClass.";
+  } else if (classes.size() == devices.classes.size()) {
+    text += fmt::format("The cluster has only {}.", fmt::join(classes, ", "));
+  } else {
+    text += fmt::format("The cluster has {} and {} more.", fmt::join(classes, ", "),
+                        devices.classes.size() - kShown);
+  }
+  // Drivers often give their class their own name.
+  if (std::ranges::count(devices.slices, missing, &schedule::ResourceSlice::driver) > 0) {
+    return text + " A driver of that name publishes devices: create its DeviceClass.";
+  }
+  text +=
+      " No ResourceSlice is from a driver of that name. Install the driver, or ask for another "
+      "class.";
+  const std::string resource = similar_resource(snapshot, missing);
+  return resource.empty()
+             ? text
+             : fmt::format("{} Or request {}, which a device plugin provides.", text, resource);
+}
+
 }  // namespace
+
+std::string missing_class_text(const SnapshotCluster& cluster, const Placement& placement) {
+  const std::optional<schedule::Refusal>& refused = placement.account.refused_pod;
+  const schedule::DeviceNeeds* const needs = device_needs(cluster.scheduled(), placement.asked);
+  if (!refused || refused->verdict.reason != schedule::Reason::kDevices || needs == nullptr ||
+      !needs->refusal.empty()) {
+    return "";
+  }
+  for (const schedule::PodDeviceClaim& claim : needs->claims) {
+    if (claim.shared != schedule::PodDeviceClaim::kOwn &&
+        cluster.scheduled().devices().claim(claim.shared).allocation) {
+      continue;
+    }
+    for (const schedule::DeviceRequest& request : claim.requests) {
+      for (const schedule::DeviceChoice& choice : request.choices) {
+        if (choice.matches != schedule::DeviceChoice::kNoClass) continue;
+        return missing_class_words(cluster.snapshot(), source_of(*placement.pod, claim.name),
+                                   choice.device_class);
+      }
+    }
+  }
+  return "";
+}
 
 bool has_matching_devices(const SnapshotCluster& cluster, const Placement& placement,
                           schedule::NodeId node) {
@@ -208,9 +368,13 @@ void name_device_cause(SnapshotCluster& cluster, const Placement& placement, sch
       !use.find_wanted(needs, devices, /*own=*/true, wanted)) {
     return;
   }
-  if (schedule::DeviceAllocator(*use.objects(), use.users()).search(devices, wanted) ==
+  if (schedule::DeviceAllocator(*use.objects(), use.tally()).search(devices, wanted) ==
       schedule::SearchResult::kFound) {
     name_allocated_claim(cluster, needs, node, obstacle);
+    return;
+  }
+  if (!devices.unusable_slice &&
+      name_missing_attribute(*use.objects(), devices, wanted, obstacle)) {
     return;
   }
   const std::vector<DeviceCensus> lacking = first_shortage(use, devices, wanted);

@@ -40,7 +40,8 @@ bool are_counts_known(const Snapshot& snapshot, const schedule::Profile& profile
   return std::all_of(profile.device_classes.begin(), profile.device_classes.end(),
                      [&](const schedule::DeviceClassResource& listed) {
                        const schedule::DeviceClass* const found = devices->find_class(listed.name);
-                       return found == nullptr || (found->is_sure && devices->use_is_known);
+                       return found == nullptr || (found->is_sure && devices->use_is_known &&
+                                                   devices->use_doubt.empty());
                      });
 }
 

@@ -159,13 +159,18 @@ std::vector<FitArithmetic> fit_arithmetic(schedule::Cluster& cluster,
   schedule::Pod counted = pod;
   count_claimed_devices(cluster, profile, counted);
   const Policy& policy = schedule::fit_policy(profile, counted);
-  const schedule::ResourceColumns amounts(policy, counted.score_request, cluster.facts(),
-                                          {cluster, profile, counted});
+  const schedule::ResourceColumns amounts(cluster, profile, counted);
   const schedule::NodePressure pressure(cluster, profile);
   for (const schedule::NodeId node : nodes) {
     const schedule::ResourceColumns::Row row = amounts.row(cluster, node);
     FitArithmetic& arithmetic = all.emplace_back();
-    arithmetic.node = explain_node(policy, row.allocatable, row.allocated, row.pod_request);
+    arithmetic.node =
+        explain_node(amounts.policy(), row.allocatable, row.allocated, row.pod_request);
+    for (std::size_t i = 0; i < amounts.size(); ++i) {
+      arithmetic.node.resources[i].spec = &policy.resources[i];  // which outlives `amounts`
+      arithmetic.node.resources[i].in_thousandths =
+          amounts.devices().unit(cluster, amounts.columns()[i]) != 1;
+    }
     arithmetic.pressure = pressure.of(node);
     arithmetic.node.score = schedule::under_pressure(arithmetic.node.score, arithmetic.pressure);
     for (const auto& column : amounts.columns()) {

@@ -13,12 +13,20 @@ namespace tightfit {
 
 namespace {
 
-Json scored_resource_json(const ResourceExplanation& resource) {
+// An amount of the i-th resource.
+Json scored_amount_json(const FitArithmetic& fit, std::size_t i, std::int64_t amount) {
+  return fit.node.resources[i].in_thousandths
+             ? share_json(amount)
+             : amount_json(fit.node.resources[i].spec->name, amount);
+}
+
+Json scored_resource_json(const FitArithmetic& fit, std::size_t i) {
+  const ResourceExplanation& resource = fit.node.resources[i];
   const std::string& name = resource.spec->name;
   Json json = {{"name", name}, {"counted", resource.counted()}};
   if (!resource.scored()) return json;
-  json["requested"] = amount_json(name, resource.result.requested);
-  json["allocatable"] = amount_json(name, resource.allocatable);
+  json["requested"] = scored_amount_json(fit, i, resource.result.requested);
+  json["allocatable"] = scored_amount_json(fit, i, resource.allocatable);
   json["utilization"] = resource.utilization;
   json["score"] = resource.result.score;
   return json;
@@ -29,12 +37,11 @@ Json candidate_resources_json(const FitArithmetic& fit) {
   for (std::size_t i = 0; i < fit.node.resources.size(); ++i) {
     const ResourceExplanation& resource = fit.node.resources[i];
     if (resource.result.left_out == LeftOut::kCompanion) continue;
-    const std::string& name = resource.spec->name;
-    Json json = scored_resource_json(resource);
-    json["used"] = amount_json(name, fit.requested[i]);
-    json["defaults"] = amount_json(name, fit.defaults(i));
-    json["podRequest"] = amount_json(name, resource.pod_request);
-    json["allocatable"] = amount_json(name, fit.allocatable[i]);
+    Json json = scored_resource_json(fit, i);
+    json["used"] = scored_amount_json(fit, i, fit.requested[i]);
+    json["defaults"] = scored_amount_json(fit, i, fit.defaults(i));
+    json["podRequest"] = scored_amount_json(fit, i, resource.pod_request);
+    json["allocatable"] = scored_amount_json(fit, i, fit.allocatable[i]);
     json["weight"] = resource.spec->weight;
     if (resource.counted()) {
       json["term"] = resource.term;
@@ -198,9 +205,9 @@ void add_deprecated_members(const SnapshotCluster& cluster, const Placement& pla
 void add_deprecated_members(const SnapshotNode& node, const FitArithmetic& fit, Json& scored) {
   if (node.unschedulable) scored["unschedulable"] = true;
   Json& resources = scored["resources"] = Json::array();
-  for (const ResourceExplanation& resource : fit.node.resources) {
-    if (resource.result.left_out == LeftOut::kCompanion) continue;
-    resources.push_back(scored_resource_json(resource));
+  for (std::size_t i = 0; i < fit.node.resources.size(); ++i) {
+    if (fit.node.resources[i].result.left_out == LeftOut::kCompanion) continue;
+    resources.push_back(scored_resource_json(fit, i));
   }
 }
 

@@ -190,7 +190,9 @@ class TextAnswer {
       const FitArithmetic& fit = answer_.fit[answer_.placement.ranking[rank]];
       std::vector<std::int64_t> amounts = fit.requested;
       amounts.insert(amounts.end(), fit.allocatable.begin(), fit.allocatable.end());
-      for (const ResourceExplanation& part : fit.node.resources) amounts.push_back(part.allocated);
+      for (const ResourceExplanation& part : fit.node.resources) {
+        amounts.insert(amounts.end(), {part.allocated, part.pod_request});
+      }
       groups[first_rank.try_emplace(amounts, rank).first->second].push_back(ranked(rank));
     }
     std::size_t shown = 0;
@@ -448,15 +450,19 @@ Table explain_csv(const SnapshotCluster& cluster, const PodAnswer& answer) {
       const auto number = [](bool shown, std::int64_t value) {
         return Cell{shown ? std::to_string(value) : ""};
       };
+      const auto amount = [&](bool shown, std::int64_t value) {
+        return shown && resource.in_thousandths ? Cell{device_share_text(value)}
+                                                : number(shown, value);
+      };
       table.add({{cluster.node(placement.node(rank)).name},
                  {std::to_string(all[rank].place)},
                  {std::to_string(arithmetic.node.score)},
                  {resource.spec->name},
-                 number(true, arithmetic.requested[i]),
+                 amount(true, arithmetic.requested[i]),
                  number(true, arithmetic.defaults(i)),
-                 number(true, resource.pod_request),
-                 number(resource.scored(), resource.result.requested),
-                 number(true, arithmetic.allocatable[i]),
+                 amount(true, resource.pod_request),
+                 amount(resource.scored(), resource.result.requested),
+                 amount(true, arithmetic.allocatable[i]),
                  number(resource.scored(), resource.utilization),
                  number(resource.scored(), resource.result.score),
                  number(true, resource.spec->weight),

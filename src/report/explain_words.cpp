@@ -7,6 +7,7 @@
 
 #include "base/text.hpp"
 #include "core/policy.hpp"
+#include "explain/causes.hpp"
 #include "explain/status_message.hpp"
 #include "report/cause_words.hpp"
 #include "report/render/amount_text.hpp"
@@ -386,7 +387,9 @@ std::string short_obstacle_text(const Obstacle& obstacle) {
 
 std::string claim_text(const SnapshotCluster& cluster, const Placement& placement) {
   const std::optional<schedule::Refusal>& refused = placement.account.refused_pod;
-  if (!refused || refused->plugin != schedule::Plugin::kVolumeBinding) return "";
+  if (!refused || refused->plugin != schedule::Plugin::kVolumeBinding) {
+    return missing_class_text(cluster, placement);
+  }
   const std::string& name_space = placement.asked.namespace_name;
   const schedule::Volumes& volumes = cluster.scheduled().volumes();
   for (const schedule::PodClaim& each : placement.asked.claims) {

@@ -50,7 +50,8 @@ std::string obstacle_text(const Obstacle& obstacle, OutputFormat format);
 // The same in few words: "1810m cpu free".
 std::string short_obstacle_text(const Obstacle& obstacle);
 
-// Why a claim has no volume that the pod waits for, and what tells more; "" if it waits for none.
+// Why a claim has no volume or no DeviceClass, and what tells more; "" if the pod waits for
+// neither.
 std::string claim_text(const SnapshotCluster& cluster, const Placement& placement);
 
 // "It is too large for every node: it requests cpu 4, and the largest node has 3920m."

@@ -85,9 +85,6 @@ std::string remark(const ResourceExplanation& resource, std::int64_t requested) 
 
 void add_fit_table(const FitArithmetic& arithmetic, Rounding rounding, OutputFormat format,
                    Answer& out) {
-  const auto amount = [format](const std::string& name, std::int64_t value) {
-    return amount_text(name, value, format);
-  };
   Table table({{"RESOURCE"},
                {"USED", true},
                {"+DEFAULTS", true},
@@ -103,16 +100,19 @@ void add_fit_table(const FitArithmetic& arithmetic, Rounding rounding, OutputFor
   for (std::size_t i = 0; i < arithmetic.node.resources.size(); ++i) {
     const ResourceExplanation& resource = arithmetic.node.resources[i];
     const std::string& name = resource.spec->name;
+    const auto amount = [&](std::int64_t value) {
+      return resource.in_thousandths ? device_share_text(value) : amount_text(name, value, format);
+    };
     const bool scored = resource.scored();
     const std::int64_t requested = arithmetic.requested[i];
     const std::int64_t defaults = arithmetic.defaults(i);
     const CellStyle faint = resource.counted() ? CellStyle::kPlain : CellStyle::kFaint;
     table.add({{name, faint},
-               {amount(name, requested), faint},
-               {defaults == 0 ? "-" : amount(name, defaults), faint},
-               {amount(name, resource.pod_request), faint},
-               {scored ? amount(name, resource.result.requested) : "-", faint},
-               {amount(name, arithmetic.allocatable[i]), faint},
+               {amount(requested), faint},
+               {defaults == 0 ? "-" : amount(defaults), faint},
+               {amount(resource.pod_request), faint},
+               {scored ? amount(resource.result.requested) : "-", faint},
+               {amount(arithmetic.allocatable[i]), faint},
                {scored ? std::to_string(resource.utilization) + "%" : "-", faint},
                {curve_text(*resource.spec), faint},
                {scored ? std::to_string(resource.result.score) : "-", faint},

@@ -53,6 +53,10 @@ std::string conditions_text(const NodeUse& use) {
 
 bool is_common(const std::string& resource) { return resource == kCpu || resource == kMemory; }
 
+std::int64_t in_thousandths(std::int64_t devices, std::int64_t more) {
+  return schedule::saturated(Int128{devices} * schedule::kWholeDevice + more);
+}
+
 class NodeTable {
  public:
   NodeTable(const NodeListing& listing, std::vector<std::string> resources)
@@ -75,20 +79,25 @@ class NodeTable {
     for (const std::string& resource : resources_) {
       const ResourceUse& amounts = use_of(use, resource);
       const auto text = [&](std::int64_t amount) { return amount_text(resource, amount, format); };
+      const auto with_shares = [&](std::int64_t amount, std::int64_t thousandths) {
+        return thousandths == 0 ? text(amount)
+                                : device_share_text(in_thousandths(amount, thousandths));
+      };
+      const std::string requested = with_shares(amounts.requested, -amounts.unused);
       if (format == OutputFormat::kTable && !is_common(resource)) {
         const bool there = amounts.allocatable != 0 || amounts.requested != 0;
-        cells.push_back({there ? text(amounts.requested) + "/" + text(amounts.allocatable) : "-"});
+        cells.push_back({there ? requested + "/" + text(amounts.allocatable) : "-"});
         continue;
       }
       if (format != OutputFormat::kCsv) {
         cells.push_back({bar(amounts.percent(), listing_.style), style_of(amounts)});
       }
       if (format != OutputFormat::kTable) {
-        cells.push_back({text(amounts.requested)});
+        cells.push_back({requested});
         cells.push_back({text(amounts.limits)});
         cells.push_back({text(amounts.allocatable)});
       }
-      cells.push_back({text(amounts.free())});
+      cells.push_back({with_shares(amounts.free(), amounts.unused)});
     }
     table_.add(std::move(cells));
   }
@@ -132,6 +141,10 @@ Json use_json(const std::string& resource, const ResourceUse& use) {
   json["requested"] = amount_json(resource, use.requested);
   json["limits"] = amount_json(resource, use.limits);
   json["free"] = amount_json(resource, use.free());
+  if (use.unused != 0) {
+    json["requested"] = share_json(in_thousandths(use.requested, -use.unused));
+    json["free"]["quantity"] = share_json(in_thousandths(use.free(), use.unused))["quantity"];
+  }
   return json;
 }
 

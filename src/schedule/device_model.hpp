@@ -3,6 +3,7 @@
 // fills them has evaluated the CEL selectors and applied the DeviceTaintRules.
 #pragma once
 
+#include <algorithm>
 #include <atomic>
 #include <cstddef>
 #include <cstdint>
@@ -15,6 +16,7 @@
 
 #include "api/model.hpp"
 #include "core/semantics.hpp"
+#include "schedule/device_tally.hpp"
 
 namespace tightfit::schedule {
 
@@ -39,21 +41,41 @@ struct DeviceNodes {
 };
 
 enum class DeviceForm : std::uint8_t {
-  kWhole,
-  // The others are allocated as if they never ran out, or as if they were whole.
-  kShareable,  // allowMultipleAllocations
-  kPartition,  // consumesCounters
-  kOther,      // it uses another feature that is not implemented
+  kPlain,
+  // The others are allocated as if they were plain.
+  kPartition,        // consumesCounters
+  kUnusualCapacity,  // its shares depend on a feature gate, or the API server would refuse them
+  kOther,            // it uses another feature that is not implemented
+};
+
+// A capacity of a device with allowMultipleAllocations.
+struct SharedCapacity {
+  std::string name;
+  std::int64_t amount = 0;  // thousandths of its unit
+  bool is_binary = false;   // written like 4Gi
+};
+
+// What a request takes of one model of shared devices.
+struct DeviceShare {
+  bool is_possible = false;           // on a device that nobody uses
+  std::vector<std::int64_t> amounts;  // if so, of each capacity
+  // The largest part of a capacity, at least 1. Of a model without capacities it is the whole.
+  std::int64_t thousandths = kWholeDevice;
 };
 
 struct Device {
+  static constexpr std::uint32_t kNotShared = ~std::uint32_t{0};
+
   std::string name;
   std::uint32_t slice = 0;
   DeviceId first = 0;  // the first one with this driver, pool and name, of any generation
   DeviceNodes nodes;   // its own, or its slice's
   std::vector<Taint> taints;
   Labels attributes;  // by their full names; equal values have equal types
-  DeviceForm form = DeviceForm::kWhole;
+  DeviceForm form = DeviceForm::kPlain;
+  std::uint32_t model = kNotShared;  // in Devices::models, if it has allowMultipleAllocations
+  // For each capacity of the model, where its use is added up. Devices with one `first` share them.
+  std::vector<std::uint32_t> slots;
   bool binds_to_node = false;
   bool has_binding_conditions = false;
   // It is tied to a node by name, in the newest generation of a complete pool.
@@ -93,10 +115,12 @@ struct DeviceConstraint {
 // `exactly`, or an entry of `firstAvailable`.
 struct DeviceChoice {
   static constexpr std::uint32_t kNoClass = ~std::uint32_t{0};
+  static constexpr std::uint32_t kNoShare = ~std::uint32_t{0};
 
   std::string name;  // "gpu", "gpu/large"
   std::string device_class;
   std::uint32_t matches = kNoClass;  // in Devices::matches: by class, selectors and capacity
+  std::uint32_t shares = 0;          // in Devices::shares; kNoShare: it takes no capacity
   std::int64_t count = 1;            // at least 1
   bool all = false;                  // allocationMode All
   bool admin_access = false;
@@ -112,7 +136,7 @@ struct DeviceRequest {
 };
 
 struct DeviceAllocation {
-  std::vector<DeviceId> devices;                       // Device::first, without admin access
+  std::vector<HeldDevice> devices;                     // without admin access
   std::optional<std::vector<NodeSelectorTerm>> nodes;  // absent: all can use it
   std::int64_t score = 0;                              // for its choices in firstAvailable
   bool operator==(const DeviceAllocation&) const = default;
@@ -148,13 +172,15 @@ struct DeviceNeeds {
   std::vector<ExtendedRequest> extended;
   std::string refusal;              // why no node is tried, in kube-scheduler's words
   std::vector<std::string> doubts;  // why upstream may allocate differently
+  // Whether a node has the devices depends only on the pods of that node, and no search can fail.
+  bool is_local = false;
   bool operator==(const DeviceNeeds&) const = default;
 };
 
 // What a running pod has got for its own claims and extended resources.
 struct RunningDevices {
   std::string node_name;
-  std::vector<DeviceId> devices;
+  std::vector<HeldDevice> devices;
   bool known = true;  // otherwise it gets what is free
 };
 
@@ -167,12 +193,20 @@ struct Devices {
   std::map<std::string, std::vector<std::uint32_t>, std::less<>> slices_of_node;
   std::vector<std::uint32_t> network_slices;
 
+  // Shared devices with equal capacities and request policies are of one model.
+  std::vector<std::vector<SharedCapacity>> models;
+  // Each by model. The first is that of a request without `capacity`.
+  std::vector<std::vector<DeviceShare>> shares = {{}};
+  std::vector<std::int64_t> slots;  // the capacity of each, the largest of all generations
+  bool counts_shares = false;       // otherwise a device that is partly in use counts as full
+
   std::vector<std::vector<DeviceMatch>> matches;  // each by DeviceId
   std::map<std::string, DeviceClass, std::less<>> classes;
   std::vector<SharedClaim> claims;
   std::vector<DeviceNeeds> needs = {{}};       // by PodRequirements::devices
   std::vector<RunningDevices> running = {{}};  // by Pod::allocation
   bool use_is_known = true;                    // the claims of all running pods are there
+  std::string use_doubt;  // why the shares in use may be others; "": they are not
   // By PodRequirements::devices: whether a search for these needs has run out of steps, in any
   // cluster with these objects.
   mutable std::vector<std::atomic<bool>> gave_up;
@@ -180,6 +214,16 @@ struct Devices {
   const DeviceClass* find_class(std::string_view name) const {
     const auto found = classes.find(name);
     return found != classes.end() ? &found->second : nullptr;
+  }
+  // Null if the choice takes no capacity of the device.
+  const DeviceShare* share_of(const DeviceChoice& choice, const Device& device) const {
+    if (device.model == Device::kNotShared || choice.shares == DeviceChoice::kNoShare) {
+      return nullptr;
+    }
+    return &shares[choice.shares][device.model];
+  }
+  DeviceTally empty_tally() const {
+    return {std::vector<std::uint32_t>(devices.size()), std::vector<Int128>(slots.size())};
   }
   // "driver/pool/name"
   std::string title(DeviceId device) const {
@@ -210,6 +254,47 @@ inline const Taint* blocking_taint(const Device& device,
     if (blocks) return &taint;
   }
   return nullptr;
+}
+
+// The largest part of a capacity in thousandths, rounded up and at most the whole; the whole if the
+// model has no capacity above 0. `amount(i)` is what is taken of the i-th.
+template <typename Amount>
+std::int64_t largest_part(const std::vector<SharedCapacity>& model, Amount amount) {
+  std::int64_t largest = -1;
+  for (std::size_t i = 0; i < model.size(); ++i) {
+    const Int128 all = model[i].amount;
+    const Int128 taken = amount(i);
+    if (all > 0) {
+      largest = std::max(largest, taken >= all ? kWholeDevice
+                                               : static_cast<std::int64_t>(
+                                                     (taken * kWholeDevice + all - 1) / all));
+    }
+  }
+  return largest < 0 ? kWholeDevice : largest;
+}
+
+// How many thousandths of a device are allocated, or blocked by a taint.
+inline std::int64_t used_part(const Devices& devices, const DeviceTally& tally,
+                              const Device& device) {
+  if (!device.taints.empty() && blocking_taint(device, {}) != nullptr) {
+    return kWholeDevice;
+  }
+  if (tally.users[device.first] == 0) {
+    return 0;
+  }
+  if (device.model == Device::kNotShared || !devices.counts_shares) {
+    return kWholeDevice;
+  }
+  return largest_part(devices.models[device.model],
+                      [&](std::size_t i) { return tally.consumed[device.slots[i]]; });
+}
+
+// How many thousandths of a device a request takes. `shares`: its DeviceChoice::shares.
+inline std::int64_t requested_part(const Devices& devices, std::uint32_t shares,
+                                   const Device& device) {
+  const bool is_whole = device.model == Device::kNotShared || shares == DeviceChoice::kNoShare ||
+                        !devices.counts_shares;
+  return is_whole ? kWholeDevice : devices.shares[shares][device.model].thousandths;
 }
 
 // How many devices a choice counts as in scores and tables.

@@ -229,15 +229,7 @@ void Measurer::add_capacity(const std::vector<NodeId>& nodes,
 
 void Measurer::add_devices(NodeId node, const std::vector<std::uint32_t>& needs,
                            NodeLoad& load) const {
-  const DeviceLoads& devices = scene_.mix().devices();
-  const std::vector<schedule::Amount> claimed = devices.claimed(needs);
-  for (std::size_t i = 0; i < resources_.size(); ++i) {
-    load.allocatable[i] += devices.allocatable(node, resources_[i]);
-    for (const schedule::Amount& amount : claimed) {
-      if (amount.resource == resources_[i])
-        load.requested[i] = sum(load.requested[i], amount.amount);
-    }
-  }
+  scene_.mix().devices().add_to_node(node, needs, resources_, load.allocatable, load.requested);
 }
 
 void CapacitySums::add(const CapacitySums& other, int sign) {

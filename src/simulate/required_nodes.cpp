@@ -228,9 +228,17 @@ DevicesOfNodes devices_of_nodes(const Snapshot& snapshot) {
 void measure_pressure(const Scene& scene, const DevicesOfNodes& devices, RequiredNodes& set) {
   std::map<std::string, Int128> requested;
   std::map<std::string, Int128> allocatable;
+  const DeviceLoads& loads = scene.mix().devices();
+  std::map<schedule::ResourceId, Int128> claimed;
   for (const SnapshotPod* pod : set.pods) {
     add_amounts(pod->node_request, requested);
-    add_amounts({.scalars = claimed_devices(scene.snapshot(), *pod)}, requested);
+    for (const auto& [resource, amount] : loads.claimed(pod->devices)) {
+      claimed[resource] += amount;
+    }
+  }
+  for (const auto& [resource, amount] : claimed) {
+    requested[std::string(scene.cluster().facts().resource_name(resource))] +=
+        (amount + loads.unit(resource) - 1) / loads.unit(resource);
   }
   for (const NodeId node : set.nodes) {
     add_amounts(scene.node(node).allocatable, allocatable);

@@ -53,6 +53,24 @@ def holder(name, on, devices):
     return [running, claim(f"{name}-g", on, devices, [name])]
 
 
+def shared(value="40Gi", **policy):
+    """For `each`. A request takes no cores unless it names them."""
+    return lambda i: {"allowMultipleAllocations": True,
+                      "capacity": {"memory": {"value": value, **policy}, "cores": {"value": "100", "requestPolicy": {"default": "0"}}}}
+
+
+def wants_share(memory, count=1, **exactly):
+    return wants(count, capacity={"requests": {"memory": memory}}, **exactly)
+
+
+def share_holder(name, on, device, memory):
+    running, held = holder(name, on, [device])
+    running["spec"]["resourceClaims"] = [{"name": "g", "resourceClaimTemplateName": name}]
+    held["spec"] = wants_share(memory)
+    held["status"]["allocation"]["devices"]["results"][0].update(shareID=f"{name}-share", consumedCapacity={"memory": memory, "cores": "0"})
+    return [running, held, template(held["spec"], name)]
+
+
 def sharer(name, on=""):
     return pod(name, on, resourceClaims=[{"name": "g", "resourceClaimName": "shared"}])
 
@@ -94,8 +112,16 @@ class Explain(unittest.TestCase):
 
     def test_missing_objects(self):
         self.assertIn("request r: device class tpu does not exist", said(cluster(wants(deviceClassName="tpu")), "explain", "new-1"))
+        items = [*cluster(wants(deviceClassName="gpu.amd.com")), node("d", has={"amd.com/gpu": "1"})]
+        self.assertRegex(said(items, "explain", "new-1"), f"ResourceClaimTemplate t asks for DeviceClass gpu.amd.com. The cluster has only {GPU}. "
+                                                          "No ResourceSlice is from a driver of that name. .* Or request amd.com/gpu")
         items = cluster(wants(), claim("other"), sharer("use-1"))
         self.assertIn('could not find ResourceClaim "team/shared"', said(items, "explain", "use-1"))
+
+    def test_an_attribute_that_no_device_has(self):
+        items = cluster(wants(1, [{"matchAttribute": "k8s.io/pcieRoot"}]))
+        self.assertEqual(causes(items)["a"], "no device for request r has the attribute k8s.io/pcieRoot")
+        self.assertIn(f"Make driver {GPU} publish k8s.io/pcieRoot", said(items, "explain", "new-1"))
 
     def test_a_running_pod_could_have_its_own_devices(self):
         answer = document(cluster(wants(2), *holder("train-0", "a", [0, 1]), b=0), "explain", "train-0")
@@ -156,6 +182,68 @@ class ManyPods(unittest.TestCase):
         self.assertRegex(said(items, "nodes", "--assume-complete"), r"^NODE .* GPU a .* 1/8 b .* 0/2 c .* - TOTAL .* 1/10$")
 
 
+class Shares(unittest.TestCase):
+    @staticmethod
+    def scored(items, name="new-1", policy="pack-gpus"):
+        """By node: what is used of the GPUs, and what the pod adds."""
+        candidates = document(items, "explain", name, "-c", policy)["candidates"]
+        return {each["node"]: next((part["used"]["quantity"], part["podRequest"]["quantity"]) for part in each["resources"] if part["name"] == RESOURCE)
+                for each in candidates if each["node"] != "c"}
+
+    def test_capacity(self):
+        held = share_holder("train-0", "a", 0, "15Gi")
+        for spec, each, expected in ((wants_share("10Gi"), shared(), 14), (wants(), shared(), 3), (wants_share("20Gi", 2), shared(), 3),
+                                     (wants_share("11Gi"), shared(requestPolicy={"default": "5Gi", "validValues": ["5Gi", "20Gi"]}), 7)):
+            self.assertRegex(said(cluster(spec, *held, each=each), "capacity", "new-1", "--assume-complete"), f"^{expected} more")
+
+    def test_too_little_is_left(self):
+        items = cluster(wants_share("20Gi"), *share_holder("train-0", "a", 0, "30Gi"), *share_holder("train-1", "a", 1, "25Gi"), b=0, each=shared())
+        self.assertEqual(causes(items)["a"], "2 match, 2 are in use by team/train-0 and team/train-1 (memory: 15Gi left, 20Gi requested), 1 is needed")
+        self.assertIn("Request less memory in r", said(items, "explain", "new-1"))
+        self.assertNotIn("Not sure", said(items, "explain", "new-1", "--assume-complete"))
+
+    def test_admin_access_needs_no_capacity_from_138_on(self):
+        items = cluster(wants(adminAccess=True), *share_holder("train-0", "a", 0, "1Gi"), a=1, b=0, each=shared())
+        self.assertEqual([document(items, "explain", "new-1", "--semantics", f"k8s-{each}")["node"] for each in ("1.37", "1.38")], [None, "a"])
+
+    def test_drain(self):
+        for memory, expected in (("20Gi", True), ("21Gi", False)):
+            items = cluster(wants(), *share_holder("train-0", "a", 0, "20Gi"), *share_holder("other-0", "b", 0, memory), b=1, each=shared())
+            del items[7]
+            self.assertEqual(drained(items), expected)
+
+    def test_parts_in_scores(self):
+        """plugins/internal/devices/shares_test.go expects the same parts of the scheduler."""
+        values = {"requestPolicy": {"default": "10Gi", "validValues": ["10Gi", "20Gi"]}}
+        steps = {"requestPolicy": {"default": "4Gi", "validRange": {"min": "4Gi", "step": "8Gi", "max": "20Gi"}}}
+        for policy, requests, part in (({}, {}, "1"), ({}, {"memory": "1G"}, "24m"), ({}, {"memory": "0"}, "1m"), (values, {}, "250m"),
+                                       ({}, {"memory": "10Gi", "cores": "60"}, "600m"), (values, {"memory": "11Gi"}, "500m"),
+                                       (steps, {"memory": "1Gi"}, "100m"), (steps, {"memory": "5Gi"}, "300m")):
+            self.assertEqual(self.scored(cluster(wants(capacity={"requests": requests}), each=shared(**policy)))["a"], ("0", part))
+
+    def test_a_part_depends_on_the_node(self):
+        items = cluster(wants_share("10Gi"), *share_holder("train-0", "a", 1, "20Gi"), each=shared())
+        items[5] = gpus("b", 2, shared("80Gi"))
+        self.assertEqual(self.scored(items), {"a": ("500m", "250m"), "b": ("0", "125m")})
+        self.assertRegex(said(items, "explain", "new-1", "-c", "pack-gpus", "-o", "wide"), f"{RESOURCE} 0.5 - 0.25 0.75 2 37%")
+        self.assertIn(f"{RESOURCE},0.5,0,0.25,0.75,2,37,", said(items, "explain", "new-1", "-c", "pack-gpus", "-o", "csv"))
+
+    def test_nodes_and_measures(self):
+        items = cluster(wants_share("10Gi"), *share_holder("train-0", "a", 1, "20Gi"), *share_holder("train-1", "b", 0, "30Gi"), each=shared())
+        items[3] = gpu_class(extendedResourceName=RESOURCE)
+        self.assertRegex(said(items, "nodes", "--assume-complete"), r"^NODE .* GPU a .* 0.5/2 b .* 0.75/2 c .* - TOTAL .* 1.25/4$")
+        total = document(items, "nodes")["total"]["resources"][RESOURCE]
+        self.assertEqual((total["requested"], total["free"]), ({"value": 2, "quantity": "1250m"}, {"value": 2, "quantity": "2750m"}))
+        self.assertRegex(said(items, "simulate", "--assume-complete"), f"{RESOURCE} requested on used nodes 31.2% 37.5%")
+
+    def test_whole_requests_score_as_without_shares(self):
+        for policy in ("pack-gpus", "pack-gpus-spread-cpu"):
+            whole, with_shares = ([cluster(wants(2), *more, pod("web-1"), a=8, b=4, each=each) for more, each in (
+                (holder("train-0", "a", [0]), lambda i: {}), (share_holder("train-0", "a", 0, "40Gi"), shared()))])
+            for name in ("new-1", "web-1"):
+                self.assertEqual(*([each.get("score") for each in document(items, "explain", name, "-c", policy)["nodes"]] for items in (whole, with_shares)))
+
+
 class Twins(unittest.TestCase):
     """One cluster has a device plugin, the other has claims."""
 
@@ -209,9 +297,20 @@ class NotSure(unittest.TestCase):
                 self.assertRegex(run(items, *command, "--assume-complete", "-o", form).stderr, "not sure|given up")
 
     def test_shares_partitions_and_selectors(self):
-        self.assert_not_sure(cluster(wants(), each=lambda i: {"allowMultipleAllocations": True}), "shares of devices")
+        fractional = shared(requestPolicy={"default": "1", "validRange": {"min": "500m", "step": "500m"}})
+        self.assert_not_sure(cluster(wants(), each=fractional), "a capacity with a fractional step")
         self.assert_not_sure(cluster(wants(), each=lambda i: {"consumesCounters": [{"counterSet": "s"}]}), "partitions of devices")
         self.assert_not_sure(cluster(wants(selectors=cel("size(device.driver) > 0"))), "a selector that is not evaluated")
+
+    def test_shares_that_contradict_their_device(self):
+        self.assert_not_sure(cluster(wants(), *holder("train-0", "a", [0]), each=shared()), "a claim has it without a shareID")
+        self.assert_not_sure(cluster(wants(), *share_holder("train-0", "a", 0, "1Gi")), "has shares in use, but does not allow them")
+        self.assert_not_sure(cluster(wants(), *share_holder("train-0", "a", 0, "41Gi"), each=shared()), "more in use than its capacity")
+
+    def test_shares_by_older_releases(self):
+        for spec, release, sure in ((wants(), "1.35", False), (wants(), "1.36", True), (wants(0, allocationMode="All"), "1.36", False)):
+            answer = said(cluster(spec, each=shared()), "explain", "new-1", "--semantics", f"k8s-{release}", "--assume-complete")
+            self.assertEqual(not answer.startswith("Not sure"), sure, answer)
 
     def test_a_claim_whose_pod_is_gone(self):
         self.assert_not_sure(cluster(wants(), claim("old", "a", [0, 1], ["gone"]), b=0), "team/old")
@@ -229,7 +328,7 @@ class NotSure(unittest.TestCase):
             self.assertNotIn("node/a", said(items, "drain", "-o", "name"))
 
     def test_pods_without_devices_are_sure(self):
-        items = cluster(wants(), pod("web-1"), each=lambda i: {"allowMultipleAllocations": True})
+        items = cluster(wants(), pod("web-1"), each=lambda i: {"consumesCounters": [{"counterSet": "s"}]})
         self.assertNotIn("Not sure", said(items, "explain", "web-1", "--assume-complete"))
 
 
@@ -287,8 +386,26 @@ esac
             self.assertRegex(answer, f"^{expected or 'Not sure: this does not consider resourceClaim'}")
             self.assertRegex(self.unwrapped("capacity new-1 -f plain --assume-complete"), f"^{expected or '4 more'}")
 
+    def test_snapshots_keep_shares(self):
+        each = shared(requestPolicy={"default": "4Gi", "validRange": {"min": "4Gi", "step": "8Gi", "max": "20Gi"}})
+        self.write("plain", listed(cluster(wants_share("5Gi"), *share_holder("zebra-0", "a", 0, "20Gi"), each=each)))
+        for flags in ("", "--redact"):
+            text = self.tightfit(f"snapshot -f plain {flags}").stdout
+            self.assertEqual("zebra" in text, not flags)
+            self.write("saved", text)
+            name = json.loads(text)["items"][7]["metadata"]["name"]
+            self.assertRegex(self.unwrapped(f"capacity pod/{name} -f saved --assume-complete"), "^10 more")
+
+    def test_objects_without_a_namespace(self):
+        broken = gpus("d", 1, pool={"name": "d"})
+        del broken["metadata"]["namespace"]
+        self.write("c", listed(cluster(wants(), broken)))
+        self.assertIn("left out ResourceSlice d: ", self.tightfit("explain new-1 -f c").stderr)
+
     def test_redaction_of_any_string(self):
         items = self.private_cluster("device.attributes.zebra.x == 'y'")
+        items += share_holder("zebra-1", "a", 0, "1Gi")[1:2]
+        items[4]["spec"]["devices"][0].update(shared(requestPolicy={"default": "1", "validValues": ["1"], "validRange": {"min": "1"}})(0))
         items[4]["spec"]["devices"][5:] = items[5]["spec"]["devices"] = []
         copies = [json.loads(json.dumps(each)) for item in items for each in planted(item, "{}okapi")]
         for i, each in enumerate(copies):

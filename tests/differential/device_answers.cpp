@@ -8,6 +8,7 @@
 //   nodes    for that pod on each node: the verdict, the devices, and where each claim is available
 #include <cstddef>
 #include <iostream>
+#include <map>
 #include <nlohmann/json.hpp>
 #include <string>
 #include <string_view>
@@ -36,20 +37,32 @@ Json class_matches(const schedule::Devices& devices) {
   return all;
 }
 
-// "REQUEST DRIVER/POOL/DEVICE" for each device, and then the names of nodes, claim by claim.
+// "REQUEST DRIVER/POOL/DEVICE" for each device, with " CAPACITY=THOUSANDTHS" for what it consumes
+// of a shared one, and then the names of nodes, claim by claim.
 Json allocations(const schedule::Cycle& cycle, schedule::NodeId node) {
   schedule::Cluster& cluster = cycle.cluster;
   const schedule::DeviceUse& use = cluster.devices();
   const schedule::DeviceNeeds& needs = *device_needs(cluster, cycle.pod);
   std::vector<schedule::WantedRequest> wanted;
   use.find_wanted(needs, *cluster.node(node).devices, /*own=*/true, wanted);
-  schedule::DeviceAllocator allocator(*use.objects(), use.users());
+  schedule::DeviceAllocator allocator(*use.objects(), use.tally());
   allocator.search(*cluster.node(node).devices, wanted);
   std::vector<std::vector<std::string>> claims(needs.claims.size());
   for (const schedule::DeviceAllocator::Pick& pick : allocator.picks()) {
     const schedule::WantedRequest& request = wanted[pick.request];
-    claims[request.claim].push_back(request.request->choices[pick.choice].name + " " +
-                                    use.objects()->title(pick.device));
+    const schedule::Devices& devices = *use.objects();
+    const schedule::DeviceChoice& choice = request.request->choices[pick.choice];
+    const schedule::Device& device = devices.devices[pick.device];
+    std::map<std::string, std::int64_t> consumed;
+    const schedule::DeviceShare* const share = devices.share_of(choice, device);
+    for (std::size_t i = 0; share != nullptr && i < share->amounts.size(); ++i) {
+      consumed[devices.models[device.model][i].name] = share->amounts[i];
+    }
+    std::string& words = claims[request.claim].emplace_back(choice.name);
+    words.append(" ").append(devices.title(pick.device));
+    for (const auto& [name, amount] : consumed) {
+      words.append(" ").append(name).append("=").append(std::to_string(amount));
+    }
   }
   for (std::size_t i = 0; i < claims.size(); ++i) {
     const schedule::RequiredNodeAffinity place({}, {allocator.allocation(i).nodes, {}},

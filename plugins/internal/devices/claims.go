@@ -18,6 +18,8 @@ import (
 type Request struct {
 	Class string
 	Count int64
+	// Capacity is what it asks of each; it may be nil.
+	Capacity *resourceapi.CapacityRequirements
 }
 
 // Claimed returns the requests in the pod's unallocated claims. Their selectors are ignored, because the filter has
@@ -38,11 +40,11 @@ func Claimed(manager fwk.SharedDRAManager, counter *Counter, pod *v1.Pod) (reque
 		}
 		for _, request := range claim.Spec.Devices.Requests {
 			if exactly := request.Exactly; exactly != nil && !ptr.Deref(exactly.AdminAccess, false) {
-				requests = append(requests, Request{exactly.DeviceClassName, countOf(exactly.AllocationMode, exactly.Count)})
+				requests = append(requests, Request{exactly.DeviceClassName, countOf(exactly.AllocationMode, exactly.Count), exactly.Capacity})
 			} else if choices := request.FirstAvailable; len(choices) > 0 {
 				listed := slices.IndexFunc(choices, func(choice resourceapi.DeviceSubRequest) bool { return counter.Lists(choice.DeviceClassName) })
 				choice := choices[max(listed, 0)]
-				requests = append(requests, Request{choice.DeviceClassName, countOf(choice.AllocationMode, choice.Count)})
+				requests = append(requests, Request{choice.DeviceClassName, countOf(choice.AllocationMode, choice.Count), choice.Capacity})
 			}
 		}
 	}
@@ -62,7 +64,7 @@ func countOf(mode resourceapi.DeviceAllocationMode, count int64) int64 {
 func (c *Counter) Add(requests v1.ResourceList, claimed []Request) {
 	for name, amount := range requests {
 		if class, implicit := strings.CutPrefix(string(name), resourceapi.ResourceDeviceClassPrefix); implicit {
-			claimed = append(slices.Clip(claimed), Request{class, amount.Value()})
+			claimed = append(slices.Clip(claimed), Request{Class: class, Count: amount.Value()})
 		}
 	}
 	for _, request := range claimed {
@@ -72,6 +74,29 @@ func (c *Counter) Add(requests v1.ResourceList, claimed []Request) {
 			requests[c.resources[i]] = sum
 		}
 	}
+}
+
+// Wanted are devices of one of Counter.Resources that ask for the same capacity.
+type Wanted struct {
+	Count    int64
+	capacity map[resourceapi.QualifiedName]resource.Quantity
+}
+
+// Wanted splits what a pod requests of each of Resources. The requests are those after Add.
+func (c *Counter) Wanted(requests v1.ResourceList, claimed []Request) [][]Wanted {
+	all := make([][]Wanted, len(c.resources))
+	for i, name := range c.resources {
+		rest := requests.Name(name, resource.DecimalSI).Value()
+		for _, request := range claimed {
+			if index, listed := c.classes[request.Class]; listed && index == i && request.Capacity != nil {
+				all[i], rest = append(all[i], Wanted{request.Count, request.Capacity.Requests}), rest-request.Count
+			}
+		}
+		if rest > 0 {
+			all[i] = append(all[i], Wanted{Count: rest})
+		}
+	}
+	return all
 }
 
 // Requested reports whether the requests have any of the counter's resources.

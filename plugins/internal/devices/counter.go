@@ -157,7 +157,7 @@ func (c *Counter) allocated(ctx context.Context) (state *structured.AllocatedSta
 	return nil, fmt.Errorf("allocated devices: %w", err)
 }
 
-// Amount is the devices of one node that count as one resource.
+// Amount is the devices of one node that count as one resource, in thousandths.
 type Amount struct {
 	Total int64
 	Used  int64 // allocated, or tainted so that they cannot be
@@ -173,6 +173,7 @@ type Counts struct {
 type layout struct {
 	offsets   map[string]int
 	resources int
+	models    map[int][]model // by the index of an amount: the different ones of its shared devices
 }
 
 // Of returns the node's amount of each of Counter.Resources, or nil if it has no devices.
@@ -185,6 +186,19 @@ func (c *Counts) Of(node string) []Amount {
 		return nil
 	}
 	return c.amounts[offset : offset+c.layout.resources]
+}
+
+// HasShares reports whether any device counts by its share. Otherwise all amounts are multiples of Whole.
+func (c *Counts) HasShares() bool { return c != nil && len(c.layout.models) > 0 }
+
+// Part is how many thousandths each wanted device counts as on a node: the smallest share that it would take of one of
+// the node's devices of the resource with this index. REQUIRES: Of is not nil for the node.
+func (c *Counts) Part(node string, resource int, wanted Wanted) int64 {
+	smallest := int64(Whole)
+	for _, each := range c.layout.models[c.layout.offsets[node]+resource] {
+		smallest = min(smallest, each.requested(wanted.capacity))
+	}
+	return smallest
 }
 
 // Differ reports whether the node has other amounts in the other counts.

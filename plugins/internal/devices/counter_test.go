@@ -104,28 +104,28 @@ func TestCountsOfANode(t *testing.T) {
 		change func(*cluster, *resourceapi.ResourceSliceSpec)
 		want   []Amount
 	}{
-		"allocated": {func(c *cluster, _ *resourceapi.ResourceSliceSpec) { c.allocate("gpu-0", "gpu-3", "gone") }, []Amount{{4, 2}, {}}},
+		"allocated": {func(c *cluster, _ *resourceapi.ResourceSliceSpec) { c.allocate("gpu-0", "gpu-3", "gone") }, []Amount{{4000, 2000}, {}}},
 		"no class":  {func(c *cluster, _ *resourceapi.ResourceSliceSpec) { c.classes = nil }, nil},
 		"two classes of a resource": {func(c *cluster, _ *resourceapi.ResourceSliceSpec) {
 			c.classes = append(c.classes, class("also", "true"))
 			c.allocate("gpu-1")
-		}, []Amount{{4, 1}, {}}},
+		}, []Amount{{4000, 1000}, {}}},
 		"two resources of a device": {func(c *cluster, _ *resourceapi.ResourceSliceSpec) {
 			c.classes = append(c.classes, class("nic", "true"))
 			c.allocate("gpu-1")
-		}, []Amount{{4, 1}, {4, 1}}},
+		}, []Amount{{4000, 1000}, {4000, 1000}}},
 		"selector is false or fails": {func(c *cluster, s *resourceapi.ResourceSliceSpec) {
 			s.Devices[0].Attributes = nil
 			s.Devices[1].Attributes["type"] = resourceapi.DeviceAttribute{StringValue: new("mig")}
 			c.classes = append(c.classes, class("nic", "not CEL"))
 			c.allocate("gpu-0", "gpu-1")
-		}, []Amount{{2, 0}, {}}},
+		}, []Amount{{2000, 0}, {}}},
 		"taints": {func(c *cluster, s *resourceapi.ResourceSliceSpec) {
 			for i, effect := range []resourceapi.DeviceTaintEffect{"NoSchedule", "NoExecute", "None"} {
 				s.Devices[i].Taints = []resourceapi.DeviceTaint{{Key: "broken", Effect: effect}}
 			}
 			c.allocate("gpu-0")
-		}, []Amount{{4, 2}, {}}},
+		}, []Amount{{4000, 2000}, {}}},
 		"shares": {func(c *cluster, _ *resourceapi.ResourceSliceSpec) {
 			id := structured.MakeDeviceID(twins.Driver, "a", "gpu-2")
 			switch shares := any(&c.tracker.state.AllocatedSharedDeviceIDs).(type) {
@@ -134,18 +134,18 @@ func TestCountsOfANode(t *testing.T) {
 			case *sets.Set[structured.DeviceID]: // from 1.38 on
 				*shares = sets.New(id)
 			}
-		}, []Amount{{4, 1}, {}}},
+		}, []Amount{{4000, 1000}, {}}},
 		"consumed capacity": {func(c *cluster, _ *resourceapi.ResourceSliceSpec) {
 			c.tracker.state.AggregatedCapacity = structured.ConsumedCapacityCollection{structured.MakeDeviceID(twins.Driver, "a", "gpu-2"): nil}
-		}, []Amount{{4, 1}, {}}},
+		}, []Amount{{4000, 1000}, {}}},
 		"a node for each device": {func(_ *cluster, s *resourceapi.ResourceSliceSpec) {
 			s.NodeName, s.PerDeviceNodeSelection = nil, new(true)
 			s.Devices[0].NodeName, s.Devices[1].NodeName, s.Devices[2].AllNodes = new("a"), new("b"), new(true)
-		}, []Amount{{1, 0}, {}}},
+		}, []Amount{{1000, 0}, {}}},
 		"for all nodes": {func(_ *cluster, s *resourceapi.ResourceSliceSpec) { s.NodeName, s.AllNodes = nil, new(true) }, nil},
 		"newer generation": {func(c *cluster, _ *resourceapi.ResourceSliceSpec) {
 			c.slices = append(c.slices, generation("x", 2, 2, 1), generation("old", 0, 1, 8), generation("y", 2, 2, 2))
-		}, []Amount{{3, 0}, {}}},
+		}, []Amount{{3000, 0}, {}}},
 		"incomplete pool": {func(c *cluster, _ *resourceapi.ResourceSliceSpec) {
 			c.slices = append(c.slices, generation("x", 2, 2, 1))
 		}, nil},
@@ -159,7 +159,7 @@ func TestCountsOfANode(t *testing.T) {
 			if got := counter.Counts(t.Context(), true).Of("a"); !slices.Equal(got, test.want) {
 				t.Errorf("got %v, want %v", got, test.want)
 			}
-			if got := before.Of("a"); !slices.Equal(got, []Amount{{4, 0}, {}}) {
+			if got := before.Of("a"); !slices.Equal(got, []Amount{{4000, 0}, {}}) {
 				t.Errorf("the earlier counts are now %v", got)
 			}
 		})
@@ -172,8 +172,8 @@ func TestWhenCountsAreTakenAnew(t *testing.T) {
 	counter.clock = clock
 	want := func(step string, allocates bool, used int64) {
 		t.Helper()
-		if got := counter.Counts(t.Context(), allocates).Of("a")[0].Used; got != used {
-			t.Errorf("%s: %d are used, want %d", step, got, used)
+		if got := counter.Counts(t.Context(), allocates).Of("a")[0].Used; got != used*Whole {
+			t.Errorf("%s: %d are used, want %d", step, got, used*Whole)
 		}
 	}
 	want("first pod", false, 0)

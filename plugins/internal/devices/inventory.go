@@ -45,6 +45,7 @@ type member struct {
 	node      string
 	resources []int
 	tainted   bool
+	model     model
 	offset    int // of the node in the layout
 }
 
@@ -111,8 +112,8 @@ func (v *inventory) membersOf(ctx context.Context, slice *resourceapi.ResourceSl
 				logOnce(ctx, "Devices that belong to no single node are not counted", class.Name)
 				continue
 			}
-			if ptr.Deref(device.AllowMultipleAllocations, false) || len(device.ConsumesCounters) > 0 {
-				logOnce(ctx, "Shared devices and partitions count as whole devices, so their scores are rough", class.Name)
+			if len(device.ConsumesCounters) > 0 {
+				logOnce(ctx, "Partitions count as whole devices, so their scores are rough", class.Name)
 			}
 			if resource := v.resourceOf[class.Name]; !slices.Contains(found.resources, resource) {
 				found.resources = append(found.resources, resource)
@@ -120,6 +121,7 @@ func (v *inventory) membersOf(ctx context.Context, slice *resourceapi.ResourceSl
 		}
 		if len(found.resources) > 0 {
 			found.id = structured.MakeDeviceID(slice.Spec.Driver, slice.Spec.Pool.Name, device.Name)
+			found.model = modelOf(slice.Spec.Driver, device)
 			members = append(members, found)
 		}
 	}
@@ -152,7 +154,7 @@ func usable(all []*knownSlice) (found []*knownSlice) {
 
 // arrange adds up the devices of these slices by node.
 func (v *inventory) arrange(from []*knownSlice) {
-	v.layout = &layout{offsets: map[string]int{}, resources: v.resources}
+	v.layout = &layout{offsets: map[string]int{}, resources: v.resources, models: map[int][]model{}}
 	v.devices, v.idle = make(map[structured.DeviceID]member, len(v.devices)), nil
 	for _, slice := range from {
 		for _, device := range slice.members {
@@ -167,34 +169,43 @@ func (v *inventory) arrange(from []*knownSlice) {
 			}
 			v.devices[device.id] = device
 			for _, resource := range device.resources {
-				v.idle[device.offset+resource].Total++
+				at := device.offset + resource
+				v.idle[at].Total += Whole
 				if device.tainted {
-					v.idle[device.offset+resource].Used++
+					v.idle[at].Used += Whole
+				}
+				if device.model != nil && !slices.ContainsFunc(v.layout.models[at], device.model.equal) {
+					v.layout.models[at] = append(v.layout.models[at], device.model)
 				}
 			}
 		}
 	}
 }
 
-// count returns the amounts with these allocations. A device of which any share is allocated counts as used.
+// count returns the amounts with these allocations.
 func (v *inventory) count(allocated *structured.AllocatedState) *Counts {
 	amounts := slices.Clone(v.idle)
-	use := func(id structured.DeviceID) {
-		if device := v.devices[id]; !device.tainted {
-			for _, resource := range device.resources {
-				amounts[device.offset+resource].Used++
-			}
+	use := func(id structured.DeviceID, shared bool) {
+		device, part := v.devices[id], int64(Whole)
+		if device.tainted {
+			return
+		}
+		if shared && device.model != nil {
+			part = device.model.used(allocated.AggregatedCapacity[id])
+		}
+		for _, resource := range device.resources {
+			amounts[device.offset+resource].Used += part
 		}
 	}
 	for id := range allocated.AllocatedDevices {
-		use(id)
+		use(id, false)
 	}
 	shared := sets.KeySet(allocated.AggregatedCapacity) // in 1.35, only these have the shares of bound claims
 	for share := range allocated.AllocatedSharedDeviceIDs {
 		shared.Insert(structured.DeviceID{Driver: share.Driver, Pool: share.Pool, Device: share.Device})
 	}
 	for id := range shared.Difference(allocated.AllocatedDevices) {
-		use(id)
+		use(id, true)
 	}
 	return &Counts{layout: v.layout, amounts: amounts}
 }

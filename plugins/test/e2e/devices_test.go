@@ -10,7 +10,11 @@ import (
 	"strings"
 	"testing"
 
+	v1 "k8s.io/api/core/v1"
+	resourceapi "k8s.io/api/resource/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	utilfeature "k8s.io/apiserver/pkg/util/feature"
+	"k8s.io/kubernetes/pkg/features"
 
 	"tightfit.dev/plugins/test/twins"
 )
@@ -62,33 +66,13 @@ func scheduleTwin(t *testing.T, source twins.Source, flags ...string) (bound, sc
 	for i, name := range []string{"gpu-a", "gpu-b", "gpu-c", "gpu-d"} {
 		c.AddNode(name, 16<<i, 4)
 	}
-	inOrder(t, c.Nodes, createNode)
-	api := client.ResourceV1()
-	removeDevicesAfter(t)
-	if c.Class != nil {
-		_, err := api.DeviceClasses().Create(t.Context(), c.Class, metav1.CreateOptions{})
-		must(t, err)
-	}
-	for _, slice := range c.Slices {
-		_, err := api.ResourceSlices().Create(t.Context(), slice, metav1.CreateOptions{})
-		must(t, err)
-	}
-	policy, err := os.ReadFile("../../../configs/policies/pack-gpus-spread-cpu.yaml")
-	must(t, err)
-	_, settings, _ := strings.Cut(string(policy), "kind: KubeSchedulerConfiguration\n")
-	s := start(t, ours, configuration(settings), append(flags, "--vmodule=schedule_one=10")...)
-	awaitNodes(t, s, len(c.Nodes))
+	s := startWithDevices(t, c, "pack-gpus-spread-cpu", append(flags, "--vmodule=schedule_one=10")...)
 	for i, next := range []struct {
 		name string
 		gpus int
 	}{{"web-1", 0}, {"small-1", 1}, {"web-2", 0}, {"small-2", 1}, {"small-3", 1}, {"small-4", 1}, {"large", 4}} {
 		pod, claim := c.Pod(next.name, 2, next.gpus)
-		if claim != nil {
-			claim.ResourceVersion = ""
-			_, err := api.ResourceClaims(namespace).Create(t.Context(), claim, metav1.CreateOptions{})
-			must(t, err)
-		}
-		must(t, createPod(t.Context(), pod))
+		createWithClaim(t, pod, claim)
 		bound = bindings(t, i+1)
 	}
 	counted := s.metrics(t)
@@ -104,6 +88,85 @@ func scheduleTwin(t *testing.T, source twins.Source, flags ...string) (bound, sc
 		scores[line[1]+" on "+line[2]] = line[3]
 	}
 	return bound, scores
+}
+
+// Shares fill one GPU and one node, so that a pod that needs all GPUs of a node still runs.
+func TestSharesOfDevices(t *testing.T) {
+	if !utilfeature.DefaultFeatureGate.Enabled(features.DRAConsumableCapacity) {
+		t.Skip("this minor of Kubernetes does not share devices by default")
+	}
+	for name, flags := range map[string][]string{"plugin": nil, "native cycle": {"--tightfit-cycle=native"}} {
+		t.Run(name, func(t *testing.T) {
+			emptyAfter(t)
+			c := twins.Empty(twins.Claims)
+			c.AddNode("gpu-a", 32, 4)
+			c.AddNode("gpu-b", 32, 4)
+			for _, slice := range c.Slices {
+				twins.Share(slice, "40Gi")
+			}
+			s := startWithDevices(t, c, "pack-gpus", append(flags, "--vmodule=schedule_one=10")...)
+			var bound map[string]string
+			for i, next := range []struct {
+				name   string
+				gpus   int
+				memory string
+			}{{"half-1", 1, "20Gi"}, {"half-2", 1, "20Gi"}, {"quarter", 1, "10Gi"}, {"web", 0, ""}, {"large", 4, ""}} {
+				pod, claim := c.Pod(next.name, 2, next.gpus)
+				if next.memory != "" {
+					twins.AskForShare(claim, next.memory)
+				}
+				createWithClaim(t, pod, claim)
+				bound = bindings(t, i+1)
+			}
+			used := bound["half-1"]
+			for claim, want := range map[string]string{"half-1": "gpu-0", "half-2": "gpu-0", "quarter": "gpu-1"} {
+				got, err := client.ResourceV1().ResourceClaims(namespace).Get(t.Context(), claim, metav1.GetOptions{})
+				must(t, err)
+				if result := got.Status.Allocation.Devices.Results[0]; result.Pool != used || result.Device != want {
+					t.Errorf("%s has %s of %s, want %s of %s", claim, result.Device, result.Pool, want, used)
+				}
+			}
+			if bound["web"] != used || bound["large"] == used {
+				t.Errorf("the pods are on %v, want large alone on its node", bound)
+			}
+			s.stop()
+			// With half-2, 28 of 96 cores and 3 of 8 GPUs stay free: (71 + 63 + 2 x 100) / 4. As whole GPUs it would be 86.
+			if want := `pod="default/half-2" plugin="TightFit" node="` + used + `" score=83`; !strings.Contains(s.log.String(), want) {
+				t.Errorf("the log lacks %s, it has %v", want, loggedScore.FindAllString(s.log.String(), -1))
+			}
+		})
+	}
+}
+
+// startWithDevices creates the nodes, the class and the slices, and starts our scheduler with a ready-made policy.
+func startWithDevices(t *testing.T, c *twins.Cluster, name string, flags ...string) *scheduler {
+	inOrder(t, c.Nodes, createNode)
+	api := client.ResourceV1()
+	removeDevicesAfter(t)
+	if c.Class != nil {
+		_, err := api.DeviceClasses().Create(t.Context(), c.Class, metav1.CreateOptions{})
+		must(t, err)
+	}
+	for _, slice := range c.Slices {
+		_, err := api.ResourceSlices().Create(t.Context(), slice, metav1.CreateOptions{})
+		must(t, err)
+	}
+	policy, err := os.ReadFile("../../../configs/policies/" + name + ".yaml")
+	must(t, err)
+	_, settings, _ := strings.Cut(string(policy), "kind: KubeSchedulerConfiguration\n")
+	s := start(t, ours, configuration(settings), flags...)
+	awaitNodes(t, s, len(c.Nodes))
+	return s
+}
+
+// createWithClaim takes a claim that may be nil.
+func createWithClaim(t *testing.T, pod *v1.Pod, claim *resourceapi.ResourceClaim) {
+	if claim != nil {
+		claim.ResourceVersion = ""
+		_, err := client.ResourceV1().ResourceClaims(namespace).Create(t.Context(), claim, metav1.CreateOptions{})
+		must(t, err)
+	}
+	must(t, createPod(t.Context(), pod))
 }
 
 // removeDevicesAfter removes all claims, slices and classes when the test ends.

@@ -140,6 +140,25 @@ func Slice(node string, gpus int) *resourceapi.ResourceSlice {
 	return slice
 }
 
+// Share lets claims share the GPUs of a slice, which have this much memory each.
+func Share(slice *resourceapi.ResourceSlice, memory string) {
+	for i := range slice.Spec.Devices {
+		slice.Spec.Devices[i].AllowMultipleAllocations = new(true)
+		slice.Spec.Devices[i].Capacity = map[resourceapi.QualifiedName]resourceapi.DeviceCapacity{"memory": {Value: resource.MustParse(memory)}}
+	}
+}
+
+// AskForShare makes a claim ask for this much memory of each GPU. If it is allocated, it has that much.
+func AskForShare(claim *resourceapi.ResourceClaim, memory string) {
+	amounts := map[resourceapi.QualifiedName]resource.Quantity{"memory": resource.MustParse(memory)}
+	claim.Spec.Devices.Requests[0].Exactly.Capacity = &resourceapi.CapacityRequirements{Requests: amounts}
+	if allocation := claim.Status.Allocation; allocation != nil {
+		for i := range allocation.Devices.Results {
+			allocation.Devices.Results[i].ShareID, allocation.Devices.Results[i].ConsumedCapacity = new(claim.UID), amounts
+		}
+	}
+}
+
 // Claim is unallocated.
 func Claim(name string, gpus int) *resourceapi.ResourceClaim {
 	claim := &resourceapi.ResourceClaim{ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: metav1.NamespaceDefault, UID: types.UID("claim-" + name), ResourceVersion: "1"}}

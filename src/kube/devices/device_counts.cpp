@@ -11,29 +11,30 @@
 namespace tightfit {
 namespace {
 
-// By Device::first.
-std::vector<bool> allocated_devices(const schedule::Devices& devices) {
-  std::vector<bool> allocated(devices.devices.size());
+schedule::DeviceTally allocated_devices(const schedule::Devices& devices) {
+  schedule::DeviceTally tally = devices.empty_tally();
   for (const schedule::SharedClaim& claim : devices.claims) {
-    if (!claim.allocation) continue;
-    for (const schedule::DeviceId device : claim.allocation->devices) allocated[device] = true;
+    if (claim.allocation) tally.count(claim.allocation->devices, 1);
   }
-  for (const schedule::RunningDevices& running : devices.running) {
-    for (const schedule::DeviceId device : running.devices) allocated[device] = true;
-  }
-  return allocated;
+  for (const schedule::RunningDevices& running : devices.running) tally.count(running.devices, 1);
+  return tally;
 }
 
 // By node and resource: what the pods ask for whose claims are not in the input.
 using UnknownUse = std::map<std::pair<std::string_view, std::string>, std::int64_t>;
 UnknownUse unknown_use(const Snapshot& snapshot) {
+  const schedule::Devices& devices = *snapshot.surroundings.devices;
   UnknownUse use;
   for (const SnapshotPod& pod : snapshot.pods) {
-    if (snapshot.surroundings.devices->running[pod.allocation].known) continue;
-    for (const auto& amounts : {pod.node_request.scalars, claimed_devices(snapshot, pod)}) {
-      for (const schedule::ScalarAmount& each : amounts) {
-        std::int64_t& sum = use[{pod.node_name, each.name}];
-        sum = saturating_add(sum, each.amount);
+    if (devices.running[pod.allocation].known) continue;
+    const auto add = [&](const std::string& resource, std::int64_t amount) {
+      std::int64_t& sum = use[{pod.node_name, resource}];
+      sum = saturating_add(sum, amount);
+    };
+    for (const schedule::ScalarAmount& each : pod.node_request.scalars) add(each.name, each.amount);
+    for (const schedule::PodDeviceClaim& claim : devices.needs[pod.devices].claims) {
+      for (const ClaimedDevices& each : claimed_devices(devices, claim)) {
+        add(each.resource, counted_devices(*each.choice));
       }
     }
   }
@@ -46,7 +47,7 @@ std::vector<NodeDeviceCount> count_devices(const Snapshot& snapshot) {
   std::vector<NodeDeviceCount> counts;
   if (snapshot.surroundings.devices == nullptr) return counts;
   const schedule::Devices& devices = *snapshot.surroundings.devices;
-  const std::vector<bool> allocated = allocated_devices(devices);
+  const schedule::DeviceTally allocated = allocated_devices(devices);
   const UnknownUse unknown = unknown_use(snapshot);
   std::map<std::string_view, std::vector<schedule::DeviceId>> of_node;
   for (schedule::DeviceId id = 0; id < devices.devices.size(); ++id) {
@@ -57,12 +58,15 @@ std::vector<NodeDeviceCount> count_devices(const Snapshot& snapshot) {
     if (own == of_node.end()) continue;
     for (const auto& [name, device_class] : devices.classes) {
       NodeDeviceCount count{node.name, name, device_class.resource};
+      std::int64_t used = 0;
       for (const schedule::DeviceId id : own->second) {
         const schedule::Device& device = devices.devices[id];
         if (!may_match(devices.matches[device_class.matches][id])) continue;
         ++count.total;
-        if (allocated[device.first] || blocking_taint(device, {}) != nullptr) ++count.in_use;
+        used += used_part(devices, allocated, device);
       }
+      count.in_use = (used + schedule::kWholeDevice - 1) / schedule::kWholeDevice;
+      count.unused = count.in_use * schedule::kWholeDevice - used;
       if (const auto more = unknown.find({node.name, count.resource}); more != unknown.end()) {
         count.in_use = std::min(count.total, saturating_add(count.in_use, more->second));
       }
@@ -76,28 +80,15 @@ std::vector<NodeDeviceCount> count_devices(const Snapshot& snapshot) {
   return counts;
 }
 
-std::vector<schedule::ScalarAmount> claimed_devices(const Snapshot& snapshot,
-                                                    const schedule::Pod& pod) {
-  std::vector<schedule::ScalarAmount> amounts;
-  if (pod.devices == 0) return amounts;
-  const schedule::Devices& devices = *snapshot.surroundings.devices;
-  for (const schedule::PodDeviceClaim& claim : devices.needs[pod.devices].claims) {
-    add_claimed_devices(devices, claim, amounts);
-  }
-  return amounts;
-}
-
-void add_claimed_devices(const schedule::Devices& devices, const schedule::PodDeviceClaim& claim,
-                         std::vector<schedule::ScalarAmount>& amounts) {
+std::vector<ClaimedDevices> claimed_devices(const schedule::Devices& devices,
+                                            const schedule::PodDeviceClaim& claim) {
+  std::vector<ClaimedDevices> all;
   for (const schedule::DeviceRequest& request : claim.requests) {
     const schedule::DeviceChoice& first = request.choices.front();
     const schedule::DeviceClass* const found = devices.find_class(first.device_class);
-    if (found == nullptr || counted_devices(first) == 0) continue;
-    auto known = std::find_if(amounts.begin(), amounts.end(),
-                              [&](const auto& each) { return each.name == found->resource; });
-    if (known == amounts.end()) known = amounts.insert(known, {found->resource, 0});
-    known->amount = saturating_add(known->amount, counted_devices(first));
+    if (found != nullptr && counted_devices(first) > 0) all.push_back({found->resource, &first});
   }
+  return all;
 }
 
 bool has_device_class(const Snapshot& snapshot, std::string_view name) {
@@ -110,6 +101,7 @@ std::string device_count_doubt(const Snapshot& snapshot) {
   if (snapshot.surroundings.devices == nullptr) return "";
   const schedule::Devices& devices = *snapshot.surroundings.devices;
   if (!devices.use_is_known) return "the input lacks claims that are in use";
+  if (!devices.use_doubt.empty()) return devices.use_doubt;
   for (const auto& [name, device_class] : devices.classes) {
     for (schedule::DeviceId id = 0; id < devices.devices.size(); ++id) {
       const schedule::Device& device = devices.devices[id];
@@ -118,9 +110,8 @@ std::string device_count_doubt(const Snapshot& snapshot) {
       if (match == schedule::DeviceMatch::kNotSure) {
         return "a selector of DeviceClass " + name + " is not evaluated";
       }
-      if (device.form == schedule::DeviceForm::kShareable ||
-          device.form == schedule::DeviceForm::kPartition) {
-        return "shares and partitions of DeviceClass " + name + " count as whole devices";
+      if (device.form == schedule::DeviceForm::kPartition) {
+        return "partitions of DeviceClass " + name + " count as whole devices";
       }
     }
   }

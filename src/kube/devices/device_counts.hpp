@@ -18,21 +18,22 @@ struct NodeDeviceCount {
   std::string device_class;
   std::string resource;
   std::int64_t total = 0;   // tied to the node by name, in complete pools; at least 1
-  std::int64_t in_use = 0;  // allocated, or with a taint that keeps pods away
+  std::int64_t in_use = 0;  // allocated, or with a taint that keeps pods away; rounded up
+  std::int64_t unused = 0;  // by so many thousandths
 };
 
 // By node and class, in the order of the nodes. None where the node has that resource allocatable.
 // A device counts for each class that it matches.
 std::vector<NodeDeviceCount> count_devices(const Snapshot& snapshot);
 
-// The devices in the claims of a pod of the snapshot: the first choice of firstAvailable, 1 for
-// All, none for admin access. A claim that pods share counts for each of them. Its requests for
-// extended resources are not included.
-std::vector<schedule::ScalarAmount> claimed_devices(const Snapshot& snapshot,
-                                                    const schedule::Pod& pod);
-// Adds those of one claim to `amounts`.
-void add_claimed_devices(const schedule::Devices& devices, const schedule::PodDeviceClaim& claim,
-                         std::vector<schedule::ScalarAmount>& amounts);
+// A request of a claim, by its first choice. It asks for counted_devices().
+struct ClaimedDevices {
+  std::string resource;
+  const schedule::DeviceChoice* choice = nullptr;
+};
+// Without requests for admin access, and for classes that do not exist.
+std::vector<ClaimedDevices> claimed_devices(const schedule::Devices& devices,
+                                            const schedule::PodDeviceClaim& claim);
 
 bool has_device_class(const Snapshot& snapshot, std::string_view name);
 

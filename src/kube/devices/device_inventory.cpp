@@ -52,45 +52,25 @@ bool has_invalid_counters(const std::vector<const SliceObject*>& generation) {
   return false;
 }
 
-// From 1.38 on NAME and DRIVER/NAME are the same. Of a device that has both, the second counts.
-const DeviceCapacity* find_capacity(const DeviceProperties& device, const std::string& name,
-                                    Semantics semantics) {
-  const auto written_as = [&](std::string_view text) -> const DeviceCapacity* {
-    const auto found = std::ranges::find(device.capacity, text, &DeviceCapacity::name);
-    return found != device.capacity.end() ? &*found : nullptr;
-  };
-  if (semantics < Semantics::k138) return written_as(name);
-  const std::string domain = device.driver + "/";
-  const std::string id = name.starts_with(domain) ? name.substr(domain.size()) : name;
-  if (id.find('/') != std::string::npos) return written_as(name);
-  const DeviceCapacity* const qualified = written_as(domain + id);
-  return qualified != nullptr ? qualified : written_as(id);
-}
-
 bool has_capacity(const DeviceProperties& device, const DeviceCapacity& wanted,
                   Semantics semantics) {
   const DeviceCapacity* const own = find_capacity(device, wanted.name, semantics);
   return own != nullptr && std::is_gteq(own->value.compare(wanted.value));
 }
 
-// Whether a request has both NAME and DOMAIN/NAME, which is an error for devices of that driver.
-bool names_capacity_twice(const std::vector<DeviceCapacity>& wanted) {
-  std::set<std::string_view> names;
-  for (const DeviceCapacity& each : wanted) names.insert(each.name);
-  return std::ranges::any_of(names, [&](std::string_view name) {
-    const std::size_t slash = name.find('/');
-    return slash != std::string_view::npos && names.contains(name.substr(slash + 1));
-  });
-}
-
-std::string_view doubt_about(const schedule::Device& device, DeviceMatch match) {
+std::string_view doubt_about(const schedule::Device& device, DeviceMatch match,
+                             Semantics semantics) {
   if (match == DeviceMatch::kNotSure) return "a selector that is not evaluated";
   if (match != DeviceMatch::kYes) return "";
+  // Their feature gate is off by default, and brings another allocator.
+  if (device.model != schedule::Device::kNotShared && semantics < Semantics::k136) {
+    return "shares of devices before Kubernetes 1.36";
+  }
   switch (device.form) {
-    case schedule::DeviceForm::kWhole:
+    case schedule::DeviceForm::kPlain:
       break;
-    case schedule::DeviceForm::kShareable:
-      return "shares of devices";
+    case schedule::DeviceForm::kUnusualCapacity:
+      return "a capacity with a fractional step, an invalid policy or an extreme amount";
     case schedule::DeviceForm::kPartition:
       return "partitions of devices";
     case schedule::DeviceForm::kOther:
@@ -102,7 +82,7 @@ std::string_view doubt_about(const schedule::Device& device, DeviceMatch match) 
 }  // namespace
 
 DeviceInventory::DeviceInventory(DeviceObjects& objects, schedule::Devices& devices)
-    : devices_(devices) {
+    : devices_(devices), shares_(devices) {
   add_slices(objects.slices);
   for (const TaintRuleObject& rule : objects.taint_rules) apply(rule);
   add_classes(objects.classes);
@@ -149,8 +129,11 @@ void DeviceInventory::add_pool(const std::vector<SliceObject>& slices, std::uint
       device.first =
           by_name_.try_emplace({object.slice.driver, object.slice.pool, each.device.name}, id)
               .first->second;
+      has_moved_device_ =
+          has_moved_device_ || devices_.devices[device.first].nodes.name != device.nodes.name;
       device.attributes = constraint_values(each.properties);
       note_lists(each.properties, device);
+      shares_.add(each.properties, device);
       device.counts = complete && slice.generation == newest && !device.nodes.name.empty() &&
                       counted.insert(device.first).second;
       properties_.push_back(&each.properties);
@@ -167,7 +150,7 @@ void DeviceInventory::note_lists(const DeviceProperties& properties, schedule::D
   for (const DeviceAttribute& attribute : properties.attributes) {
     if (attribute.type != DeviceAttribute::Type::kList) continue;
     list_attributes_.insert(attribute.domain + "/" + attribute.id);
-    if (devices_.semantics < Semantics::k138 && device.form == schedule::DeviceForm::kWhole) {
+    if (devices_.semantics < Semantics::k138 && device.form == schedule::DeviceForm::kPlain) {
       device.form = schedule::DeviceForm::kOther;
     }
   }
@@ -201,7 +184,7 @@ void DeviceInventory::add_classes(const std::vector<DeviceClassObject>& classes)
     providers_[implicit] = each->name;
     const bool provides =
         !each->resource.empty() && providers_.try_emplace(each->resource, each->name).second;
-    const std::uint32_t place = narrow(std::nullopt, each->selectors, {});
+    const std::uint32_t place = narrow(std::nullopt, each->selectors, {}, 0);
     const std::vector<DeviceMatch>& matches = devices_.matches[place];
     devices_.classes[each->name] = {
         each->name, provides ? each->resource : implicit, place,
@@ -225,8 +208,15 @@ std::vector<schedule::DeviceRequest> DeviceInventory::requests_of(const ClaimSpe
     request.prioritized = written.prioritized;
     for (const ClaimSpec::Choice& each : written.choices) {
       schedule::DeviceChoice& choice = request.choices.emplace_back(each.choice);
-      choice.matches = matches_of(each);
-      if (choice.matches != schedule::DeviceChoice::kNoClass) note(doubts_[choice.matches]);
+      choice.shares = shares_.shares_of(each, doubt);
+      choice.matches = matches_of(each, choice.shares);
+      const MatchFacts facts = choice.matches != schedule::DeviceChoice::kNoClass
+                                   ? facts_[choice.matches]
+                                   : MatchFacts();
+      note(facts.doubt);
+      // 1.36 leaves full devices out of All, and compares only the last device of each request.
+      const bool is_old = facts.has_shared && devices_.semantics < Semantics::k137;
+      if (is_old && choice.all) note("all shared devices before Kubernetes 1.37");
       if (each.has_derived_attributes) note("derived attributes");
       if (devices_.semantics >= Semantics::k138 && names_capacity_twice(each.capacity)) {
         note("a capacity under two names");
@@ -239,31 +229,49 @@ std::vector<schedule::DeviceRequest> DeviceInventory::requests_of(const ClaimSpe
         if (names.empty() || std::any_of(names.begin(), names.end(), is_own)) {
           choice.constraints.push_back({i, attribute, distinct});
           if (list_attributes_.contains(attribute)) note("a constraint on a list attribute");
+          if (is_old && distinct) note("distinct shared devices before Kubernetes 1.37");
         }
       }
     }
   }
   if (has_invalid_counters_) note("a pool with invalid counters");
+  note(devices_.use_doubt);
   return requests;
 }
 
-std::uint32_t DeviceInventory::matches_of(const ClaimSpec::Choice& choice) {
+bool DeviceInventory::is_local(const schedule::DeviceNeeds& needs) const {
+  // A vain search for more may be given up.
+  constexpr std::int64_t kMostDevices = 16;
+  if (!needs.refusal.empty() || !needs.extended.empty() || needs.claims.size() != 1) return false;
+  const schedule::PodDeviceClaim& claim = needs.claims.front();
+  if (claim.shared != schedule::PodDeviceClaim::kOwn || claim.requests.size() != 1 ||
+      claim.requests.front().prioritized) {
+    return false;
+  }
+  const schedule::DeviceChoice& choice = claim.requests.front().choices.front();
+  return !choice.all && choice.count <= kMostDevices && choice.constraints.empty() &&
+         choice.matches != schedule::DeviceChoice::kNoClass && facts_[choice.matches].are_local;
+}
+
+std::uint32_t DeviceInventory::matches_of(const ClaimSpec::Choice& choice, std::uint32_t shares) {
   const schedule::DeviceClass* const found = devices_.find_class(choice.choice.device_class);
   if (found == nullptr) return schedule::DeviceChoice::kNoClass;
   if (choice.selectors.empty() && choice.capacity.empty()) return found->matches;
-  std::vector<std::string> key = {found->name, std::to_string(choice.selectors.size())};
+  std::vector<std::string> key = {found->name, std::to_string(shares),
+                                  std::to_string(choice.selectors.size())};
   key.insert(key.end(), choice.selectors.begin(), choice.selectors.end());
   for (const DeviceCapacity& wanted : choice.capacity) {
     key.push_back(wanted.name + " " + wanted.value.canonical_text(Semantics::k138));
   }
   const auto [known, is_new] = known_matches_.try_emplace(std::move(key), 0);
-  if (is_new) known->second = narrow(found->matches, choice.selectors, choice.capacity);
+  if (is_new) known->second = narrow(found->matches, choice.selectors, choice.capacity, shares);
   return known->second;
 }
 
 std::uint32_t DeviceInventory::narrow(std::optional<std::uint32_t> from,
                                       const std::vector<std::string>& selectors,
-                                      const std::vector<DeviceCapacity>& capacity) {
+                                      const std::vector<DeviceCapacity>& capacity,
+                                      std::uint32_t shares) {
   std::int64_t work = kWorkOfDevice * (1 + std::ssize(selectors) + std::ssize(capacity));
   for (const std::string& text : selectors) work += std::ssize(text);
   work *= std::ssize(properties_);
@@ -293,26 +301,40 @@ std::uint32_t DeviceInventory::narrow(std::optional<std::uint32_t> from,
       }
     }
   }
+  for (DeviceId id = 0; id < matches.size() && shares != schedule::DeviceChoice::kNoShare; ++id) {
+    const schedule::Device& device = devices_.devices[id];
+    // An unusual device stays, so that it raises its doubt.
+    if (matches[id] == DeviceMatch::kYes && device.model != schedule::Device::kNotShared &&
+        device.form == schedule::DeviceForm::kPlain &&
+        !devices_.shares[shares][device.model].is_possible) {
+      matches[id] = DeviceMatch::kNo;
+    }
+  }
   return add_matches(std::move(matches));
 }
 
 std::uint32_t DeviceInventory::add_matches(std::vector<DeviceMatch> matches) {
-  std::string_view& doubt = doubts_.emplace_back();
-  for (DeviceId id = 0; id < matches.size() && doubt.empty(); ++id) {
-    doubt = doubt_about(devices_.devices[id], matches[id]);
+  MatchFacts& facts = facts_.emplace_back();
+  for (DeviceId id = 0; id < matches.size(); ++id) {
+    if (matches[id] == DeviceMatch::kNo) continue;
+    const schedule::Device& device = devices_.devices[id];
+    if (facts.doubt.empty()) facts.doubt = doubt_about(device, matches[id], devices_.semantics);
+    facts.has_shared = facts.has_shared || device.model != schedule::Device::kNotShared;
+    facts.are_local = facts.are_local && matches[id] != DeviceMatch::kError &&
+                      !device.nodes.name.empty() && !has_moved_device_;
   }
   devices_.matches.push_back(std::move(matches));
   return static_cast<std::uint32_t>(devices_.matches.size() - 1);
 }
 
-schedule::DeviceAllocation DeviceInventory::allocation_of(const ClaimObject& claim) const {
+schedule::DeviceAllocation DeviceInventory::allocation_of(const ClaimObject& claim) {
   schedule::DeviceAllocation allocation{{}, claim.nodes, 0};
   std::set<std::string_view> requests;
   for (const ClaimObject::Result& result : claim.results) {
     requests.insert(result.request);
     const auto device = by_name_.find({result.driver, result.pool, result.device});
     if (device != by_name_.end() && !result.admin_access) {
-      allocation.devices.push_back(device->second);
+      shares_.add_held(result, device->second, allocation.devices);
     }
   }
   for (const ClaimSpec::Request& request : claim.spec.requests) {

@@ -195,6 +195,7 @@ class ClaimResolver {
     }
     add_extended(pod, needs);
     if (needs == schedule::DeviceNeeds()) return;
+    needs.is_local = inventory_.is_local(needs);
     std::vector<std::uint32_t>& similar = known_needs_[key_of(needs)];
     const auto same = std::find_if(similar.begin(), similar.end(),
                                    [&](std::uint32_t id) { return devices_.needs[id] == needs; });

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -28,11 +29,22 @@ struct DeviceAttribute {
   std::int64_t number = 0;  // of kBool and kInt
 };
 
+// The requestPolicy of a capacity.
+struct CapacityPolicy {
+  std::optional<Quantity> standard;  // `default`
+  std::vector<Quantity> values;      // validValues
+  bool has_range = false;            // validRange, with these three
+  std::optional<Quantity> min;
+  std::optional<Quantity> max;
+  std::optional<Quantity> step;
+};
+
 struct DeviceCapacity {
   std::string name;  // as written
   std::string domain;
   std::string id;
   Quantity value;
+  std::shared_ptr<const CapacityPolicy> policy{};  // null: it has none
 };
 
 // What a selector sees as `device`.
@@ -73,7 +85,7 @@ struct ClaimSpec {
   struct Choice {
     schedule::DeviceChoice choice;  // without matches and constraints
     std::vector<std::string> selectors;
-    std::vector<DeviceCapacity> capacity;  // the least that a device must have
+    std::vector<DeviceCapacity> capacity;  // of a whole device, the least that it must have
     bool has_derived_attributes = false;
   };
   struct Request {
@@ -98,6 +110,8 @@ struct ClaimObject {
     std::string pool;
     std::string device;
     bool admin_access = false;
+    bool is_share = false;  // it has a shareID
+    std::vector<DeviceCapacity> consumed{};
   };
   std::string namespace_name;
   std::string name;

@@ -26,23 +26,31 @@ bool stays_in_device(std::string_view key, const std::string& text) {
   if (key == "version") {
     return SemanticVersion::parse(text) && text.find_first_of("-+") == std::string::npos;
   }
-  return key == "value" &&
+  return (key == "value" || key == "default" || key == "validValues" || key == "min" ||
+          key == "max" || key == "step") &&
          std::holds_alternative<Quantity>(parse_quantity(trimmed(text, " "), Semantics::k138));
+}
+
+// The value of an attribute, a capacity or a counter, or the member `key` of one.
+nlohmann::ordered_json redacted_value(std::string_view key, nlohmann::ordered_json value,
+                                      Pseudonyms& names) {
+  if (value.is_string()) {
+    const auto& text = value.get_ref<const std::string&>();
+    return stays_in_device(key, text) ? value : nlohmann::ordered_json(names.words(text));
+  }
+  if (!value.is_structured()) return value;
+  for (const auto& field : value.items()) {
+    field.value() = redacted_value(value.is_array() ? key : std::string_view(field.key()),
+                                   field.value(), names);
+  }
+  return value;
 }
 
 // Attributes, capacities or counters.
 nlohmann::ordered_json redacted_entries(const nlohmann::ordered_json& map, Pseudonyms& names) {
-  const auto redacted = [&names](std::string_view key, const nlohmann::ordered_json& value) {
-    if (!value.is_string()) return value;
-    const auto& text = value.get_ref<const std::string&>();
-    return stays_in_device(key, text) ? value : nlohmann::ordered_json(names.words(text));
-  };
   auto result = nlohmann::ordered_json::object();
   for (const auto& entry : map.items()) {
-    nlohmann::ordered_json& made = result[names.words(entry.key())];
-    made = redacted("value", entry.value());
-    if (!made.is_object()) continue;
-    for (const auto& field : made.items()) field.value() = redacted(field.key(), field.value());
+    result[names.words(entry.key())] = redacted_value("value", entry.value(), names);
   }
   return result;
 }
@@ -86,7 +94,7 @@ std::optional<nlohmann::ordered_json> redact_device_member(std::string_view fiel
         redacted_entries(value.value("requests", nlohmann::ordered_json()), names);
     return made(std::move(capacity));
   }
-  if (key == "attributes" || key == "capacity" || key == "counters") {
+  if (key == "attributes" || key == "capacity" || key == "consumedCapacity" || key == "counters") {
     return made(redacted_entries(value, names));
   }
   return std::nullopt;

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <initializer_list>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -126,9 +127,10 @@ class DeviceSchema {
                                             within.child("nodeSelector"));
     each(member(allocation, within, "devices"), within.child("devices"), "results",
          [&](const Node& item, const FieldPath& at) {
-           claim.results.push_back({name(item, at, "request"), name(item, at, "driver"),
-                                    name(item, at, "pool"), name(item, at, "device"),
-                                    flag(item, at, "adminAccess")});
+           claim.results.push_back(
+               {name(item, at, "request"), name(item, at, "driver"), name(item, at, "pool"),
+                name(item, at, "device"), flag(item, at, "adminAccess"),
+                !name(item, at, "shareID").empty(), capacities(item, at, "consumedCapacity")});
          });
   }
 
@@ -250,6 +252,40 @@ class DeviceSchema {
     }
   }
 
+  std::vector<DeviceCapacity> capacities(const Node& object, const FieldPath& path,
+                                         std::string_view key) {
+    std::vector<DeviceCapacity> all;
+    const auto amounts = fields_.amounts(member(object, path, key), path.child(key));
+    for (const auto& [written, amount] : amounts.value_or(ResourceList())) {
+      all.push_back({written, "", "", amount});
+    }
+    return all;
+  }
+
+  std::optional<Quantity> amount_if_set(const Node& object, const FieldPath& path,
+                                        std::string_view key) {
+    const Node node = member(object, path, key);
+    return node.kind() == ValueKind::kNull ? std::nullopt : fields_.amount(node, path.child(key));
+  }
+
+  std::shared_ptr<const CapacityPolicy> request_policy(const Node& node, const FieldPath& path) {
+    constexpr std::size_t kMost = 10;
+    if (node.kind() == ValueKind::kNull) return nullptr;
+    const auto made = std::make_shared<CapacityPolicy>();
+    made->standard = amount_if_set(node, path, "default");
+    each(node, path, "validValues", [&](const Node& item, const FieldPath& at) {
+      made->values.push_back(fields_.amount(item, at).value_or(Quantity()));
+    });
+    if (made->values.size() > kMost) wrong(node, path, "validValues", "at most 10 values");
+    const Node range = member(node, path, "validRange");
+    const FieldPath within = path.child("validRange");
+    made->has_range = range.kind() != ValueKind::kNull;
+    made->min = amount_if_set(range, within, "min");
+    made->max = amount_if_set(range, within, "max");
+    made->step = amount_if_set(range, within, "step");
+    return made;
+  }
+
   DeviceProperties properties(const Node& node, const FieldPath& path, const std::string& driver) {
     constexpr std::size_t kMost = 32;
     DeviceProperties made{driver, {}, {}, flag(node, path, "allowMultipleAllocations")};
@@ -262,14 +298,15 @@ class DeviceSchema {
           read_attribute(value, at,
                          *made.attributes.insert(place, {std::move(domain), std::move(id)}));
         });
-    fields_.entries(member(node, path, "capacity"), path.child("capacity"),
-                    [&](std::string_view key, const Node& value, const FieldPath& at) {
-                      auto [domain, id] = split_name(key, driver);
-                      const auto amount =
-                          fields_.amount(member(value, at, "value"), at.child("value"));
-                      made.capacity.push_back({std::string(key), std::move(domain), std::move(id),
-                                               amount.value_or(Quantity())});
-                    });
+    fields_.entries(
+        member(node, path, "capacity"), path.child("capacity"),
+        [&](std::string_view key, const Node& value, const FieldPath& at) {
+          auto [domain, id] = split_name(key, driver);
+          const auto amount = fields_.amount(member(value, at, "value"), at.child("value"));
+          made.capacity.push_back(
+              {std::string(key), std::move(domain), std::move(id), amount.value_or(Quantity()),
+               request_policy(member(value, at, "requestPolicy"), at.child("requestPolicy"))});
+        });
     if (made.attributes.size() + made.capacity.size() > kMost) {
       fields_.report().wrong(node, path, "at most 32 attributes and capacities");
     }
@@ -289,7 +326,6 @@ class DeviceSchema {
     device.has_binding_conditions = has_items(node, path, "bindingConditions");
     if (has_any(node, path, {"nodeAllocatableResources"})) device.form = DeviceForm::kOther;
     if (!made.consumes.empty()) device.form = DeviceForm::kPartition;
-    if (made.properties.allows_multiple_allocations) device.form = DeviceForm::kShareable;
     return made;
   }
 
@@ -311,12 +347,7 @@ class DeviceSchema {
         scheduling_.tolerations(member(node, path, "tolerations"), path.child("tolerations"));
     made.selectors = selectors(node, path);
     made.has_derived_attributes = has_items(node, path, "derivedAttributes");
-    const FieldPath capacity = path.child("capacity");
-    const auto amounts = fields_.amounts(
-        member(member(node, path, "capacity"), capacity, "requests"), capacity.child("requests"));
-    for (const auto& [key, amount] : amounts.value_or(ResourceList())) {
-      made.capacity.push_back({key, "", "", amount});
-    }
+    made.capacity = capacities(member(node, path, "capacity"), path.child("capacity"), "requests");
     return made;
   }
 

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "kube/schema/object_kinds.hpp"
 
+#include <algorithm>
+#include <iterator>
+
 #include "base/names.hpp"
 #include "base/text.hpp"
 #include "document/document.hpp"
@@ -74,6 +77,15 @@ std::string_view kind_name(ObjectKind kind) {
     if (known.is == kind) return known.kind;
   }
   return "List";
+}
+
+bool is_cluster_scoped(ObjectKind kind) {
+  using enum ObjectKind;
+  constexpr ObjectKind kScoped[] = {
+      kNode,          kNamespace,       kPriorityClass, kRuntimeClass,     kVolume,
+      kStorageClass,  kCsiNode,         kCsiDriver,     kVolumeAttachment, kDeviceClass,
+      kResourceSlice, kDeviceTaintRule, kNodePool};
+  return std::ranges::find(kScoped, kind) != std::end(kScoped);
 }
 
 void put_in_namespace(const std::string& name, ReadObject& object) {

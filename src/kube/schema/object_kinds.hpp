@@ -53,6 +53,8 @@ enum class ObjectKind : std::uint8_t {
 std::optional<ObjectKind> object_kind(std::string_view api_version, std::string_view kind);
 // The reverse: "Pod".
 std::string_view kind_name(ObjectKind kind);
+// Whether objects of the kind have no namespace.
+bool is_cluster_scoped(ObjectKind kind);
 
 // The API server's answer if it cannot return objects, with a message that says why. A file that
 // `curl` wrote may contain it.

@@ -15,6 +15,7 @@
 
 #include "base/names.hpp"
 #include "kube/objects/autoscaler_names.hpp"
+#include "kube/schema/object_kinds.hpp"
 #include "kube/source/byte_source.hpp"
 #include "kube/source/live_cluster.hpp"
 #include "kube/source/object_reader.hpp"
@@ -180,7 +181,9 @@ std::string object_title(std::string_view kind, std::string_view namespace_name,
                          std::string_view name) {
   std::string text(kind);
   text += ' ';
-  if (!namespace_name.empty()) text.append(namespace_name).append("/");
+  const std::optional<ObjectKind> known = object_kind("", kind);
+  const bool has_namespace = !namespace_name.empty() && !(known && is_cluster_scoped(*known));
+  if (has_namespace) text.append(namespace_name).append("/");
   return text.append(name);
 }
 

@@ -244,7 +244,10 @@ struct NodeImage {
   bool operator==(const NodeImage&) const = default;
 };
 
-// The devices of a node that count as one resource.
+// Shares of a device count in thousandths.
+inline constexpr std::int64_t kWholeDevice = 1000;
+
+// The devices of a node that count as one resource, in thousandths.
 struct DeviceCount {
   std::int64_t total = 0;
   std::int64_t in_use = 0;

@@ -131,6 +131,7 @@ struct ResourceExplanation {
   ResourceScore result;
   std::int64_t utilization = 0;  // whole percent; only where `scored`
   std::int64_t term = 0;         // score times weight; 0 where it is left out
+  bool in_thousandths = false;   // for the caller to set: the amounts are shares of devices
 
   bool counted() const { return result.left_out == LeftOut::kCounted; }
   bool scored() const { return counted() || result.left_out == LeftOut::kShapeScoreZero; }

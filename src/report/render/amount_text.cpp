@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "report/render/amount_text.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
+#include <cstdlib>
 #include <string_view>
 #include <utility>
 
@@ -30,6 +33,14 @@ std::string amount_text(std::string_view resource, std::int64_t amount, OutputFo
   if (format == OutputFormat::kCsv) return std::to_string(amount);
   return format == OutputFormat::kWide ? quantity_text(resource, amount)
                                        : amount_text(resource, amount);
+}
+
+std::string device_share_text(std::int64_t thousandths) {
+  std::string text = fmt::format("{}{}.{:03}", thousandths < 0 ? "-" : "",
+                                 std::abs(thousandths / 1000), std::abs(thousandths % 1000));
+  text.erase(text.find_last_not_of('0') + 1);
+  if (text.ends_with('.')) text.pop_back();
+  return text;
 }
 
 std::string exact_text(std::string_view resource, std::int64_t amount) {

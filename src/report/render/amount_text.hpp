@@ -21,6 +21,9 @@ std::string amount_text(std::string_view resource, std::int64_t amount);
 // In the style of the format: exact in kWide, a plain integer in kCsv, and for people in others.
 std::string amount_text(std::string_view resource, std::int64_t amount, OutputFormat format);
 
+// Thousandths of devices, in any format: "2", "0.25".
+std::string device_share_text(std::int64_t thousandths);
+
 // The exact quantity and, if it has many digits, a rounded one: "22548578303 (about 21Gi)".
 std::string exact_text(std::string_view resource, std::int64_t amount);
 

@@ -167,6 +167,13 @@ Json amount_json(std::string_view resource, std::int64_t amount) {
   return json;
 }
 
+Json share_json(std::int64_t thousandths) {
+  Json json;
+  json["value"] = Quantity::of(thousandths, -3).value();
+  json["quantity"] = quantity_text(kCpu, thousandths);
+  return json;
+}
+
 Json shape_json(const std::vector<UtilizationShapePoint>& shape) {
   Json json = Json::array();
   for (const UtilizationShapePoint& point : shape) {

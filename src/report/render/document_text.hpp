@@ -31,6 +31,8 @@ std::string document_text(const Json& document, OutputFormat format);
 
 // An amount of a resource (milli-CPU for cpu) as {"value": 500, "quantity": "500m"}.
 Json amount_json(std::string_view resource, std::int64_t amount);
+// The same for thousandths of devices. `value` is rounded up, as Kubernetes reads the quantity.
+Json share_json(std::int64_t thousandths);
 
 Json shape_json(const std::vector<UtilizationShapePoint>& shape);
 

@@ -9,6 +9,7 @@ namespace tightfit::schedule {
 PodRequirements NodeRules::key(const PodRequirements& pod) {
   PodRequirements key = pod;
   key.filter_request = key.score_request = key.node_request = {};
+  key.devices = 0;
   key.non_zero_milli_cpu = key.non_zero_memory = 0;
   key.pod_affinity = key.pod_anti_affinity = {};
   key.spread_constraints.clear();

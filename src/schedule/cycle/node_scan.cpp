@@ -10,8 +10,7 @@ namespace {
 // The plugins that read a pod's claims, which differ between the pods of a workload.
 bool reads_claims(Plugin plugin) {
   return plugin == Plugin::kVolumeRestrictions || plugin == Plugin::kNodeVolumeLimits ||
-         plugin == Plugin::kVolumeBinding || plugin == Plugin::kVolumeZone ||
-         plugin == Plugin::kDynamicResources;
+         plugin == Plugin::kVolumeBinding || plugin == Plugin::kVolumeZone;
 }
 
 // The first of the nodes, which are in the scheduler's order, that has this place or a later one.

@@ -70,7 +70,8 @@ void NodeWorth::add_filter(Plugin plugin, const Cycle& cycle) {
     only_->erase(std::unique(only_->begin(), only_->end()), only_->end());
   }
   if (plan.filter == nullptr) return;
-  (plugin == Plugin::kNodePorts ? pod_filters_ : lasting_filters_)
+  (plugin == Plugin::kNodePorts || plugin == Plugin::kDynamicResources ? pod_filters_
+                                                                       : lasting_filters_)
       .push_back(std::move(plan.filter));
 }
 
@@ -78,6 +79,7 @@ void NodeWorth::add_scorer(const ScorePlugin& plugin, const Cycle& cycle) {
   if (plugin.plugin == Plugin::kNodeResourcesFit) {
     fit_weight_ = plugin.weight;
     fit_policy_ = &fit_policy(cycle.profile, cycle.pod);
+    fit_devices_ = DeviceColumns(cycle.cluster, cycle.profile, cycle.pod);
     PodFacts& facts = cycle.cluster.facts();
     const Resources& request = cycle.pod.score_request;
     fit_request_ = requested_amounts(columns_of(*fit_policy_, request, facts), request, facts);
@@ -128,7 +130,9 @@ std::int64_t NodeWorth::score(Traits traits, const std::array<std::int32_t, kTra
 
 void NodeWorth::score_batch(std::span<const NodeId> nodes, std::uint8_t* fit,
                             std::uint8_t* balanced) const {
-  if (fit_policy_ != nullptr) amounts_.score_fit(*fit_policy_, fit_request_, nodes, fit);
+  if (fit_policy_ != nullptr) {
+    amounts_.score_fit(*fit_policy_, fit_request_, fit_devices_, nodes, fit);
+  }
   if (scores_balanced_ && balanced_scorer_ == nullptr) {
     amounts_.score_balanced(balanced_request_, nodes, balanced);
   }
@@ -250,11 +254,14 @@ void NodeAmounts::catch_up() {
   const auto changed = cluster_.changes().since(seen_);
   // A new resource may belong to a pattern.
   const std::size_t resources = has_patterns_ ? cluster_.facts().resource_count() : 0;
-  if (node_version_ == cluster_.node_version() && changed && resources == resources_) {
+  if (node_version_ == cluster_.node_version() && changed && resources == resources_ &&
+      counts_shares_ == cluster_.devices().counts_shares()) {
     for (const NodeId node : *changed) update(node);
   } else {
+    counts_shares_ = cluster_.devices().counts_shares();
     for (Fit& fit : fits_) {
       fit.columns = columns_of(fit.policy, {}, cluster_.facts());
+      if (counts_shares_) fit.in_units = devices_.in_units(cluster_, fit.policy, fit.columns);
       fit.table.resize(cluster_.nodes().size());
     }
     balances_.resize(cluster_.nodes().size());
@@ -296,11 +303,40 @@ void NodeAmounts::update(NodeId node) {
   if (!has_two) two = {};
 }
 
+// The request can differ by node, so each run of nodes with the same one is a batch.
+void NodeAmounts::score_shares(const Fit& fit, const std::vector<std::int64_t>& request,
+                               const DeviceColumns& devices, std::span<const NodeId> nodes,
+                               std::uint8_t* scores) const {
+  std::vector<std::int64_t> of_run = request;
+  std::size_t begin = 0;
+  const auto end_run = [&](std::size_t end) {
+    if (end == begin) return;
+    active_kernel().score({&fit.in_units, &fit.table, of_run.data(), nodes.data() + begin,
+                           end - begin, scores + begin});
+    begin = end;
+  };
+  for (std::size_t i = 0; i < nodes.size(); ++i) {
+    for (std::size_t j = 0; j < request.size(); ++j) {
+      const std::int64_t amount = devices.request(cluster_, nodes[i], fit.columns[j], request[j]);
+      if (amount == of_run[j]) continue;
+      end_run(i);
+      of_run[j] = amount;
+    }
+  }
+  end_run(nodes.size());
+}
+
 void NodeAmounts::score_fit(const Policy& policy, const std::vector<std::int64_t>& request,
-                            std::span<const NodeId> nodes, std::uint8_t* scores) const {
+                            const DeviceColumns& devices, std::span<const NodeId> nodes,
+                            std::uint8_t* scores) const {
   const auto fit = std::find_if(fits_.begin(), fits_.end(),
                                 [&](const Fit& each) { return &each.policy == &policy; });
-  active_kernel().score({&policy, &fit->table, request.data(), nodes.data(), nodes.size(), scores});
+  if (counts_shares_ && !profile_.device_classes.empty()) {
+    score_shares(*fit, request, devices, nodes, scores);
+  } else {
+    active_kernel().score(
+        {&policy, &fit->table, request.data(), nodes.data(), nodes.size(), scores});
+  }
   if (!pressure_.is_used()) return;
   for (std::size_t i = 0; i < nodes.size(); ++i) {
     scores[i] = static_cast<std::uint8_t>(under_pressure(scores[i], pressure_.of(nodes[i])));

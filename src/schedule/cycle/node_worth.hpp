@@ -104,9 +104,10 @@ class NodeAmounts {
   void catch_up();
 
   // NodeResourcesFit's scores of these nodes by a policy of the profile, see fit_policy().
-  // `request` has an amount for each of its resources.
+  // `request` has an amount for each of its resources, and `devices` are the pod's.
   void score_fit(const Policy& policy, const std::vector<std::int64_t>& request,
-                 std::span<const NodeId> nodes, std::uint8_t* scores) const;
+                 const DeviceColumns& devices, std::span<const NodeId> nodes,
+                 std::uint8_t* scores) const;
 
   // Increases when these scores change on nodes whose own amounts have not.
   std::uint64_t fit_version() const { return pressure_.version(); }
@@ -134,11 +135,15 @@ class NodeAmounts {
   struct Fit {
     explicit Fit(const Policy& by) : policy(by), table(by.resources.size()) {}
     const Policy& policy;
+    Policy in_units;  // only in a cluster with shares
     Columns columns;
     NodeTable table;
   };
 
   void update(NodeId node);
+  void score_shares(const Fit& fit, const std::vector<std::int64_t>& request,
+                    const DeviceColumns& devices, std::span<const NodeId> nodes,
+                    std::uint8_t* scores) const;
 
   Cluster& cluster_;
   const Profile& profile_;
@@ -147,7 +152,8 @@ class NodeAmounts {
   std::uint64_t node_version_ = 0;
   std::uint64_t seen_ = 0;  // changes of nodes' pods
   bool has_patterns_ = false;
-  std::size_t resources_ = 0;  // that patterns were matched with
+  bool counts_shares_ = false;  // the tables are in thousandths of devices
+  std::size_t resources_ = 0;   // that patterns were matched with
 
   std::vector<Fit> fits_;  // for the profile's own policy, then for its rules
   Columns balanced_columns_;
@@ -191,6 +197,7 @@ std::span<NodeId> keep_nodes(std::span<NodeId> nodes, Keep keep) {
 class NodeWorth {
  public:
   // All references must outlive this. It covers the nodes that exist now.
+  // REQUIRES: a pod with devices has DeviceNeeds::is_local, and count_claimed_devices() was called.
   NodeWorth(const Cycle& cycle, const NodeAmounts& amounts, const WorthScale& scale);
 
   // False if a plugin refuses the pod before any node, or fails: then there is no score.
@@ -245,6 +252,7 @@ class NodeWorth {
   std::optional<FitRequest> fit_filter_;
   const Policy* fit_policy_ = nullptr;  // null: NodeResourcesFit does not score
   std::vector<std::int64_t> fit_request_;
+  DeviceColumns fit_devices_;
   std::int64_t fit_weight_ = 0;
   std::int64_t balanced_weight_ = 0;
   bool scores_balanced_ = false;

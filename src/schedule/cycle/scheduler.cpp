@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "schedule/cycle/decide.hpp"
+#include "schedule/device_model.hpp"
 #include "schedule/plugins/plugins.hpp"
 
 namespace tightfit::schedule {
@@ -49,8 +50,11 @@ std::uint64_t mix_text(std::uint64_t hash, std::string_view text) {
   return mix(hash, std::hash<std::string_view>{}(text));
 }
 
-Pod without_claims(Pod pod) {
+// The pod as its kind has it: without volumes, and with its devices counted.
+Pod pod_of_kind(const Cycle& cycle) {
+  Pod pod = cycle.pod;
   pod.claims.clear();
+  count_claimed_devices(cycle.cluster, cycle.profile, pod);
   return pod;
 }
 
@@ -61,6 +65,7 @@ std::uint64_t Scheduler::RequirementsHash::operator()(const PodRequirements& pod
   std::uint64_t hash = static_cast<std::uint64_t>(pod.filter_request.milli_cpu);
   hash = mix(hash, static_cast<std::uint64_t>(pod.filter_request.memory));
   hash = mix(hash, static_cast<std::uint64_t>(pod.score_request.milli_cpu));
+  hash = mix(hash, pod.devices);
   for (const std::string& image : pod.images) hash = mix_text(hash, image);
   for (const Label& label : pod.node_selector) hash = mix_text(hash, label.value);
   for (const Toleration& toleration : pod.tolerations) hash = mix_text(hash, toleration.key);
@@ -84,7 +89,7 @@ std::uint64_t Scheduler::KnownPodHash::operator()(const KnownPod& pod) const noe
 
 Scheduler::Kind::Kind(const Cycle& example, Relations related, const NodeAmounts& amounts,
                       const WorthScale& scale)
-    : pod(without_claims(example.pod)),
+    : pod(pod_of_kind(example)),
       cycle{example.cluster, example.profile, pod, example.labels},
       relations(std::move(related)),
       worth(cycle, amounts, scale) {}
@@ -108,7 +113,10 @@ Decision Scheduler::decide(const Pod& pod) {
 }
 
 bool Scheduler::can_remember(const Pod& pod) const {
-  return is_regular_ && pod.node_name.empty() && pod.devices == 0 && cluster_.node_count() > 0;
+  if (!is_regular_ || !pod.node_name.empty() || cluster_.node_count() == 0) return false;
+  if (pod.devices == 0) return true;
+  const DeviceNeeds* const needs = device_needs(cluster_, pod);
+  return needs != nullptr && needs->is_local && !names_its_nodes(pod.node_affinity);
 }
 
 bool Scheduler::can_use_view(const Pod& pod) const {
@@ -213,10 +221,11 @@ Scheduler::Kind* Scheduler::make_kind(const Cycle& cycle, std::uint32_t requirem
   if (!relations) return nullptr;
   if (requirements >= kinds_.size()) kinds_.resize(requirements + 1);
   std::vector<std::unique_ptr<Kind>>& kinds = kinds_[requirements];
+  const Policy& policy = cycle.pod.devices == 0 ? fit_policy(profile_, cycle.pod)
+                                                : fit_policy(profile_, pod_of_kind(cycle));
   for (const auto& kind : kinds) {
     // Pods with the same requirements are scored the same way, except for rules by namespace.
-    if (kind->relations == *relations &&
-        &fit_policy(profile_, kind->pod) == &fit_policy(profile_, cycle.pod)) {
+    if (kind->relations == *relations && &fit_policy(profile_, kind->pod) == &policy) {
       return kind.get();
     }
   }

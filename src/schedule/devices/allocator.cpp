@@ -40,6 +40,13 @@ void add_new(const std::vector<SelectorRequirement>& from, std::vector<SelectorR
   }
 }
 
+void add_held(const Device& device, const DeviceShare* share, std::vector<HeldDevice>& to) {
+  if (device.slots.empty()) to.push_back({device.first});
+  for (std::size_t i = 0; i < device.slots.size(); ++i) {
+    to.push_back({device.first, device.slots[i], share->amounts[i]});
+  }
+}
+
 }  // namespace
 
 SearchResult DeviceAllocator::search(const NodeDevices& node,
@@ -148,6 +155,7 @@ DeviceAllocator::Step DeviceAllocator::fill_all(Place place) {
         return fail(choice, "cannot add device " + devices_.title(id) +
                                 " because a claim constraint would not be satisfied");
       }
+      if (!has_capacity_left(place, id)) return Step::kNone;
       picks_.push_back({place.request, place.choice, id});
     }
     return fill_request(place.request + 1);
@@ -172,7 +180,7 @@ DeviceAllocator::Step DeviceAllocator::fill_count(Place place, std::int64_t miss
     if (matched == DeviceMatch::kNo || is_taken(place, id)) continue;
     if (matched == DeviceMatch::kError) return fail_selector(choice, id);
     if (blocking_taint(devices_.devices[id], choice.tolerations) != nullptr ||
-        !meets_constraints(place, id)) {
+        !has_capacity_left(place, id) || !meets_constraints(place, id)) {
       continue;
     }
     picks_.push_back({place.request, place.choice, id});
@@ -195,7 +203,10 @@ DeviceAllocator::Step DeviceAllocator::look_ahead(Place place, std::int64_t miss
     const DeviceMatch matched = match(choice, node_->candidates[i]);
     if (matched == DeviceMatch::kNo || is_taken(place, id)) continue;
     if (matched == DeviceMatch::kError) return fail_selector(choice, id);
-    if (blocking_taint(devices_.devices[id], choice.tolerations) != nullptr) continue;
+    if (blocking_taint(devices_.devices[id], choice.tolerations) != nullptr ||
+        !has_capacity_left(place, id)) {
+      continue;
+    }
     if (++left == missing) return Step::kFound;
   }
   steps_ += (std::int64_t{1} << left) - 1;
@@ -215,15 +226,33 @@ DeviceMatch DeviceAllocator::match(const DeviceChoice& choice,
 
 bool DeviceAllocator::is_taken(Place place, DeviceId device) const {
   const Device& wanted = devices_.devices[device];
-  if (wanted.form == DeviceForm::kShareable) return false;
+  if (wanted.model != Device::kNotShared) return false;
   const bool admin = choice_at(place).admin_access;
-  if (!admin && users_[wanted.first] > 0) return true;
+  if (!admin && tally_.users[wanted.first] > 0) return true;
   return std::any_of(picks_.begin(), picks_.end(), [&](const Pick& pick) {
     if (pick.device != device) return false;
     if (wanted_[pick.request].claim == wanted_[place.request].claim) return true;
     return !admin && (!choice_at({pick.request, pick.choice}).admin_access ||
                       admin_access_blocks(devices_.semantics));
   });
+}
+
+// Beside the other claims, and the requests of this pod that have the device so far.
+bool DeviceAllocator::has_capacity_left(Place place, DeviceId device) const {
+  const Device& wanted = devices_.devices[device];
+  const DeviceShare* const share = devices_.share_of(choice_at(place), wanted);
+  if (share == nullptr) return true;
+  for (std::size_t i = 0; i < share->amounts.size(); ++i) {
+    Int128 sum = tally_.consumed[wanted.slots[i]] + share->amounts[i];
+    for (const Pick& pick : picks_) {
+      if (pick.device != device) continue;
+      const DeviceShare* const other =
+          devices_.share_of(choice_at({pick.request, pick.choice}), wanted);
+      if (other != nullptr) sum += other->amounts[i];
+    }
+    if (sum > devices_.models[wanted.model][i].amount) return false;
+  }
+  return share->is_possible;
 }
 
 bool DeviceAllocator::meets_constraints(Place place, DeviceId device) const {
@@ -266,7 +295,8 @@ DeviceAllocation DeviceAllocator::allocation(std::size_t claim) const {
     const WantedRequest& wanted = wanted_[pick.request];
     if (wanted.claim != claim) continue;
     const Device& device = devices_.devices[pick.device];
-    if (!wanted.request->choices[pick.choice].admin_access) made.devices.push_back(device.first);
+    const DeviceChoice& choice = wanted.request->choices[pick.choice];
+    if (!choice.admin_access) add_held(device, devices_.share_of(choice, device), made.devices);
     if (wanted.request->prioritized && std::exchange(scored, pick.request) != pick.request) {
       made.score += kMostSubrequests - static_cast<std::int64_t>(pick.choice);
     }

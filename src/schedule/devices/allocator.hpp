@@ -38,9 +38,9 @@ class DeviceAllocator {
     DeviceId device = 0;
   };
 
-  // `users`: by Device::first, how many claims have the device. Both must outlive this.
-  DeviceAllocator(const Devices& devices, const std::vector<std::uint32_t>& users)
-      : devices_(devices), users_(users) {}
+  // `tally`: what other claims have. Both must outlive this.
+  DeviceAllocator(const Devices& devices, const DeviceTally& tally)
+      : devices_(devices), tally_(tally) {}
 
   // The classes of all choices must exist. Both arguments must live as long as the results are
   // read.
@@ -70,13 +70,14 @@ class DeviceAllocator {
   const DeviceChoice& choice_at(Place place) const;
   DeviceMatch match(const DeviceChoice& choice, NodeDevices::Candidate candidate) const;
   bool is_taken(Place place, DeviceId device) const;
+  bool has_capacity_left(Place place, DeviceId device) const;
   bool meets_constraints(Place place, DeviceId device) const;
   std::int64_t room_in_claim(Place place) const;
   Step fail(const DeviceChoice& choice, const std::string& why);
   Step fail_selector(const DeviceChoice& choice, DeviceId device);
 
   const Devices& devices_;
-  const std::vector<std::uint32_t>& users_;
+  const DeviceTally& tally_;
   const NodeDevices* node_ = nullptr;
   std::span<const WantedRequest> wanted_;
   std::vector<Pick> picks_;

@@ -10,7 +10,8 @@ namespace tightfit::schedule {
 
 DeviceUse::DeviceUse(std::shared_ptr<const Devices> objects) : objects_(std::move(objects)) {
   if (objects_ == nullptr) return;
-  users_.resize(objects_->devices.size());
+  tally_ = objects_->empty_tally();
+  counts_shares_ = objects_->counts_shares;
   claims_.resize(objects_->claims.size());
   for (std::uint32_t i = 0; i < claims_.size(); ++i) {
     const auto& allocation = objects_->claims[i].allocation;
@@ -66,23 +67,23 @@ bool DeviceUse::take_back(const Pod& pod, std::string_view node_name, PodDevices
   }
   if (!before.known || !are_free(before.devices)) return false;
   devices.own = before.devices;
-  count_users(devices.own, 1);
+  tally_.count(devices.own, 1);
   return true;
 }
 
 void DeviceUse::allocate(const NodeDevices& node, bool own, PodDevices& devices) {
   const DeviceNeeds& needs = objects_->needs[devices.needs];
   std::vector<WantedRequest> wanted;
-  DeviceAllocator allocator(*objects_, users_);
+  DeviceAllocator allocator(*objects_, tally_);
   if (!find_wanted(needs, node, own, wanted) ||
       allocator.search(node, wanted) != SearchResult::kFound) {
     return;
   }
   std::size_t open = 0;
   const auto take_own = [&] {
-    const std::vector<DeviceId> taken = allocator.allocation(open++).devices;
+    const std::vector<HeldDevice> taken = allocator.allocation(open++).devices;
     devices.own.insert(devices.own.end(), taken.begin(), taken.end());
-    count_users(taken, 1);
+    tally_.count(taken, 1);
   };
   for (const PodDeviceClaim& claim : needs.claims) {
     if (claim.shared == PodDeviceClaim::kOwn) {
@@ -97,7 +98,7 @@ void DeviceUse::allocate(const NodeDevices& node, bool own, PodDevices& devices)
 
 void DeviceUse::remove_pod(std::uint32_t id) {
   const auto pod = pods_.find(id);
-  count_users(pod->second.own, -1);
+  tally_.count(pod->second.own, -1);
   for (const PodDeviceClaim& claim : objects_->needs[pod->second.needs].claims) {
     if (claim.shared == PodDeviceClaim::kOwn) continue;
     if (--claims_[claim.shared].pods + objects_->claims[claim.shared].other_users == 0) {
@@ -117,8 +118,8 @@ DeviceUse::Saved DeviceUse::save(std::uint32_t pod, std::uint32_t needs) const {
 }
 
 void DeviceUse::restore(const Saved& saved) {
-  count_users(pods_[saved.pod].own, -1);
-  count_users(saved.devices.own, 1);
+  tally_.count(pods_[saved.pod].own, -1);
+  tally_.count(saved.devices.own, 1);
   pods_[saved.pod] = saved.devices;
   if (saved.devices.needs == 0 && saved.devices.own.empty()) pods_.erase(saved.pod);
   for (const auto& [place, state] : saved.claims) {
@@ -127,22 +128,24 @@ void DeviceUse::restore(const Saved& saved) {
   }
 }
 
-bool DeviceUse::are_free(const std::vector<DeviceId>& devices) const {
-  return std::all_of(devices.begin(), devices.end(), [this](DeviceId device) {
-    return users_[device] == 0 || objects_->devices[device].form == DeviceForm::kShareable;
+bool DeviceUse::are_free(const std::vector<HeldDevice>& devices) const {
+  return std::all_of(devices.begin(), devices.end(), [&](const HeldDevice& held) {
+    if (held.slot == HeldDevice::kNoSlot) {
+      return tally_.users[held.device] == 0 ||
+             objects_->devices[held.device].model != Device::kNotShared;
+    }
+    Int128 sum = tally_.consumed[held.slot];
+    for (const HeldDevice& each : devices) sum += each.slot == held.slot ? each.amount : 0;
+    return sum <= objects_->slots[held.slot];
   });
 }
 
 void DeviceUse::set_allocation(std::uint32_t claim,
                                std::shared_ptr<const DeviceAllocation> allocation) {
   std::shared_ptr<const DeviceAllocation>& now = claims_[claim].allocation;
-  if (now) count_users(now->devices, -1);
+  if (now) tally_.count(now->devices, -1);
   now = std::move(allocation);
-  if (now) count_users(now->devices, 1);
-}
-
-void DeviceUse::count_users(const std::vector<DeviceId>& devices, int sign) {
-  for (const DeviceId device : devices) users_[device] += static_cast<std::uint32_t>(sign);
+  if (now) tally_.count(now->devices, 1);
 }
 
 }  // namespace tightfit::schedule

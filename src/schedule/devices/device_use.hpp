@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "api/model.hpp"
+#include "schedule/device_tally.hpp"
 
 namespace tightfit::schedule {
 
@@ -28,7 +29,7 @@ class DeviceUse {
   };
   struct PodDevices {
     std::uint32_t needs = 0;
-    std::vector<std::uint32_t> own;  // of its own claims and extended resources
+    std::vector<HeldDevice> own;  // of its own claims and extended resources
   };
   // All that adding or removing one pod can change.
   struct Saved {
@@ -39,10 +40,13 @@ class DeviceUse {
 
   explicit DeviceUse(std::shared_ptr<const Devices> objects);
 
-  // Null if the cluster has no devices. Then only has_pod() may be called.
+  // Null if the cluster has no devices. Then only has_pod() and the two on shares may be called.
   const Devices* objects() const { return objects_.get(); }
-  // By Device::first: how many claims have the device.
-  const std::vector<std::uint32_t>& users() const { return users_; }
+  const DeviceTally& tally() const { return tally_; }
+  // Whether scores count shares of devices. For a caller that counts devices itself, they do from
+  // the first count with a share on.
+  bool counts_shares() const { return counts_shares_; }
+  void note_share() { counts_shares_ = true; }
   // By the place in Devices::claims.
   const ClaimState& claim(std::uint32_t place) const { return claims_[place]; }
   bool has_pod(std::uint32_t pod) const { return !pods_.empty() && pods_.contains(pod); }
@@ -68,12 +72,12 @@ class DeviceUse {
  private:
   bool take_back(const Pod& pod, std::string_view node_name, PodDevices& devices);
   void allocate(const NodeDevices& node, bool own, PodDevices& devices);
-  bool are_free(const std::vector<std::uint32_t>& devices) const;
+  bool are_free(const std::vector<HeldDevice>& devices) const;
   void set_allocation(std::uint32_t claim, std::shared_ptr<const DeviceAllocation> allocation);
-  void count_users(const std::vector<std::uint32_t>& devices, int sign);
 
   std::shared_ptr<const Devices> objects_;
-  std::vector<std::uint32_t> users_;
+  DeviceTally tally_;
+  bool counts_shares_ = false;
   std::vector<ClaimState> claims_;
   std::unordered_map<std::uint32_t, PodDevices> pods_;
 };

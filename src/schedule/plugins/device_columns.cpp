@@ -44,6 +44,25 @@ std::map<std::string_view, std::int64_t> requested_devices(const Profile& profil
   return amounts;
 }
 
+// Calls f(resource, choice) for the requests of claims without devices: with the first choice of a
+// listed class, if there is one.
+template <typename F>
+void each_claimed(const Cluster& cluster, const Profile& profile, const DeviceNeeds& needs, F f) {
+  for (const PodDeviceClaim& claim : needs.claims) {
+    if (claim.shared != PodDeviceClaim::kOwn && cluster.devices().claim(claim.shared).allocation) {
+      continue;
+    }
+    for (const DeviceRequest& request : claim.requests) {
+      for (const DeviceChoice& choice : request.choices) {
+        const DeviceClassResource* const listed = listed_class(profile, choice.device_class);
+        if (listed == nullptr) continue;
+        f(listed->resource, choice);
+        break;
+      }
+    }
+  }
+}
+
 }  // namespace
 
 DeviceColumns::DeviceColumns(Cluster& cluster, const Profile& profile) {
@@ -59,6 +78,70 @@ DeviceColumns::DeviceColumns(Cluster& cluster, const Profile& profile) {
 DeviceColumns::DeviceColumns(Cluster& cluster, const Profile& profile, const Pod& pod)
     : DeviceColumns(cluster, profile) {
   if (pod.devices != 0 && is_in_tree_policy(fit_policy(profile, pod))) add_extended(cluster, pod);
+  if (cluster.devices().counts_shares()) add_claims(cluster, profile, pod);
+}
+
+void DeviceColumns::add_claims(Cluster& cluster, const Profile& profile, const Pod& pod) {
+  const DeviceNeeds* const needs = device_needs(cluster, pod);
+  if (needs == nullptr) return;
+  const auto add = [&](std::string_view resource, Claimed claimed) {
+    if (claimed.count == 0) return;
+    column_for(cluster, std::string(resource), /*as_upstream=*/false).claimed.push_back(claimed);
+  };
+  // An extended resource becomes a request without `capacity`.
+  for (const auto& [resource, count] : requested_devices(profile, pod)) add(resource, {0, count});
+  each_claimed(cluster, profile, *needs, [&](const std::string& resource, const auto& choice) {
+    add(resource, {choice.shares, counted_devices(choice)});
+  });
+}
+
+bool DeviceColumns::is_listed(const std::vector<ResourceId>& column) const {
+  return std::any_of(columns_.begin(), columns_.end(), [&](const Column& each) {
+    return !each.as_upstream &&
+           std::find(column.begin(), column.end(), each.resource) != column.end();
+  });
+}
+
+std::int64_t DeviceColumns::request(const Cluster& cluster, NodeId node,
+                                    const std::vector<ResourceId>& column,
+                                    std::int64_t whole) const {
+  if (whole == 0 || unit(cluster, column) == 1) return whole;
+  Int128 sum = Int128{whole} * kWholeDevice;
+  const NodeDevices* const of_node = cluster.node(node).devices.get();
+  for (const Column& each : columns_) {
+    if (of_node == nullptr || cluster.allocatable(node, each.resource) > 0 ||
+        std::find(column.begin(), column.end(), each.resource) == column.end()) {
+      continue;
+    }
+    for (const Claimed& claimed : each.claimed) {
+      const std::int64_t part =
+          smallest_part(*cluster.devices().objects(), *of_node, each, claimed.shares);
+      sum -= Int128{claimed.count} * (kWholeDevice - part);
+    }
+  }
+  return saturated(sum);
+}
+
+std::int64_t DeviceColumns::smallest_part(const Devices& devices, const NodeDevices& node,
+                                          const Column& column, std::uint32_t shares) {
+  std::int64_t smallest = kWholeDevice;
+  for (const DeviceId id : node.published) {
+    const std::int64_t part = requested_part(devices, shares, devices.devices[id]);
+    if (part >= smallest || !devices.devices[id].counts) continue;
+    for (const std::uint32_t of_class : column.matches) {
+      if (may_match(devices.matches[of_class][id])) smallest = part;
+    }
+  }
+  return smallest;
+}
+
+Policy DeviceColumns::in_units(const Cluster& cluster, Policy policy,
+                               const std::vector<std::vector<ResourceId>>& columns) const {
+  for (std::size_t i = 0; i < columns.size(); ++i) {
+    std::int64_t& largest = policy.resources[i].largest_node;
+    largest = saturated(Int128{largest} * unit(cluster, columns[i]));
+  }
+  return policy;
 }
 
 void DeviceColumns::add_extended(Cluster& cluster, const Pod& pod) {
@@ -103,9 +186,13 @@ std::optional<DeviceCount> DeviceColumns::find_count(const Cluster& cluster, Nod
       matches = matches || may_match(match);
     }
     if (!matches) continue;
-    ++count.total;
-    const bool is_blocked = !column->as_upstream && blocking_taint(device, {}) != nullptr;
-    if (is_blocked || cluster.devices().users()[device.first] > 0) ++count.in_use;
+    const DeviceTally& tally = cluster.devices().tally();
+    count.total += kWholeDevice;
+    if (!column->as_upstream) {
+      count.in_use += used_part(devices, tally, device);
+    } else if (tally.users[device.first] > 0) {
+      count.in_use += kWholeDevice;
+    }
   }
   return count.total > 0 ? std::optional(count) : std::nullopt;
 }
@@ -114,20 +201,9 @@ void count_claimed_devices(const Cluster& cluster, const Profile& profile, Pod& 
   const DeviceNeeds* const needs = device_needs(cluster, pod);
   if (needs == nullptr || profile.device_classes.empty()) return;
   std::map<std::string_view, std::int64_t> amounts = requested_devices(profile, pod);
-  for (const PodDeviceClaim& claim : needs->claims) {
-    if (claim.shared != PodDeviceClaim::kOwn && cluster.devices().claim(claim.shared).allocation) {
-      continue;
-    }
-    for (const DeviceRequest& request : claim.requests) {
-      for (const DeviceChoice& choice : request.choices) {
-        const DeviceClassResource* const listed = listed_class(profile, choice.device_class);
-        if (listed == nullptr) continue;
-        std::int64_t& amount = amounts[listed->resource];
-        amount = saturating_add(amount, counted_devices(choice));
-        break;
-      }
-    }
-  }
+  each_claimed(cluster, profile, *needs, [&](const std::string& resource, const auto& choice) {
+    amounts[resource] = saturating_add(amounts[resource], counted_devices(choice));
+  });
   std::vector<ScalarAmount>& scalars = pod.score_request.scalars;
   std::erase_if(scalars, [&](const ScalarAmount& scalar) { return amounts.contains(scalar.name); });
   for (const auto& [resource, amount] : amounts) {

@@ -22,12 +22,16 @@ class PodDeviceSearch {
   explicit PodDeviceSearch(const Cycle& cycle)
       : cycle_(cycle),
         use_(cycle.cluster.devices()),
-        allocator_(*use_.objects(), use_.users()),
+        allocator_(*use_.objects(), use_.tally()),
         needs_(use_.objects()->needs[cycle.pod.devices]) {}
 
   SearchResult run(NodeId node) {
     const NodeDevices& devices = *cycle_.cluster.node(node).devices;
-    if (!use_.find_wanted(needs_, devices, /*own=*/true, wanted_)) return SearchResult::kNone;
+    // Local needs are the same on each node, at any time.
+    if ((!needs_.is_local || wanted_.empty()) &&
+        !use_.find_wanted(needs_, devices, /*own=*/true, wanted_)) {
+      return SearchResult::kNone;
+    }
     const SearchResult result = allocator_.search(devices, wanted_);
     if (result == SearchResult::kGaveUp) use_.objects()->gave_up[cycle_.pod.devices] = true;
     return result;

@@ -47,19 +47,17 @@ class FitScorer : public NodeScorer {
   explicit FitScorer(const Cycle& cycle)
       : cluster_(cycle.cluster),
         pressure_(cycle.cluster, cycle.profile),
-        policy_(fit_policy(cycle.profile, cycle.pod)),
-        columns_(policy_, cycle.pod.score_request, cycle.cluster.facts(),
-                 DeviceColumns(cycle.cluster, cycle.profile, cycle.pod)) {}
+        columns_(cycle.cluster, cycle.profile, cycle.pod) {}
   std::int64_t score(NodeId node) const override {
     const ResourceColumns::Row row = columns_.row(cluster_, node);
-    return under_pressure(score_node(policy_, row.allocatable, row.allocated, row.pod_request),
-                          pressure_.of(node));
+    return under_pressure(
+        score_node(columns_.policy(), row.allocatable, row.allocated, row.pod_request),
+        pressure_.of(node));
   }
 
  private:
   const Cluster& cluster_;
   NodePressure pressure_;
-  const Policy& policy_;
   ResourceColumns columns_;
 };
 

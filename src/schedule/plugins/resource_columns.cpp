@@ -46,13 +46,23 @@ std::vector<std::int64_t> requested_amounts(const Columns& columns, const Resour
   return requested;
 }
 
+namespace {
+
+std::int64_t of_devices(std::int64_t thousandths, std::int64_t unit) {
+  return unit == 1 ? thousandths / kWholeDevice : thousandths;
+}
+
+}  // namespace
+
 std::int64_t allocatable_amount(const Cluster& cluster, NodeId node,
                                 const std::vector<ResourceId>& column,
                                 const DeviceColumns& devices) {
+  const std::int64_t unit = devices.unit(cluster, column);
   std::int64_t sum = 0;
   for (const ResourceId id : column) {
     const std::optional<DeviceCount> count = devices.count(cluster, node, id);
-    sum = saturating_add(sum, count ? count->total : cluster.allocatable(node, id));
+    sum = saturating_add(sum, count ? of_devices(count->total, unit)
+                                    : saturated(Int128{cluster.allocatable(node, id)} * unit));
   }
   return sum;
 }
@@ -61,12 +71,14 @@ std::int64_t allocated_amount(const Cluster& cluster, NodeId node,
                               const std::vector<ResourceId>& column, bool non_zero,
                               const DeviceColumns& devices) {
   const NodeResources& resources = cluster.resources(node);
+  const std::int64_t unit = devices.unit(cluster, column);
   std::int64_t sum = 0;
   for (const ResourceId id : column) {
     if (non_zero && id == kMilliCpu) return saturated(resources.non_zero_milli_cpu);
     if (non_zero && id == kMemory) return saturated(resources.non_zero_memory);
     const std::optional<DeviceCount> count = devices.count(cluster, node, id);
-    sum = saturating_add(sum, count ? count->in_use : saturated(cluster.requested(node, id)));
+    sum = saturating_add(sum, count ? of_devices(count->in_use, unit)
+                                    : saturated(cluster.requested(node, id) * unit));
   }
   return sum;
 }
@@ -89,10 +101,17 @@ ResourceColumns::ResourceColumns(const std::vector<std::string>& names, const Re
                                  bool non_zero, PodFacts& facts, DeviceColumns devices)
     : ResourceColumns(columns_of(names, facts), request, non_zero, facts, std::move(devices)) {}
 
+ResourceColumns::ResourceColumns(Cluster& cluster, const Profile& profile, const Pod& pod)
+    : ResourceColumns(fit_policy(profile, pod), pod.score_request, cluster.facts(),
+                      DeviceColumns(cluster, profile, pod)) {
+  if (cluster.devices().counts_shares()) in_units_ = devices_.in_units(cluster, *policy_, columns_);
+}
+
 ResourceColumns::ResourceColumns(const Policy& policy, const Resources& request, PodFacts& facts,
                                  DeviceColumns devices)
     : ResourceColumns(columns_of(policy, request, facts), request, /*non_zero=*/true, facts,
                       std::move(devices)) {
+  policy_ = &policy;
   for (std::size_t i = 0; i < columns_.size(); ++i) {
     if (!is_upstreams(policy.resources[i].strategy)) skipped_[i] = false;
   }
@@ -110,7 +129,12 @@ ResourceColumns::Row ResourceColumns::row(const Cluster& cluster, NodeId node) c
                         ? 0
                         : allocated_amount(cluster, node, columns_[i], non_zero_, devices_);
   }
-  return {allocatable_.data(), allocated_.data(), pod_request_.data()};
+  if (!in_units_) return {allocatable_.data(), allocated_.data(), pod_request_.data()};
+  request_on_node_.resize(columns_.size());
+  for (std::size_t i = 0; i < columns_.size(); ++i) {
+    request_on_node_[i] = devices_.request(cluster, node, columns_[i], pod_request_[i]);
+  }
+  return {allocatable_.data(), allocated_.data(), request_on_node_.data()};
 }
 
 ResourceColumns balanced_columns(Cluster& cluster, const Profile& profile, const Pod& pod) {

@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -24,8 +25,8 @@ Columns columns_of(const Policy& policy, const Resources& request, PodFacts& fac
 std::vector<std::int64_t> requested_amounts(const Columns& columns, const Resources& request,
                                             PodFacts& facts);
 
-// How much a node has of a column, and how much its pods request. `non_zero`: with defaults for
-// containers that do not request cpu or memory.
+// How much a node has of a column, and how much its pods request, in DeviceColumns::unit().
+// `non_zero`: with defaults for containers that do not request cpu or memory.
 std::int64_t allocatable_amount(const Cluster& cluster, NodeId node,
                                 const std::vector<ResourceId>& column,
                                 const DeviceColumns& devices = {});
@@ -40,9 +41,12 @@ class ResourceColumns {
   // `non_zero`: as for allocated_amount().
   ResourceColumns(const std::vector<std::string>& names, const Resources& request, bool non_zero,
                   PodFacts& facts, DeviceColumns devices = {});
-  // For NodeResourcesFit and TightFit.
-  ResourceColumns(const Policy& policy, const Resources& request, PodFacts& facts,
-                  DeviceColumns devices = {});
+  // For NodeResourcesFit and TightFit, after count_claimed_devices(). The profile must outlive
+  // this.
+  ResourceColumns(Cluster& cluster, const Profile& profile, const Pod& pod);
+
+  // After that constructor: the pod's policy, in the units of the rows.
+  const Policy& policy() const { return in_units_ ? *in_units_ : *policy_; }
 
   // Whether the pod requests none of them.
   bool none_requested() const;
@@ -61,6 +65,8 @@ class ResourceColumns {
   const DeviceColumns& devices() const { return devices_; }
 
  private:
+  ResourceColumns(const Policy& policy, const Resources& request, PodFacts& facts,
+                  DeviceColumns devices);
   ResourceColumns(Columns columns, const Resources& request, bool non_zero, PodFacts& facts,
                   DeviceColumns devices);
 
@@ -69,6 +75,9 @@ class ResourceColumns {
   bool non_zero_;
   std::vector<std::int64_t> pod_request_;
   std::vector<bool> skipped_;
+  const Policy* policy_ = nullptr;
+  std::optional<Policy> in_units_;  // only in a cluster with shares
+  mutable std::vector<std::int64_t> request_on_node_;
   mutable std::vector<std::int64_t> allocatable_;
   mutable std::vector<std::int64_t> allocated_;
 };

@@ -18,6 +18,9 @@ PodId Cluster::place_pod(const Pod& pod, NodeId node) {
 // The node's labels must be set.
 void Cluster::set_devices(NodeState& state, const Node& node) {
   state.device_amounts = node.device_amounts;
+  for (const DeviceAmount& amount : node.device_amounts) {
+    if (amount.count.in_use % kWholeDevice != 0) devices_.note_share();
+  }
   if (devices_.objects() == nullptr) return;
   Texts& texts = facts_.texts();
   const auto names_node = [&](const SelectorRequirement& field) {

@@ -22,9 +22,8 @@ std::vector<std::int64_t> LiveMeasurer::measure(const ClusterState& state) {
           load.allocatable.push_back(cluster.allocatable(id, resource));
           load.requested.push_back(schedule::saturated(cluster.requested(id, resource)));
         }
-        if (node.shape == nullptr) {
-          measurer_.add_devices(id, DeviceLoads::needs_on(cluster, id), load);
-        }
+        measurer_.add_devices(node.shape == nullptr ? id : schedule::kNoNode,
+                              DeviceLoads::needs_on(cluster, id), load);
         nodes_[id] = measurer_.capacity_of(load);
       }
       all_.add(nodes_[id], 1);

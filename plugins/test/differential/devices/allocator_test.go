@@ -105,10 +105,15 @@ func (s scene) objects() []any {
 
 // upstream allocates the claims on each node.
 func (s scene) upstream(ctx context.Context, cache *cel.Cache) (outcomes []outcome, err error) {
-	state := structured.AllocatedState{AllocatedDevices: sets.New[structured.DeviceID]()}
+	// The allocator reads AllocatedSharedDeviceIDs only for partitions, and for shares of a device that allows none.
+	state := structured.AllocatedState{AllocatedDevices: sets.New[structured.DeviceID](), AggregatedCapacity: structured.NewConsumedCapacityCollection()}
 	for _, result := range s.held {
-		if result.AdminAccess == nil {
-			state.AllocatedDevices.Insert(structured.MakeDeviceID(result.Driver, result.Pool, result.Device))
+		switch id := structured.MakeDeviceID(result.Driver, result.Pool, result.Device); {
+		case result.AdminAccess != nil:
+		case result.ShareID == nil:
+			state.AllocatedDevices.Insert(id)
+		default:
+			state.AggregatedCapacity.Insert(structured.NewDeviceConsumedCapacity(id, result.ConsumedCapacity))
 		}
 	}
 	listed, err := slicelister.New(&s.slices).ListWithDeviceTaintRules()
@@ -133,7 +138,7 @@ func (s scene) upstream(ctx context.Context, cache *cel.Cache) (outcomes []outco
 		for _, result := range results {
 			var words []string
 			for _, each := range result.Devices.Results {
-				words = append(words, fmt.Sprintf("%s %s/%s/%s", each.Request, each.Driver, each.Pool, each.Device))
+				words = append(words, fmt.Sprintf("%s %s/%s/%s%s", each.Request, each.Driver, each.Pool, each.Device, consumedWords(each)))
 			}
 			for _, other := range nodes {
 				available, err := structured.NodeMatches(features, other, "", result.NodeSelector == nil, result.NodeSelector)
@@ -151,12 +156,15 @@ func (s scene) upstream(ctx context.Context, cache *cel.Cache) (outcomes []outco
 	return outcomes, nil
 }
 
-func TestAllocationsEqualUpstream(t *testing.T) {
+func TestAllocationsEqualUpstream(t *testing.T) { compareAllocations(t, *caseCount, 10, random.scene) }
+
+// compareAllocations returns how many of the equal allocations have a share. mostUnsure is in percent.
+func compareAllocations(t *testing.T, cases int, mostUnsure float64, next func(random) scene) (withShares int) {
 	r, ask := newRandom(t), start(t)
 	cache := cel.NewCache(100, cel.Features{EnableConsumableCapacity: true})
 	verdicts, unsure := map[string]int{}, 0
-	for i := range *caseCount {
-		s := r.scene()
+	for i := range cases {
+		s := next(r)
 		got, text := ask(s.objects())
 		if !got.Sure {
 			unsure++
@@ -173,16 +181,20 @@ func TestAllocationsEqualUpstream(t *testing.T) {
 		}
 		for _, each := range want {
 			verdicts[each.Verdict]++
+			if strings.Contains(fmt.Sprint(each.Claims), "=") {
+				withShares++
+			}
 		}
 	}
-	t.Logf("%d cases, %.1f%% not sure, the others equal on all nodes: %v", *caseCount, percent(unsure, *caseCount), verdicts)
+	t.Logf("%d cases, %.1f%% not sure, the others equal on all nodes: %v", cases, percent(unsure, cases), verdicts)
 	kinds := 4
 	if version.DefaultKubeBinaryVersion >= "1.38" {
 		kinds++
 	}
-	if len(verdicts) != kinds || unsure == 0 || percent(unsure, *caseCount) > 10 {
+	if len(verdicts) != kinds || unsure == 0 || percent(unsure, cases) > mostUnsure {
 		t.Errorf("want %d verdicts, and few but some cases that are not sure; got %v", kinds, slices.Collect(maps.Keys(verdicts)))
 	}
+	return withShares
 }
 
 func (r random) scene() (s scene) {
