@@ -97,6 +97,21 @@ class Redaction(InputCase):
                 self.assertIn('"maxSurge":"30%"', text)
                 self.assertEqual(self.answers("plain", items), self.answers("redacted", json.loads(text)["items"]))
 
+    def test_ordinals_stay(self):
+        members = [pod(f"{MARK}-db-{i}", "ash" if i < 6 else "oak", cpu="100m") for i in sorted(range(12), key=str)]
+        for each in members:
+            each["metadata"]["ownerReferences"][0].update(kind="StatefulSet", name=f"{MARK}-db")
+            each["spec"]["volumes"] = [{"name": "data", "persistentVolumeClaim": {"claimName": "data-" + each["metadata"]["name"]}}]
+        quota = {"apiVersion": "v1", "kind": "ResourceQuota", "metadata": {"name": "q"}, "spec": {"hard": {"count/replicasets.apps": "9"}}}
+        text = self.redacted([node("ash"), node("oak"), *members, quota, pod(f"{MARK}-4711"), pod(f"{MARK}-db-123456789012")])
+        self.assertIn("count/replicasets.apps", text)
+        self.assertNotRegex(text, "4711|123456789012")
+        pods = json.loads(text)["items"][2:14]
+        name = pods[0]["metadata"]["ownerReferences"][0]["name"]
+        for each, ordinal in zip(pods, sorted(range(12), key=str), strict=True):
+            self.assertEqual(each["metadata"]["name"], f"{name}-{ordinal}")
+            self.assertTrue(each["spec"]["volumes"][0]["persistentVolumeClaim"]["claimName"].endswith(f"-{name}-{ordinal}"))
+
     def test_marker_in_any_string(self):
         for seed, form in enumerate(("{}" + MARK, MARK + ".{}", "{}/" + MARK)):
             copies = [json.loads(json.dumps(each)) for item in cluster(seed) for each in planted(item, form)]

@@ -57,14 +57,33 @@ void Pseudonyms::assign() {
   assigned_ = true;
 }
 
+bool Pseudonyms::is_ordinal(std::string_view before, std::string_view word) const {
+  constexpr std::size_t kMostDigits = 5;  // a longer number may identify somebody
+  if (!before.ends_with('-') || word.size() > kMostDigits ||
+      word.find_first_not_of("0123456789") != word.npos) {
+    return false;
+  }
+  before.remove_suffix(1);
+  for (std::size_t size = 1; size <= std::min(before.size(), kLongestLabel); ++size) {
+    const std::size_t begin = before.size() - size;
+    const bool begins_word = begin == 0 || !is_within_word(before[begin - 1]);
+    if (begins_word && stateful_sets_.contains(before.substr(begin))) return true;
+  }
+  return false;
+}
+
 std::string Pseudonyms::words(std::string_view text) {
+  const std::string_view whole = text;
   std::string result;
   while (!text.empty()) {
     const std::string word(text.begin(),
                            std::find_if_not(text.begin(), text.end(), is_within_word));
     const std::size_t size = std::max<std::size_t>(1, word.size());
     const bool stays = word.empty() || word == kDefaultWord;
-    result += stays ? text.substr(0, size) : std::string_view(words_[word]);
+    // An ordinal takes a made-up word, too, so the others do not depend on what is a StatefulSet.
+    const std::string_view made_up = stays ? text.substr(0, size) : std::string_view(words_[word]);
+    const std::string_view before = whole.substr(0, whole.size() - text.size());
+    result += !stays && is_ordinal(before, word) ? std::string_view(word) : made_up;
     text.remove_prefix(size);
   }
   return result;

@@ -4,8 +4,10 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 
 namespace tightfit {
 
@@ -17,21 +19,26 @@ namespace tightfit {
 // thread-safe.
 class Pseudonyms {
  public:
+  // The ordinal stays in the names of its pods, and in names that are made from those. Call it
+  // before any text is passed.
+  void add_stateful_set(std::string name) { stateful_sets_.insert(std::move(name)); }
   void assign();
 
   // Any text. One that is well known stays.
   std::string name(std::string_view text);
   // The same result, for a text that has to remain a valid key or value of a label.
   std::string label(std::string_view text);
-  // Replaces every word but "default", and keeps the punctuation.
+  // Replaces every word but "default" and ordinals, and keeps the punctuation.
   std::string words(std::string_view text);
 
  private:
   using Table = std::map<std::string, std::string, std::less<>>;
 
   void assign_words();
+  bool is_ordinal(std::string_view before, std::string_view word) const;
   std::string unqualified(std::string_view text);
 
+  std::set<std::string, std::less<>> stateful_sets_;
   Table words_;
   Table labels_;  // a replacement if words() would be too long for a label, else ""
   std::map<std::uint64_t, std::size_t> ranks_ = {{0, 0}};  // of texts that are integers

@@ -203,10 +203,25 @@ class Redactor {
   bool of_devices_;
 };
 
+// A dump may have the pods of a StatefulSet without it, or the other way round.
+void add_stateful_sets(const std::string& object, Pseudonyms& names) {
+  if (object.find(R"("StatefulSet")") == object.npos) return;
+  const Json json = Json::parse(object);
+  const Json metadata = json.value("metadata", Json());
+  if (!metadata.is_object()) return;
+  const auto add = [&](const Json& typed, const Json& named) {
+    if (!typed.is_object() || typed.value("kind", Json()) != "StatefulSet") return;
+    if (named.value("name", Json()).is_string()) names.add_stateful_set(named.value("name", ""));
+  };
+  add(json, metadata);
+  for (const Json& owner : metadata.value("ownerReferences", Json())) add(owner, owner);
+}
+
 }  // namespace
 
 void redact(const std::vector<std::string*>& objects) {
   Pseudonyms names;
+  for (const std::string* object : objects) add_stateful_sets(*object, names);
   // Parsed twice, because the trees of a whole cluster take far more memory than its text.
   const auto redacted = [&](const std::string& object) {
     const Json json = Json::parse(object);

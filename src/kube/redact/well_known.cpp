@@ -93,7 +93,8 @@ bool is_well_known(std::string_view text) {
 bool is_well_known_resource(std::string_view name) {
   static const WordList kWords = word_list(R"(
     cpu memory ephemeral-storage storage pods count count/pods persistentvolumeclaims services
-    swap pids secrets configmaps count/resourceclaims.resource.k8s.io)");
+    swap pids secrets configmaps count/resourceclaims.resource.k8s.io count/replicasets.apps
+    count/deployments.apps count/statefulsets.apps count/daemonsets.apps count/jobs.batch)");
   return kWords.contains(name);
 }
 
