@@ -3,6 +3,7 @@
 package helm
 
 import (
+	"cmp"
 	"maps"
 	"os"
 	"path"
@@ -15,8 +16,9 @@ import (
 	"helm.sh/helm/v3/pkg/engine"
 )
 
-// release is an installation named tightfit-scheduler.
+// release is an installation of a chart.
 type release struct {
+	name, chart       string // if empty: tightfit-scheduler, and our chart
 	namespace, values string
 	// version and kinds are what Helm knows of the cluster. Without a version: 1.37, as in `helm template`.
 	version string
@@ -27,7 +29,7 @@ type release struct {
 type rendered map[string]string
 
 func (r release) render() (rendered, error) {
-	loaded, err := loader.Load(chart)
+	loaded, err := loader.Load(cmp.Or(r.chart, chart))
 	if err != nil {
 		return nil, err
 	}
@@ -39,7 +41,7 @@ func (r release) render() (rendered, error) {
 	if r.version == "" {
 		cluster.KubeVersion.Version = "v1.37.0"
 	}
-	all, err := chartutil.ToRenderValues(loaded, given, chartutil.ReleaseOptions{Name: "tightfit-scheduler", Namespace: r.namespace}, cluster)
+	all, err := chartutil.ToRenderValues(loaded, given, chartutil.ReleaseOptions{Name: cmp.Or(r.name, "tightfit-scheduler"), Namespace: r.namespace}, cluster)
 	if err != nil {
 		return nil, err
 	}

@@ -27,7 +27,7 @@ func TestRoutingNeedsTheAPI(t *testing.T) {
 		{"v1.36.0-gke.1", nil, stable},
 		{"v1.35.0", nil, ""},
 	} {
-		files, err := release{"own", "routing: {pods: all}", test.version, test.kinds}.render()
+		files, err := release{namespace: "own", values: "routing: {pods: all}", version: test.version, kinds: test.kinds}.render()
 		if test.want == "" {
 			if err == nil || !strings.Contains(err.Error(), "Kyverno") || strings.Contains(err.Error(), "\n") {
 				t.Errorf("%+v: %v, want one line that names Kyverno", test, err)
