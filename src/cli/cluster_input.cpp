@@ -18,6 +18,7 @@
 #include "explain/request_explanation.hpp"
 #include "kube/devices/device_counts.hpp"
 #include "kube/source/input_gaps.hpp"
+#include "kube/source/object_reader.hpp"
 #include "report/explain_words.hpp"
 
 namespace tightfit::cli {
@@ -136,7 +137,8 @@ Result<Snapshot, Failure> InputOptions::read(Invocation& invocation) const {
   chosen.own_release = !invocation.semantics_chosen;
   Snapshot snapshot = [&] {
     ProgressLine line("reading", true, chosen.files.empty() ? kSilentKubectl : "");
-    return read_snapshot(chosen, invocation.semantics, line.counter());
+    const auto read_all = needs_digest ? read_digested_snapshot : read_snapshot;
+    return read_all(chosen, invocation.semantics, line.counter());
   }();
   if (!snapshot.errors.empty()) {
     Failure failure{ExitCode::kUnreadable, {}};

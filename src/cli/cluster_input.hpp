@@ -30,8 +30,9 @@ struct InputOptions {
   std::string selector;
   Scope scope = Scope::kCluster;
   std::string pod_namespace;  // of a pod that was named as NAMESPACE/NAME
+  bool needs_digest = false;
 
-  // Sets the last two. `pods`: the words after the command.
+  // Sets `scope` and `pod_namespace`. `pods`: the words after the command.
   void ask_about(Scope about, const std::vector<std::string>& pods = {});
 
   void define(CLI::App& app);

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "base/text.hpp"
+#include "cli/manifest_policy.hpp"
 #include "cli/scheduler_choice.hpp"
 #include "cli/study_options.hpp"
 
@@ -81,8 +82,10 @@ class CompareCommand final : public Command {
     const auto piped = std::count(files_.begin(), files_.end(), "-");
     if (piped > 1) return Failure{ExitCode::kUsage, {"standard input can be read only once"}};
     ASSIGN_OR_RETURN(prices, study_.prices.load());
+    study_.scene.input.needs_digest = !study_.shard.empty() || !study_.merged.empty();
     study_.scene.over_time = study_.forecast.given();
     ASSIGN_OR_RETURN(scene, study_.scene.read(invocation, piped > 0, true));
+    check_requests(*scene, study_.scene.manifests, invocation);
     std::vector<Configuration> configurations;
     for (const std::string& file : files_) {
       ASSIGN_OR_RETURN(loaded, load_configuration(file, profile_, invocation.semantics));

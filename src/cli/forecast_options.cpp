@@ -5,6 +5,8 @@
 
 #include "base/text.hpp"
 #include "cli/flag_values.hpp"
+#include "cli/manifest_policy.hpp"
+#include "kube/source/object_reader.hpp"
 #include "simulate/forecast/node_addition.hpp"
 
 namespace tightfit::cli {
@@ -34,10 +36,13 @@ std::optional<Failure> read_span(std::string_view flag, const std::string& text,
 
 Result<Snapshot, Failure> ForecastOptions::read_groups(Semantics semantics) const {
   if (group_files_.empty()) return Snapshot();
-  SnapshotInputs inputs;
-  inputs.files = group_files_;
-  Snapshot manifests = read_snapshot(inputs, semantics);
+  Snapshot manifests;
+  ObjectReader reader(semantics, manifests);
+  reader.keep_digest();
+  reader.read_manifests(group_files_, false);
+  reader.finish();
   RETURN_IF_FAILED(unreadable(manifests.errors));
+  log_manifest_errors(manifests.record);
   for (const UnreadableObject& each : manifests.unreadable) {
     RETURN_IF_FAILED(unreadable(each.findings));
   }

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "cli/log.hpp"
+#include "cli/manifest_policy.hpp"
 #include "kube/objects/cluster_release.hpp"
 #include "kube/source/input_gaps.hpp"
 #include "schedule/device_model.hpp"
@@ -34,6 +35,7 @@ std::string way_out(const InputRecord& record) {
 
 // Why a gate that has passed cannot; "" if it can.
 std::string gate_problem(const Answer& answer, const Invocation& invocation) {
+  if (std::string problem = manifest_problem(answer.input); !problem.empty()) return problem;
   if (!answer.input.gaps.empty()) return gaps_text(answer.input) + way_out(answer.input);
   for (const Caveat& caveat : answer.caveats) {
     if ((caveat.effect & answer.gate) == 0) continue;
@@ -49,6 +51,7 @@ std::string gate_problem(const Answer& answer, const Invocation& invocation) {
 
 std::optional<Failure> accept_input(const Snapshot& snapshot, Scope scope, Invocation& invocation) {
   InputRecord record = snapshot.record;
+  log_manifest_errors(record);
   if (invocation.assume_complete) {
     std::erase_if(record.gaps, [](const InputGap& gap) {
       return gap_traits(gap.reason).level == GapLevel::kProbable;
@@ -104,6 +107,7 @@ Outcome qualify_outcome(Outcome outcome, const Invocation& invocation) {
          fmt::format("rules of Kubernetes {}; the cluster runs {} (by its {})",
                      rules.substr(rules.find('-') + 1), record.version, record.version_source)});
   }
+  add_caveats(caveats, manifest_caveats(record));
   add_caveats(caveats, invocation.caveats);
   // This shows only while pods are placed, after an answer has looked for its caveats.
   if (invocation.devices != nullptr && std::count(invocation.devices->gave_up.begin(),

@@ -132,6 +132,7 @@ class CapacityCommand final : public Command {
       ASSIGN_OR_RETURN(pod, choose_pod(*input.snapshot, input.query, name));
       pods.push_back(pod);
     }
+    warn_of_requests(pods, invocation.semantics);
     SnapshotPod asked;
     RETURN_IF_FAILED(read_requests(invocation.semantics, asked));
     if (!asked.name.empty()) pods.push_back(&asked);

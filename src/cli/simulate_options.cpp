@@ -29,6 +29,10 @@ void SceneInputs::define(CLI::App& app) {
              ->type_name("FILE")
              ->allow_extra_args(false)
              ->group("Input"));
+  filled(app.add_option("-n,--namespace", input.namespace_name,
+                        "Namespace of manifests that name none. Default: default")
+             ->type_name("NAME")
+             ->group("Input"));
   between(app.add_option("--replicas", replicas,
                          "Add so many copies of each pod of --pods. Default: a running workload is "
                          "updated, a new one gets its replicas")
@@ -57,6 +61,10 @@ Result<const Scene*, Failure> SceneInputs::read(Invocation& invocation, bool tak
   RETURN_IF_FAILED(all.check(taken));
   ASSIGN_OR_RETURN(snapshot, keep_until_exit(all.read(invocation)));
   if (snapshot.nodes.empty()) return no_nodes(all.inputs);
+  if (!input.namespace_name.empty() && manifests.empty() &&
+      std::ranges::none_of(snapshot.pods, &SnapshotPod::is_new)) {
+    return Failure{ExitCode::kUsage, {"-n needs --pods; it does not select running pods"}};
+  }
   options.manifests = manifests;
   if (!trace_file.empty()) {
     const FileText table = read_file(trace_file, kMostTableBytes);

@@ -42,6 +42,8 @@ namespace {
 // Smaller requests are probably a mistake in the unit ("512m" of memory is one byte).
 constexpr std::int64_t kSmallestBytes = 1024;
 
+constexpr const char* kRefuses = ", which the API server refuses: ";
+
 bool is_huge_page(std::string_view name) { return name.starts_with("hugepages-"); }
 
 bool counts_bytes(std::string_view name) {
@@ -70,11 +72,7 @@ class ResourcesNotes {
                  std::vector<std::string>& notes)
       : owner_(std::move(owner)), whole_(whole), semantics_(semantics), notes_(notes) {}
 
-  void add(const ResourceList& requests, const ResourceList& limits,
-           const std::vector<std::string>& unknown_fields) {
-    for (const std::string& field : unknown_fields) {
-      refused(" has resources." + field, "must be requests, limits or claims");
-    }
+  void add(const ResourceList& requests, const ResourceList& limits) {
     for (const auto& [name, quantity] : requests) {
       const std::string request = " requests " + name + " " + quantity.text(semantics_);
       refused(request, amount_flaw(name, quantity, limits.find(name)));
@@ -124,7 +122,7 @@ class ResourcesNotes {
 
   void refused(const std::string& what, const std::string& flaw) {
     if (flaw.empty()) return;
-    notes_.push_back(owner_ + what + ", which the API server refuses: " + flaw);
+    notes_.push_back(owner_ + what + kRefuses + flaw);
   }
 
   std::string owner_;
@@ -140,16 +138,15 @@ std::vector<std::string> request_notes(const Pod& pod, Semantics semantics) {
   for (const auto* containers : {&pod.init_containers, &pod.containers}) {
     for (const Container& container : *containers) {
       ResourcesNotes("container " + container.name, false, semantics, notes)
-          .add(container.requests, container.limits, container.unknown_fields);
+          .add(container.requests, container.limits);
     }
   }
   ResourcesNotes whole("the pod as a whole", true, semantics, notes);
-  whole.add(pod.requests, pod.limits, pod.unknown_fields);
+  whole.add(pod.requests, pod.limits);
   whole.add_containers(pod);
-  for (const std::string& field : pod.refused_fields) {
-    notes.push_back("it has " + field + ", which the API server refuses");
-  }
   return notes;
 }
+
+bool is_refusal(std::string_view note) { return note.find(kRefuses) != note.npos; }
 
 }  // namespace tightfit

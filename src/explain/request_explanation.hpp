@@ -36,5 +36,7 @@ const RequestBreakdown& current_scored(const PodRequests& requests);
 // Mistakes in a pod's requests, one sentence each: requests that the API server would refuse, so
 // that the scheduler never sees the pod, and amounts of bytes that are too small to be intended.
 std::vector<std::string> request_notes(const Pod& pod, Semantics semantics);
+// Whether such a note says that the API server refuses the pod.
+bool is_refusal(std::string_view note);
 
 }  // namespace tightfit

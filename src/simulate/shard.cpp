@@ -41,6 +41,26 @@ std::string comparison_key(const Measurer& measurer,
   return key + ", fingerprint " + std::to_string(fingerprint);
 }
 
+// Covers what comparison_key() does not: all objects, the price of each node, and --profile. It is
+// a member of its own, because stored parts lack it.
+std::string inputs_key(const Measurer& measurer, const std::vector<Configuration>& configurations,
+                       const ScenarioKey& scenario) {
+  const Snapshot& snapshot = measurer.scene().snapshot();
+  std::uint64_t digest = schedule::mix(snapshot.record.digest.value_or(0), scenario.node_groups);
+  for (const SnapshotNode& node : snapshot.nodes) {
+    const Money price = measurer.prices().of(node).value_or(-1);
+    digest = schedule::mix(digest, static_cast<std::uint64_t>(price));
+  }
+  for (const Configuration& configuration : configurations) {
+    for (const schedule::Profile& profile : configuration.profiles) {
+      for (const char byte : profile.scheduler_name + ",") {
+        digest = schedule::mix(digest, static_cast<unsigned char>(byte));
+      }
+    }
+  }
+  return fmt::format("{:016x}", digest);
+}
+
 // The key without the measures after the first `kept`, which depend on the mix of pods. Some stored
 // parts have measured those for the 64 largest workloads only.
 std::string key_without_mix(const std::string& key, std::size_t kept) {
@@ -137,6 +157,12 @@ Status add_part(std::string_view text, std::size_t begin, const std::string& key
                 "belongs to another comparison, with other configurations, pods, nodes, prices, "
                 "flags of a forecast, --semantics or --orders");
   }
+  const Value* const inputs = document.root->find("inputs");
+  if (inputs != nullptr && inputs->text != inputs_key(measurer, configurations, scenario)) {
+    return fail(inputs->offset,
+                "belongs to another comparison, with other objects in -f, --pods or --node-group, "
+                "or with other prices, -n or --profile");
+  }
   for (const Value* run : runs->items) {
     const Value* const place = run->find("configuration");
     const Value* const order = run->find("order");
@@ -186,6 +212,7 @@ std::string shard_text(const Measurer& measurer, const std::vector<Configuration
   std::string text = R"({"apiVersion": ")" + std::string(kShardVersion) + R"(", "kind": ")";
   text.append(kKind).append("\",\n \"comparison\": ");
   append_json_string(text, comparison_key(measurer, configurations, orders) + scenario.text);
+  text += fmt::format(",\n \"inputs\": \"{}\"", inputs_key(measurer, configurations, scenario));
   if (scenario.pays_empty_nodes) text += ",\n \"paysEmptyNodes\": true";
   text += ",\n \"runs\": [";
   const char* separator = "\n";

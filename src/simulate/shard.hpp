@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -20,9 +21,11 @@ struct ScenarioKey {
   std::string text{};
   std::size_t values = 0;         // of a run
   bool pays_empty_nodes = false;  // monthlyPrice counts them, as not all stored parts do
+  std::uint64_t node_groups = 0;  // InputRecord::digest of their manifests
 };
 
 // The finished runs of a comparison, with a text that identifies the comparison.
+// REQUIRES: the snapshot has a digest, also for add_shard().
 std::string shard_text(const Measurer& measurer, const std::vector<Configuration>& configurations,
                        const Comparison& comparison, const ScenarioKey& scenario = {});
 

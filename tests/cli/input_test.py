@@ -122,6 +122,14 @@ class Files(InputCase):
         self.write("dump", "".join(parts[:3]))
         self.assertRegex(self.unwrapped("drain -f dump"), NOT_SURE + ".*cluster-info dump -A")
 
+    def test_cluster_info_dump_that_ends_in_a_log(self):
+        log = "==== START logs for container main of pod shop/web-1 ====\nhello\n==== END logs for"
+        for objects in (listed(NODES + PODS), "".join(yaml_lines(json.loads(listed(NODES + PODS))))):
+            for size in (1, 12, 30, 60, len(log)):
+                self.write("dump", objects + log[:size])
+                self.assertRegex(self.unwrapped("nodes -f dump"), NOT_SURE + "dump ends within a log")
+                self.assert_whole("-f dump --assume-complete")
+
     def test_indented_yaml(self):
         for documents in ([json.loads(listed(NODES + PODS))], NODES + PODS):
             self.write("c", "---\n".join(textwrap.indent("".join(yaml_lines(each)), "  ") for each in documents))

@@ -44,8 +44,11 @@ def pod(name: str, on: str = "", owner: str = "ReplicaSet", ready: str = "True",
 
 def workload(name: str, replicas: int = 1, kind: str = "Deployment", **spec: Any) -> Object:
     template = {"metadata": {"labels": {"app": name}}, "spec": pod_spec(**spec)}
+    if kind == "Job":
+        template["spec"].setdefault("restartPolicy", "Never")
+    count = {} if kind in ("Job", "DaemonSet") else {"replicas": replicas}
     return thing("batch/v1" if kind == "Job" else "apps/v1", kind, name,
-                 spec={"replicas": replicas, "selector": {"matchLabels": {"app": name}}, "template": template})
+                 spec={**count, "selector": {"matchLabels": {"app": name}}, "template": template})
 
 
 def run(items: list[Object], *words: str, **files: str) -> "subprocess.CompletedProcess[str]":

@@ -7,6 +7,8 @@
 #include <string>
 #include <vector>
 
+#include "document/findings.hpp"
+
 namespace tightfit {
 
 // Why objects are missing; kube/source/input_gaps.hpp has the values.
@@ -19,7 +21,21 @@ struct InputGap {
   std::string remedy;   // how to get it; may be empty
 };
 
-// What is known about an input as a whole. Every answer consults it, and a snapshot keeps it.
+// Something in a manifest that is misspelt, or that the API server would refuse.
+struct ManifestError {
+  Finding finding;          // its `object` is a title: "Deployment shop/web"
+  bool misread = false;     // the answer may be about something else than its author meant
+  bool may_be_new = false;  // a later release of Kubernetes may accept it
+};
+
+// Puts the object in front of the field, where to_string() shows it.
+inline Finding with_object(Finding finding) {
+  finding.field.insert(0, finding.field.empty() ? finding.object : finding.object + ": ");
+  return finding;
+}
+
+// What is known about an input as a whole. Every answer consults it, and a snapshot keeps all but
+// what is about manifests.
 struct InputRecord {
   std::vector<InputGap> gaps;
   // How many pods the API server has, if it was asked for all of them.
@@ -28,6 +44,13 @@ struct InputRecord {
   std::optional<bool> listed_devices;
   std::string version;         // of Kubernetes, such as "1.34"; "": not known
   std::string version_source;  // "server", "kube-scheduler" or "kubelet"
+
+  std::vector<ManifestError> manifest_errors{};  // the first ones, if there are hundreds
+  std::vector<Finding> skipped_hooks{};          // of Helm
+  // If a manifest without a namespace seems to be meant for a running workload: a sentence on that.
+  std::string namespace_doubt{};
+  // Of all objects, if it was asked for. Layout, format and the order of keys do not count.
+  std::optional<std::uint64_t> digest{};
 };
 
 }  // namespace tightfit

@@ -24,8 +24,6 @@ struct Container {
   ResourceList limits{};
   // The names of the requests that set_default_requests has filled in.
   std::vector<std::string> requests_from_limits{};
-  // Fields of its `resources` that the API does not have.
-  std::vector<std::string> unknown_fields{};
 };
 
 // The resources that a status reports. Absent is not the same as empty.
@@ -82,8 +80,7 @@ struct Pod {
   // The names of the requests that set_default_requests has filled in and that depend on what the
   // containers request.
   std::vector<std::string> requests_by_containers{};
-  std::vector<std::string> unknown_fields{};  // as of a container
-  // What the API server refuses in the rest of the spec, as paths: "spec.nodeSelecter".
+  // Values in the spec that the API server refuses, as "PATH: VALUE". ObjectReader takes them.
   std::vector<std::string> refused_fields{};
   PodStatus status{};
 };

@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <array>
 #include <cstdint>
-#include <iterator>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -61,18 +60,14 @@ class PodSchema {
                                       "activeDeadlineSeconds",
                                       "terminationGracePeriodSeconds",
                                       "podNetwork",
-                                      "securityContext"},
-                                     [&](std::string_view other) {
-                                       if (is_other_field(other)) return;
-                                       fields_.refuse(path.child(other));
-                                     });
+                                      "securityContext"});
     const bool on_host = fields_.flag(host_network, path.child("hostNetwork"));
     read_containers(init_containers, path.child("initContainers"), on_host, true,
                     pod.pod.init_containers, pod);
     read_containers(containers, path.child("containers"), on_host, false, pod.pod.containers, pod);
     pod.pod.overhead = amounts(overhead, path.child("overhead"));
     const FieldPath whole = path.child("resources");
-    const auto [requests, limits] = read_resources(resources, whole, pod.pod.unknown_fields);
+    const auto [requests, limits] = read_resources(resources, whole);
     pod.pod.requests = amounts(requests, whole.child("requests"));
     pod.pod.limits = amounts(limits, whole.child("limits"));
 
@@ -211,53 +206,6 @@ class PodSchema {
     }
   }
 
-  // Whether a PodSpec may have this field, besides those that are read.
-  static bool is_other_field(std::string_view name) {
-    constexpr std::string_view kOthers[] = {"restartPolicy",
-                                            "dnsPolicy",
-                                            "serviceAccountName",
-                                            "serviceAccount",
-                                            "enableServiceLinks",
-                                            "automountServiceAccountToken",
-                                            "imagePullSecrets",
-                                            "hostPID",
-                                            "hostIPC",
-                                            "shareProcessNamespace",
-                                            "hostname",
-                                            "hostnameOverride",
-                                            "subdomain",
-                                            "setHostnameAsFQDN",
-                                            "hostAliases",
-                                            "readinessGates",
-                                            "dnsConfig",
-                                            "ephemeralContainers",
-                                            "os",
-                                            "evictionResponders"};
-    return std::find(std::begin(kOthers), std::end(kOthers), name) != std::end(kOthers);
-  }
-
-  // The same for a Container.
-  static bool is_container_field(std::string_view name) {
-    constexpr std::string_view kOthers[] = {"env",
-                                            "envFrom",
-                                            "command",
-                                            "args",
-                                            "imagePullPolicy",
-                                            "livenessProbe",
-                                            "readinessProbe",
-                                            "startupProbe",
-                                            "lifecycle",
-                                            "terminationMessagePath",
-                                            "terminationMessagePolicy",
-                                            "workingDir",
-                                            "resizePolicy",
-                                            "volumeDevices",
-                                            "stdin",
-                                            "stdinOnce",
-                                            "tty"};
-    return std::find(std::begin(kOthers), std::end(kOthers), name) != std::end(kOthers);
-  }
-
   static void add_unmodelled(schedule::Pod& pod, std::string_view plugin, std::string_view what,
                              std::string_view name) {
     pod.unmodelled.push_back({std::string(plugin), std::string(what)});
@@ -265,12 +213,8 @@ class PodSchema {
   }
 
   // Returns the nodes of the requests and the limits.
-  std::array<Node, 2> read_resources(const Node& node, const FieldPath& path,
-                                     std::vector<std::string>& unknown) {
-    return fields_.template members<2>(node, path, {"requests", "limits"},
-                                       [&](std::string_view other) {
-                                         if (other != "claims") unknown.emplace_back(other);
-                                       });
+  std::array<Node, 2> read_resources(const Node& node, const FieldPath& path) {
+    return fields_.template members<2>(node, path, {"requests", "limits"});
   }
 
   void read_containers(const Node& list, const FieldPath& path, bool host_network, bool init,
@@ -280,15 +224,10 @@ class PodSchema {
           fields_.template members<9>(
               item, at,
               {"name", "restartPolicy", "resources", "image", "ports", "restartPolicyRules",
-               "volumeMounts", "securityContext", "hostCgroupNamespace"},
-              [&](std::string_view other) {
-                if (!is_container_field(other)) {
-                  fields_.refuse(at.child(other));
-                }
-              });
+               "volumeMounts", "securityContext", "hostCgroupNamespace"});
       const FieldPath within = at.child("resources");
       Container& container = containers.emplace_back();
-      const auto [requests, limits] = read_resources(resources, within, container.unknown_fields);
+      const auto [requests, limits] = read_resources(resources, within);
       container.name = fields_.name(name, at.child("name"));
       container.restartable = fields_.text(restart, at.child("restartPolicy")) == "Always";
       container.requests = amounts(requests, within.child("requests"));
@@ -376,8 +315,8 @@ class PodSchema {
   }
 
   void read_affinity(const Node& node, const FieldPath& path, schedule::Pod& pod) {
-    const auto [to_nodes, to_pods, away] = fields_.template only_members<3>(
-        node, path, {"nodeAffinity", "podAffinity", "podAntiAffinity"});
+    const auto [to_nodes, to_pods, away] =
+        fields_.template members<3>(node, path, {"nodeAffinity", "podAffinity", "podAntiAffinity"});
     pod.node_affinity = scheduling_.node_affinity(to_nodes, path.child("nodeAffinity"));
     pod.pod_affinity = scheduling_.pod_affinity(to_pods, path.child("podAffinity"), pod.labels);
     pod.pod_anti_affinity =

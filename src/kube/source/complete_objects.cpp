@@ -204,7 +204,6 @@ void ObjectReader::add_pod(ReadObject object, bool listed) {
   SnapshotPod& pod = snapshot_.pods.emplace_back(std::move(object.pod));
   pod.is_new = !created;
   pod.runtime_class = object.admission.runtime_class;
-  if (created) pod.pod.refused_fields.clear();  // a newer API server knows them
   const bool complete = object.admission.has_priority || object.admission.priority_class.empty();
   if (created && complete) {
     stored_pods_.push_back(&pod);

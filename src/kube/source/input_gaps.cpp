@@ -30,6 +30,7 @@ constexpr GapTraits kGapTraits[] = {
      "some files cannot be read"},
     {GapReason::kUnreadFolders, "UnreadFolders", GapLevel::kProbable, "subfolders were not read"},
     {GapReason::kOpenList, "OpenList", GapLevel::kProbable, "a list may end early"},
+    {GapReason::kCutInLog, "CutInLog", GapLevel::kProbable, "a dump ends within a log"},
     {GapReason::kSomeNamespaces, "SomeNamespaces", GapLevel::kProbable,
      "it has the pods of some namespaces only"},
     {GapReason::kNoPods, "NoPods", GapLevel::kProbable, "it has no pods"},

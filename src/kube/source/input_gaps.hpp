@@ -24,6 +24,7 @@ enum class GapReason : std::uint8_t {
   kUnreadableFiles,
   kUnreadFolders,
   kOpenList,
+  kCutInLog,
   kSomeNamespaces,
   kNoPods,
   kEmptyNodes,

@@ -98,7 +98,20 @@ void ObjectReader::note_empty_file() {
                              (name_ == "-" ? "standard input" : name_) + " is empty", ""});
 }
 
+void ObjectReader::cut_in_log() {
+  add_gap(snapshot_.record, {GapReason::kCutInLog,
+                             fmt::format("{} ends within a log, so later namespaces may be missing",
+                                         name_ == "-" ? "standard input" : name_),
+                             "run kubectl cluster-info dump -A again"});
+}
+
 void ObjectReader::skip(const std::string& kind, TextPosition position) {
+  // Most dumps have Events, most charts have the others, and nobody expects them to count.
+  constexpr std::string_view kOfCharts[] = {
+      "ServiceAccount", "ConfigMap",          "Secret",  "Role",      "RoleBinding",
+      "ClusterRole",    "ClusterRoleBinding", "Ingress", "HTTPRoute", "NetworkPolicy"};
+  const auto is_it = [&](std::string_view each) { return kind == kind_for_message("", each); };
+  if (is_it("Event") || (manifests_ && std::ranges::any_of(kOfCharts, is_it))) return;
   constexpr std::size_t kMostKinds = 3;
   if (skipped_.count++ == 0) skipped_.first = place_of(position);
   std::vector<std::string>& kinds = skipped_.kinds;

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "kube/schema/api_types.hpp"
 #include "kube/schema/object_schema.hpp"
 #include "kube/source/byte_source.hpp"
 #include "kube/source/object_reader.hpp"
@@ -146,6 +147,40 @@ bool repeats_a_key(const dom::element& element) {
   return false;
 }
 
+// Whether check_fields() may find an unknown field or word.
+bool has_unknown(const dom::element& element, const ApiType& type) {
+  if (element.is_string()) return !type.takes(element.get_string().value_unsafe());
+  if (element.is_array() && type.form == ApiType::Form::kList) {
+    const dom::array items = element.get_array().value_unsafe();
+    for (const dom::element item : items) {
+      if (has_unknown(item, *type.item)) return true;
+    }
+  }
+  const bool is_map = type.form == ApiType::Form::kMap;
+  if (!element.is_object() || (!is_map && type.form != ApiType::Form::kStruct)) return false;
+  const dom::object object = element.get_object().value_unsafe();
+  for (auto it = object.begin(); it != object.end(); ++it) {
+    if (is_map && !type.key->takes(it.key())) return true;
+    const ApiType* const of = is_map ? type.item : type.field(it.key());
+    if (of == nullptr || has_unknown(it.value(), *of)) return true;
+  }
+  return false;
+}
+
+// The same for a whole object, unless it comes from an API server. `kind`: if it names none.
+bool may_be_misspelt(const dom::element& root, std::string_view kind) {
+  if (root["metadata"]["uid"].is_string() || root["metadata"]["creationTimestamp"].is_string()) {
+    return false;
+  }
+  std::string_view version;
+  if (root["apiVersion"].is_string()) version = root["apiVersion"].get_string().value_unsafe();
+  if (root["kind"].is_string()) kind = root["kind"].get_string().value_unsafe();
+  const ApiKind* const meant = meant_kind(version, kind);
+  if (meant == nullptr) return kind.empty();
+  return meant->kind != kind || (!version.empty() && meant->api_version != version) ||
+         has_unknown(root, *meant->type);
+}
+
 // Only records that something is wrong: the exact reader says what.
 struct DomReport {
   bool failed = false;
@@ -178,6 +213,7 @@ std::optional<ReadObject> ObjectDom::read(std::string_view text, std::string_vie
   ReadObject object =
       ObjectSchema<DomNode, DomReport>(fields).read(DomNode(root), FieldPath(), kind);
   if (report.failed || repeats_a_key(root)) return std::nullopt;
+  if (!object.created && may_be_misspelt(root, kind)) return std::nullopt;
   return object;
 }
 

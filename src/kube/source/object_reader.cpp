@@ -74,6 +74,7 @@ void ObjectReader::read_files(const std::vector<std::string>& names, bool recurs
 void ObjectReader::read_manifests(const std::vector<std::string>& names, bool recursive) {
   manifests_ = true;
   read_files(names, recursive, nullptr);
+  add_owned_workloads();
   manifests_ = false;
 }
 
@@ -108,6 +109,7 @@ void ObjectReader::finish(bool complete) {
   const bool has_all = complete || (all_allowed && present.namespaces && present.priority_classes &&
                                     !snapshot_.surroundings.storage.csi_nodes.empty());
   if (has_all) present.limit_ranges = present.runtime_classes = present.disruption_budgets = true;
+  match_manifests();
   complete_pods();
   complete_storage(has_all);
   // A cluster may have none, and older versions of that command did not list them.
@@ -119,6 +121,7 @@ void ObjectReader::finish(bool complete) {
   if (objects_ == 0 && snapshot_.errors.empty() && all_allowed) {
     fail(end_, "expected at least one Kubernetes object, got none");
   }
+  settle_manifest_errors();
   // If an input could not be read, objects are missing.
   if (!snapshot_.errors.empty()) return;
   drop_repeated(snapshot_);
@@ -153,12 +156,13 @@ void ObjectReader::warn_of_unreadable() {
 std::optional<bool> ObjectReader::json_if_whole(std::string_view text, const ObjectExtent& place) {
   if (text.size() > kMaxObjectBytes || !text.starts_with('{')) return std::nullopt;
   // check_list() and check_skipped() need the values.
-  if (place.resumes != text.npos || manifests_) return std::nullopt;
+  if (place.resumes != text.npos || manifests_ || snapshot_.record.digest) return std::nullopt;
   std::optional<ReadObject> object = dom_.read(text, place.kind, semantics_);
   // A list within a list, or without items.
   const bool is_list = object && object->kind == ObjectKind::kList;
   const bool is_other = object && !object->kind && !object->refusal && reads_others();
   if (!object || is_list || is_other) return std::nullopt;
+  if (needs_values(*object, text, place.is_item)) return std::nullopt;
   return add(std::move(*object), place.position, place.is_item);
 }
 
@@ -280,8 +284,11 @@ bool ObjectReader::read_value(const TextObject& object, bool listed) {
   }
   if (listed && value.kind == ValueKind::kNull) return true;  // as jq leaves it behind
   if (!check_list(object, listed)) return false;
+  if (skips_hook(object, listed)) return true;
   std::vector<Finding> errors;
   ReadObject read = read_document(document, value, path, kind, semantics_, errors);
+  if (snapshot_.record.digest && read.kind != ObjectKind::kList) add_to_digest(value);
+  check_manifest(object, listed, read, errors);
   const bool no_object = value.kind != ValueKind::kMap && !listed;
   if (!errors.empty() && (no_object || read.kind == ObjectKind::kList)) {
     const std::vector<Finding> found = located(std::move(errors), *places);
@@ -296,11 +303,6 @@ bool ObjectReader::read_value(const TextObject& object, bool listed) {
   }
   if (!errors.empty()) return leave_out(read, located(std::move(errors), *places));
   if (!read.kind) check_skipped(value, read.other_kind);
-  // Its controller stands for it, but only if that is of a kind that is read.
-  const bool is_workload = !read.pod.workload_kind.empty();
-  if (is_workload && read.owner && !object_kind(read.owner->api_version, read.owner->kind)) {
-    check_skipped(value, kind_for_message(read.owner->api_version, read.owner->kind));
-  }
   if (read.kind == ObjectKind::kList) return read_list(object);
   if (read.kind) look_at(object);
   if (read.kind || read.refusal || !reads_others()) {
@@ -365,13 +367,12 @@ bool ObjectReader::add(ReadObject object, TextPosition position, bool listed) {
     return false;
   }
   if (object.refusal) return report(position, no_objects(*object.refusal));
-  const bool is_manifest = !object.created && !listed;
+  const bool is_manifest = manifests_ || (!object.created && !listed);
   if (is_manifest && !object.names_namespace && !namespace_.empty()) {
     put_in_namespace(namespace_, object);
   }
   if (!object.kind) {
-    // Most dumps have Events, and nobody expects them to count.
-    if (object.other_kind != kind_for_message("v1", "Event")) skip(object.other_kind, position);
+    skip(object.other_kind, position);
     return true;
   }
   switch (*object.kind) {
@@ -434,6 +435,18 @@ bool ObjectReader::add(ReadObject object, TextPosition position, bool listed) {
       break;
     default:
       object.pod.place = place_of(position);
+      // What kubectl has printed is a manifest, too, once it is edited and applied.
+      if (manifests_) object.created = false;
+      if (manifests_ && object.owner) {
+        owned_.push_back(std::move(object));
+        break;
+      }
+      // An operator is not read, so it cannot stand for a workload that is passed on its own.
+      if (object.owner && !listed && object.kind != ObjectKind::kReplicaSet &&
+          !object_kind(object.owner->api_version, object.owner->kind)) {
+        object.owner.reset();
+      }
+      if (is_manifest) note_applied(object);
       add_workload(std::move(object));
   }
   return true;

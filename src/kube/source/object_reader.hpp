@@ -24,8 +24,9 @@
 namespace tightfit {
 
 // Reads JSON objects fast and without error messages. It returns nothing for an object that is
-// invalid or unusual, for example with a number beyond 64 bits: then use read_document
-// (object_document.hpp). Otherwise the result is the same as that of read_document.
+// invalid or unusual, for example with a number beyond 64 bits or in a manifest with an unknown
+// field: then use read_document (object_document.hpp). Otherwise the result is the same as that of
+// read_document.
 class ObjectDom {
  public:
   ObjectDom();
@@ -64,6 +65,9 @@ class ObjectReader : public ObjectSink {
   // Lets finish() apply the rules of the cluster's release, if the input tells it.
   void use_own_release() { own_release_ = true; }
 
+  // Sets the digest of the record. Reading JSON takes several times as long then.
+  void keep_digest() { snapshot_.record.digest = 0; }
+
   // While this is set, Deployments and DaemonSets give only their update strategies. The pods that
   // they run tell more than their templates do.
   void set_live(bool live) { live_ = live; }
@@ -88,6 +92,7 @@ class ObjectReader : public ObjectSink {
     damaged_ = true;
     report(position, std::move(message));
   }
+  void cut_in_log() override;
 
  protected:
   // Whether objects that do not belong in a snapshot go to read_other(). Otherwise they are skipped
@@ -148,6 +153,17 @@ class ObjectReader : public ObjectSink {
     bool created = false;
     bool names_its_class = false;
   };
+  // A workload that is to be applied.
+  struct Applied {
+    std::string namespace_name;
+    std::string kind;
+    std::string name;
+    FilePosition place;
+    bool guessed = false;     // its namespace
+    bool is_partial = false;  // it looks like a patch
+    bool is_asked = false;    // it is of read_manifests()
+    std::optional<schedule::LabelSelector> selector{};
+  };
 
   bool leave_out(const ReadObject& object, std::vector<Finding> findings);
   void warn_of_unreadable();
@@ -169,6 +185,25 @@ class ObjectReader : public ObjectSink {
   // Finds the ReplicaSet that the Deployment's pods belong to.
   void find_replica_set(const NewPod& added);
   void complete_pods();
+
+  // These are in manifest_objects.cpp.
+  // Whether read_value() has more to say on an object that the fast reader has read.
+  static bool needs_values(const ReadObject& object, std::string_view text, bool listed);
+  void add_to_digest(const Value& object);
+  // Notes a hook that neither helm install nor helm upgrade creates.
+  bool skips_hook(const TextObject& object, bool listed);
+  // Notes what is misspelt or invalid. Adds to `errors`, which has those of reading the object,
+  // what keeps a manifest from being used at all.
+  void check_manifest(const TextObject& object, bool listed, ReadObject& read,
+                      std::vector<Finding>& errors);
+  void note_error(ManifestError error);
+  void note_applied(const ReadObject& object);
+  // Adds the workloads of the manifests that have an owner, unless that stands for them.
+  void add_owned_workloads();
+  // Compares the workloads of manifests with those that run.
+  void match_manifests();
+  // Call it last, when the release and all errors are known.
+  void settle_manifest_errors();
 
   // These are in left_out_objects.cpp.
   // Notes what a value says around its items, if it is a list. False after an error.
@@ -204,10 +239,16 @@ class ObjectReader : public ObjectSink {
   std::vector<NewPod> new_pods_;
   std::map<std::pair<std::string, std::string>, std::vector<ReplicaSet>>
       replica_sets_;  // by Deployment
+  std::vector<Applied> applied_;
+  std::vector<ReadObject> owned_;  // of the manifests
   DeviceObjects devices_;
   std::vector<OpenClaim> open_claims_;
   std::string default_class_;  // the StorageClass for claims without one
 };
+
+// As read_snapshot(), and with the digest of its record.
+Snapshot read_digested_snapshot(const SnapshotInputs& inputs, Semantics semantics,
+                                Progress* progress);
 
 // Objects reduced to the fields that are read here, each as a line of JSON.
 struct ObjectParts {

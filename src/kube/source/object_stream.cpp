@@ -160,11 +160,19 @@ std::string_view front_line(TextWindow& window) {
   return line.size() > kMaxObjectBytes ? std::string_view() : line;
 }
 
+// Whether a log begins at the front of the window. The input may end within its first words.
+bool at_log(TextWindow& window) {
+  const std::string_view line = front_line(window);
+  return line.starts_with(kLogBegins) ||
+         (!line.empty() && line.size() == window.text().size() && kLogBegins.starts_with(line));
+}
+
 // Skips the log at the front of the window, whatever it contains and however long it is.
 bool skip_log(TextWindow& window, ObjectSink& sink) {
   // It need not begin a line: a log may end without a line break.
-  const std::string last =
-      "==== END logs for " + std::string(trimmed(front_line(window).substr(kLogBegins.size())));
+  std::string_view name = front_line(window);
+  name.remove_prefix(std::min(name.size(), kLogBegins.size()));
+  const std::string last = "==== END logs for " + std::string(trimmed(name));
   do {
     const std::string_view text = window.text();
     if (const std::size_t at = text.find(last); at != text.npos) {
@@ -174,8 +182,7 @@ bool skip_log(TextWindow& window, ObjectSink& sink) {
     window.advance(text.size() - std::min(text.size(), last.size()));
   } while (window.more());
   window.advance(window.text().size());
-  sink.fail(window.position(),
-            "the input ends within a log; run kubectl cluster-info dump -A again");
+  sink.cut_in_log();
   return false;
 }
 
@@ -235,7 +242,7 @@ class JsonStream {
         more = read_object();
       } else if (first == '[') {
         more = read_bare_list();
-      } else if (first == '=' && front_line(window_).starts_with(kLogBegins)) {
+      } else if (first == '=' && at_log(window_)) {
         more = skip_log(window_, sink_);
       } else {
         more = stop(window_.position(), "expected an object, got " + shown(window_.text()));
@@ -414,8 +421,7 @@ class YamlStream {
 
   void read() {
     while (!window_.text().empty() || window_.more()) {
-      const bool is_log = front_line(window_).starts_with(kLogBegins);
-      if (!(is_log ? skip_log(window_, sink_) : read_document())) return;
+      if (!(at_log(window_) ? skip_log(window_, sink_) : read_document())) return;
     }
   }
 
@@ -439,7 +445,8 @@ class YamlStream {
     for (;;) {
       const std::string_view line = line_at(size);
       const bool start = is_marker(line, "---");
-      const bool next = (start && !directives) || line.starts_with(kLogBegins);
+      const bool next =
+          (start && !directives) || line.starts_with(kLogBegins) || kLogBegins.starts_with(line);
       if (line.empty() || is_marker(line, "...") || (next && size > 0)) {
         return hand_over_before_marker(size);
       }

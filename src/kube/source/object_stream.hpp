@@ -86,6 +86,8 @@ class ObjectSink {
   virtual bool yaml(std::string_view text, const ObjectExtent& place) = 0;
   // From here on the input is not a sequence of objects. The message says why, in one line.
   virtual void fail(TextPosition position, std::string message) = 0;
+  // The input is of kubectl cluster-info dump, and ends within a log. All objects were whole.
+  virtual void cut_in_log() {}
 };
 
 // Finds where a JSON value ends. It does not check the value; the parser does. `depth` lists and

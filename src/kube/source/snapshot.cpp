@@ -32,9 +32,8 @@ bool has_karpenter_nodes(const std::deque<SnapshotNode>& nodes) {
   });
 }
 
-}  // namespace
-
-Snapshot read_snapshot(const SnapshotInputs& inputs, Semantics semantics, Progress* progress) {
+Snapshot read_inputs(const SnapshotInputs& inputs, Semantics semantics, Progress* progress,
+                     bool digest) {
   Snapshot snapshot;
   std::unique_ptr<ObjectReader> own;
   if (inputs.parts != nullptr) {
@@ -44,6 +43,7 @@ Snapshot read_snapshot(const SnapshotInputs& inputs, Semantics semantics, Progre
   }
   ObjectReader& reader = *own;
   reader.set_namespace(inputs.namespace_name);
+  if (digest) reader.keep_digest();
   if (inputs.own_release) reader.use_own_release();
   const bool live = inputs.files.empty();
   const bool complete = live && read_live_cluster(inputs, reader, snapshot, progress);
@@ -61,6 +61,17 @@ Snapshot read_snapshot(const SnapshotInputs& inputs, Semantics semantics, Progre
   reader.finish(complete);
   if (complete) snapshot.present = {true, true, true, true, true, true, true, true, true};
   return snapshot;
+}
+
+}  // namespace
+
+Snapshot read_snapshot(const SnapshotInputs& inputs, Semantics semantics, Progress* progress) {
+  return read_inputs(inputs, semantics, progress, /*digest=*/false);
+}
+
+Snapshot read_digested_snapshot(const SnapshotInputs& inputs, Semantics semantics,
+                                Progress* progress) {
+  return read_inputs(inputs, semantics, progress, /*digest=*/true);
 }
 
 namespace {

@@ -41,9 +41,6 @@ TEST(RequestNotes, TellWhatTheApiServerRefuses) {
        "requests nvidia.com/gpu 1, which the API server refuses: must equal the limit 2"},
       {"{requests: {cpu: 2}, limits: {cpu: 1}}",
        "requests cpu 2, which the API server refuses: must not be above the limit 1"},
-      {"{request: {cpu: 1}}",
-       "has resources.request, which the API server refuses: must be requests, limits or "
-       "claims"},
       {"{requests: {Nvidia.com/gpu: 1}, limits: {Nvidia.com/gpu: 1}}",
        "requests Nvidia.com/gpu 1, which the API server refuses: the part before '/' must be a "
        "lower-case DNS subdomain"},
@@ -55,9 +52,6 @@ TEST(RequestNotes, TellWhatTheApiServerRefuses) {
   EXPECT_EQ(notes_on("{requests: {ephemeral-storage: 1Gi}}", true),
             "the pod as a whole requests ephemeral-storage 1Gi, which the API server refuses: "
             "must be cpu, memory or hugepages-SIZE for a pod");
-  EXPECT_EQ(notes_on("{limit: {cpu: 1}}", true),
-            "the pod as a whole has resources.limit, which the API server refuses: must be "
-            "requests, limits or claims");
 }
 
 TEST(RequestNotes, TellWhereThePodRequestsLessThanItsContainers) {

@@ -1,0 +1,310 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "kube/schema/manifest_check.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <initializer_list>
+#include <string>
+#include <utility>
+
+#include "base/names.hpp"
+#include "base/text.hpp"
+#include "kube/schema/api_types.hpp"
+
+namespace tightfit {
+namespace {
+
+constexpr std::size_t kMostManifestErrors = 20;
+
+// Returns null if a step is absent.
+const Value* value_below(const Value* value, std::initializer_list<std::string_view> keys) {
+  for (const std::string_view key : keys) value = value == nullptr ? nullptr : value->find(key);
+  return value;
+}
+
+std::string_view text_below(const Value* value, std::initializer_list<std::string_view> keys) {
+  value = value_below(value, keys);
+  return value == nullptr ? std::string_view() : std::string_view(value->text);
+}
+
+// The name that differs by at most two letters; "" if there is none.
+std::string_view close_name(std::string_view written, const std::vector<std::string_view>& names) {
+  const std::string_view nearest = nearest_name(written, names);
+  return name_distance(written, nearest) <= 2 ? nearest : std::string_view();
+}
+
+// The path to a struct with that field, at most `depth` steps below the type; "" if there is none.
+std::string place_below(const ApiType& type, std::string_view field, int depth) {
+  for (const bool is_deeper : {false, true}) {
+    for (std::size_t i = 0; i < type.fields.size() && (!is_deeper || depth > 1); ++i) {
+      const bool is_list = type.fields[i]->form == ApiType::Form::kList;
+      const ApiType& inner = is_list ? *type.fields[i]->item : *type.fields[i];
+      const std::string rest = is_deeper ? place_below(inner, field, depth - 1) : "";
+      if (is_deeper ? rest.empty() : inner.field(field) == nullptr) continue;
+      return fmt::format("{}{}{}{}", type.names[i], is_list ? "[]" : "", is_deeper ? "." : "",
+                         rest);
+    }
+  }
+  return "";
+}
+
+class FieldCheck {
+ public:
+  explicit FieldCheck(Strictness strictness) : strictness_(strictness) {}
+
+  std::vector<ManifestError> take() { return std::move(errors_); }
+
+  // `is_slip`: it is hardly something new.
+  void unknown(std::size_t offset, const FieldPath& path, std::string message, bool is_slip) {
+    if (errors_.size() == kMostManifestErrors || (!is_slip && strictness_ == Strictness::kSlips)) {
+      return;
+    }
+    errors_.push_back(
+        {{.message = std::move(message), .field = path.str(), .offset = offset}, true, !is_slip});
+  }
+
+  void check(const Value& value, const ApiType& type, const FieldPath& path) {
+    using enum ApiType::Form;
+    if (value.kind == ValueKind::kNull || errors_.size() == kMostManifestErrors) return;
+    switch (type.form) {
+      case kAny:
+        break;
+      case kNumber:
+        is(value, ValueKind::kNumber, "a number", path);
+        break;
+      case kBoolean:
+        is(value, ValueKind::kBool, "a boolean", path);
+        break;
+      case kList:
+        if (!is(value, ValueKind::kList, "a list", path)) break;
+        for (std::size_t i = 0; i < value.items.size(); ++i) {
+          check(*value.items[i], *type.item, path.index(i));
+        }
+        break;
+      case kMap:
+      case kStruct:
+        if (is(value, ValueKind::kMap, "an object", path)) check_members(value, type, path);
+        break;
+      default:
+        if (is(value, ValueKind::kString, "a string", path)) {
+          check_word(value.text, value.offset, type, path);
+        }
+    }
+  }
+
+ private:
+  bool is(const Value& value, ValueKind kind, std::string_view expected, const FieldPath& path) {
+    if (value.kind != kind && strictness_ == Strictness::kTypes) {
+      errors_.push_back({{.message = fmt::format("expected {}, got {}", expected, describe(value)),
+                          .field = path.str(),
+                          .offset = value.offset}});
+    }
+    return value.kind == kind;
+  }
+
+  void check_word(std::string_view word, std::size_t offset, const ApiType& type,
+                  const FieldPath& path) {
+    if (type.takes(word)) return;
+    const std::string_view close = close_name(word, type.names);
+    const std::string hint = close.empty() ? fmt::format("use {}", fmt::join(type.names, " or "))
+                                           : fmt::format("did you mean {}?", close);
+    unknown(offset, path, fmt::format("unknown value {}; {}", tightfit::quoted(word), hint),
+            !close.empty());
+  }
+
+  void check_members(const Value& value, const ApiType& type, const FieldPath& path) {
+    around_.emplace_back(&type, &path);
+    for (const Member& member : value.members) {
+      if (member.shadowed || errors_.size() == kMostManifestErrors) continue;
+      if (type.form == ApiType::Form::kMap) {
+        const FieldPath at = path.key(member.key);
+        check_word(member.key, member.offset, *type.key, at);
+        check(*member.value, *type.item, at);
+      } else if (const ApiType* const of = type.field(member.key)) {
+        check(*member.value, *of, path.child(member.key));
+      } else {
+        unknown_field(member, type, path);
+      }
+    }
+    around_.pop_back();
+  }
+
+  void unknown_field(const Member& member, const ApiType& type, const FieldPath& path) {
+    const FieldPath at = path.child(member.key);
+    std::string_view meant = close_name(member.key, type.names);
+    const bool is_slip = !meant.empty();
+    if (const std::string place = is_slip ? "" : right_place(member.key); !place.empty()) {
+      return unknown(member.offset, at, "unknown field; it belongs " + place, true);
+    }
+    if (meant.empty()) meant = nearest_name(member.key, type.names);
+    if (meant.empty()) meant = related_name(member.key, type.names);
+    unknown(member.offset, at,
+            meant.empty() ? "unknown field" : fmt::format("unknown field; did you mean {}?", meant),
+            is_slip);
+  }
+
+  // Where a field stands that is indented too little or too far; "" if it is nowhere near.
+  std::string right_place(std::string_view field) const {
+    const auto& [type, path] = around_.back();
+    for (const int steps : {1, 2}) {
+      if (std::cmp_less(steps, around_.size())) {
+        const auto& [outer, outer_path] = around_.rbegin()[steps];
+        const std::string place = outer_path->str();
+        if (outer->field(field) != nullptr) return place.empty() ? "at the top" : "in " + place;
+      }
+      const std::string below = place_below(*type, field, steps);
+      if (!below.empty()) return "in " + path->child(below).str();
+    }
+    return "";
+  }
+
+  Strictness strictness_;
+  std::vector<std::pair<const ApiType*, const FieldPath*>> around_;  // the innermost one last
+  std::vector<ManifestError> errors_;
+};
+
+// Without its kind, or a list without its items, nothing tells the other fields.
+void check_frame(const Value& object, const FieldPath& path, FieldCheck& check) {
+  for (const Member& member : object.members) {
+    const std::string_view meant = close_name(member.key, {"items", "kind"});
+    if (meant.empty() || object.member(meant) != nullptr) continue;
+    check.unknown(member.offset, path.child(member.key),
+                  fmt::format("unknown field; did you mean {}?", meant), true);
+  }
+}
+
+class WorkloadCheck {
+ public:
+  WorkloadCheck(const Value& object, std::string_view kind) : object_(object), kind_(kind) {}
+
+  std::vector<ManifestError> check(const FieldPath& path) {
+    const FieldPath meta = path.child("metadata");
+    const Value* const name = value_below(&object_, {"metadata", "name"});
+    if (name != nullptr && !is_dns_subdomain(name->text)) {
+      refuse(name, meta.child("name"), "must consist of a-z, 0-9, - and .");
+    }
+    const FieldPath spec = path.child("spec");
+    const FieldPath job = spec.child("jobTemplate");
+    if (kind_ == "CronJob") {
+      check_spec(value_below(&object_, {"spec", "jobTemplate", "spec"}), job.child("spec"));
+    } else {
+      check_spec(object_.find("spec"), spec);
+    }
+    return std::move(errors_);
+  }
+
+ private:
+  void refuse(const Value* near, const FieldPath& path, std::string message) {
+    if (errors_.size() == kMostManifestErrors) return;
+    errors_.push_back({{.message = std::move(message),
+                        .field = path.str(),
+                        .offset = (near != nullptr ? *near : object_).offset}});
+  }
+
+  void check_spec(const Value* spec, const FieldPath& path) {
+    const bool is_job = kind_.ends_with("Job");
+    if (!is_job && kind_ != "ReplicationController") check_selector(spec, path.child("selector"));
+    const char* const strategy = kind_ == "Deployment" ? "strategy" : "updateStrategy";
+    const FieldPath strategy_path = path.child(strategy);
+    const Value* const rolling = value_below(spec, {strategy, "rollingUpdate"});
+    const std::string_view type = text_below(spec, {strategy, "type"});
+    if (rolling != nullptr && kind_ != "DaemonSet" && (type == "Recreate" || type == "OnDelete")) {
+      refuse(rolling, strategy_path.child("rollingUpdate"),
+             fmt::format("may not be set with the type {}", type));
+    }
+
+    const FieldPath template_path = path.child("template");
+    const FieldPath pod_path = template_path.child("spec");
+    const Value* const pod = value_below(spec, {"template", "spec"});
+    const std::string_view restart = text_below(pod, {"restartPolicy"});
+    if (is_job == (restart.empty() || restart == "Always")) {
+      refuse(pod, pod_path.child("restartPolicy"),
+             is_job ? "must be Never or OnFailure" : "must be Always");
+    }
+    for (const char* list : {"initContainers", "containers"}) {
+      const Value* const containers = value_below(pod, {list});
+      const FieldPath list_path = pod_path.child(list);
+      for (std::size_t i = 0; containers != nullptr && i < containers->items.size(); ++i) {
+        const FieldPath at = list_path.index(i);
+        for (const char* field : {"name", "image"}) {
+          const Value* const container = containers->items[i];
+          if (text_below(container, {field}).empty())
+            refuse(container, at.child(field), "required");
+        }
+      }
+    }
+  }
+
+  void check_selector(const Value* spec, const FieldPath& path) {
+    const Value* const selector = value_below(spec, {"selector"});
+    if (selector == nullptr || selector->members.empty()) return refuse(spec, path, "required");
+    const Value* const wanted = selector->find("matchLabels");
+    const Value* const labels = value_below(spec, {"template", "metadata", "labels"});
+    if (wanted == nullptr) return;
+    for (const Member& label : wanted->members) {
+      const Member* const own = labels == nullptr ? nullptr : labels->member(label.key);
+      if (label.shadowed || (own != nullptr && own->value->text == label.value->text)) continue;
+      return refuse(selector, path,
+                    "does not match the template's label " + tightfit::quoted(label.key));
+    }
+  }
+
+  const Value& object_;
+  std::string_view kind_;
+  std::vector<ManifestError> errors_;
+};
+
+}  // namespace
+
+bool is_from_server(const Value& object) {
+  return std::ranges::any_of(std::initializer_list<std::string_view>{"uid", "creationTimestamp"},
+                             [&](std::string_view field) {
+                               const Value* const value = value_below(&object, {"metadata", field});
+                               return value != nullptr && value->kind == ValueKind::kString;
+                             });
+}
+
+std::vector<ManifestError> check_fields(const Value& object, const FieldPath& path,
+                                        std::string_view kind, Strictness strictness) {
+  const Value* const own_kind = object.find("kind");
+  const Value* const version = object.find("apiVersion");
+  if (own_kind != nullptr) kind = own_kind->text;
+  const ApiKind* const meant = meant_kind(text_below(version, {}), kind);
+  FieldCheck check(meant == nullptr || meant->is_custom ? Strictness::kSlips : strictness);
+  if (meant == nullptr) {
+    if (kind.empty() || kind.ends_with("List")) check_frame(object, path, check);
+    const FieldPath spec = path.child("spec");
+    if (value_below(&object, {"spec", "template", "spec", "containers"}) != nullptr) {
+      check.check(*value_below(&object, {"spec", "template"}),
+                  *meant_kind("", "Deployment")->type->field("spec")->field("template"),
+                  spec.child("template"));
+    }
+    return check.take();
+  }
+  const auto unknown = [&](const Value& value, const char* field, std::string_view name,
+                           bool is_slip) {
+    check.unknown(
+        value.offset, path.child(field),
+        fmt::format("unknown value {}; did you mean {}?", tightfit::quoted(value.text), name),
+        is_slip);
+  };
+  if (meant->kind != kind) {
+    unknown(own_kind != nullptr ? *own_kind : object, "kind", meant->kind, true);
+    return check.take();
+  }
+  if (version != nullptr && !version->text.empty() && version->text != meant->api_version) {
+    unknown(*version, "apiVersion", meant->api_version,
+            api_group(version->text) != api_group(meant->api_version));
+  }
+  check.check(object, *meant->type, path);
+  return check.take();
+}
+
+std::vector<ManifestError> check_workload(const Value& object, const FieldPath& path,
+                                          std::string_view kind) {
+  return WorkloadCheck(object, kind).check(path);
+}
+
+}  // namespace tightfit

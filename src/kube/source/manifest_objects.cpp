@@ -1,0 +1,299 @@
+// SPDX-License-Identifier: Apache-2.0
+// How ObjectReader treats what people write, and what Helm and kustomize make of it.
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <bit>
+#include <iterator>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "base/hash.hpp"
+#include "base/text.hpp"
+#include "kube/objects/cluster_release.hpp"
+#include "kube/schema/api_types.hpp"
+#include "kube/schema/manifest_check.hpp"
+#include "kube/source/object_reader.hpp"
+
+namespace tightfit {
+namespace {
+
+constexpr const char* kHelmHook = "helm.sh/hook";
+constexpr std::string_view kRenderPatch =
+    "if this is a patch, pass the output of kubectl kustomize";
+
+// Stored parts of comparisons have these numbers, so they must never change.
+std::uint64_t digest_of(std::string_view text) {
+  std::uint64_t digest = text.size();
+  for (const char byte : text) digest = schedule::mix(digest, static_cast<unsigned char>(byte));
+  return digest;
+}
+
+std::uint64_t digest_of(const Value& value) {
+  std::uint64_t digest = value.boolean ? 1 : 0;
+  if (value.kind == ValueKind::kString) digest = digest_of(value.text);
+  if (value.kind == ValueKind::kNumber) {
+    digest = value.integral ? static_cast<std::uint64_t>(value.integer)
+                            : std::bit_cast<std::uint64_t>(value.real);
+  }
+  for (const Value* item : value.items) digest = schedule::mix(digest + 1, digest_of(*item));
+  for (const Member& member : value.members) {
+    if (!member.shadowed) digest += schedule::mix(digest_of(member.key), digest_of(*member.value));
+  }
+  return schedule::mix(schedule::mix(1, static_cast<std::uint64_t>(value.kind) + 2), digest);
+}
+
+// "Deployment shop/web", as far as it is written.
+std::string written_title(const TextObject& object) {
+  const auto text_of = [](const Value* map, std::string_view key) {
+    constexpr std::size_t kLongestName = 253;
+    const Value* const value = map == nullptr ? nullptr : map->find(key);
+    const std::string_view text = value == nullptr ? std::string_view() : value->text;
+    return text.substr(0, utf8_prefix(text, kLongestName));
+  };
+  const Value* const metadata = object.value.find("metadata");
+  std::string_view kind = text_of(&object.value, "kind");
+  if (kind.empty()) kind = object.kind.empty() ? "object" : object.kind;
+  const std::string title =
+      object_title(kind, text_of(metadata, "namespace"), text_of(metadata, "name"));
+  return visible_text(trimmed(title));
+}
+
+// Whether helm install or helm upgrade creates a hook with these events, which commas separate.
+bool is_installed(std::string_view events) {
+  while (!events.empty()) {
+    const std::string_view part = events.substr(0, events.find(','));
+    const std::string event = lower_case(trimmed(part));
+    for (const char* each : {"pre-install", "post-install", "pre-upgrade", "post-upgrade"}) {
+      if (event == each) return true;
+    }
+    events.remove_prefix(std::min(events.size(), part.size() + 1));
+  }
+  return false;
+}
+
+bool is_kustomization(const Value& object, std::string_view file) {
+  const Value* const kind = object.find("kind");
+  if (kind != nullptr) {
+    const Value* const version = object.find("apiVersion");
+    return version == nullptr ? kind->text == "Kustomization"
+                              : version->text.starts_with("kustomize.config.k8s.io/");
+  }
+  return file.substr(file.rfind('/') + 1).starts_with("kustomization.y");
+}
+
+// Whether the release is later than all whose fields are known.
+bool is_later_release(const std::string& release) {
+  return !parse_release(release) && nearest_semantics(release) == nearest_semantics("1.999");
+}
+
+}  // namespace
+
+bool ObjectReader::needs_values(const ReadObject& object, std::string_view text, bool listed) {
+  if (object.created) return false;
+  const bool is_workload = !object.pod.workload_kind.empty();
+  if (listed) return is_workload && !object.pod.pod.refused_fields.empty();
+  return is_workload || !object.pod.pod.refused_fields.empty() ||
+         (object.kind == ObjectKind::kPod && text.find(kHelmHook) != text.npos);
+}
+
+void ObjectReader::add_to_digest(const Value& object) {
+  const Value* const metadata = object.find("metadata");
+  const bool takes_namespace = metadata != nullptr && metadata->find("namespace") == nullptr;
+  std::optional<std::uint64_t>& digest = snapshot_.record.digest;
+  digest =
+      schedule::mix(schedule::mix(digest.value_or(0) + 1, digest_of(object)),
+                    (takes_namespace ? digest_of(default_namespace()) : 0) + (manifests_ ? 1 : 0));
+}
+
+bool ObjectReader::skips_hook(const TextObject& object, bool listed) {
+  if (!manifests_ && (listed || is_from_server(object.value))) return false;
+  const Value* hook = &object.value;
+  for (const std::string_view key : {"metadata", "annotations", kHelmHook}) {
+    hook = hook == nullptr ? nullptr : hook->find(key);
+  }
+  if (hook == nullptr || is_installed(hook->text)) return false;
+  ++objects_;
+  snapshot_.record.skipped_hooks.push_back({.place = place_of(object.places->at(hook->offset)),
+                                            .message = tightfit::quoted(hook->text),
+                                            .object = written_title(object)});
+  return true;
+}
+
+void ObjectReader::check_manifest(const TextObject& object, bool listed, ReadObject& read,
+                                  std::vector<Finding>& errors) {
+  const std::vector<std::string> refused = std::exchange(read.pod.pod.refused_fields, {});
+  const Value& value = object.value;
+  const bool from_server = is_from_server(value);
+  if (value.kind != ValueKind::kMap || (from_server && !manifests_)) return;
+  // A dump may have lost its uids, and what kubectl has printed may have been edited.
+  const bool is_written = !from_server && (manifests_ || !listed);
+  const Strictness strictness = !is_written  ? Strictness::kSlips
+                                : manifests_ ? Strictness::kTypes
+                                             : Strictness::kUnknown;
+  const std::string_view kind = read.kind ? kind_name(*read.kind) : object.kind;
+  std::vector<ManifestError> found = check_fields(value, object.path, kind, strictness);
+  const bool is_misspelt = std::ranges::any_of(found, &ManifestError::misread);
+  const auto add = [&](std::string field, std::string message, bool misread) {
+    found.push_back(
+        {{.message = std::move(message), .field = std::move(field), .offset = value.offset},
+         misread});
+  };
+
+  // Custom resources have rules of their own.
+  const bool is_workload = !read.pod.workload_kind.empty() && meant_kind("", kind) != nullptr;
+  for (const std::string& entry : refused) {
+    const std::size_t colon = entry.find(": ");
+    if (colon == entry.npos || is_misspelt || !(is_written || is_workload)) continue;
+    const std::string got = entry.substr(colon + 2);
+    add(entry.substr(0, colon), got == "nothing" ? "required" : "invalid value " + got, false);
+  }
+  if (manifests_ && is_kustomization(value, name_)) {
+    add("", "it is not applied; pass the output of kubectl kustomize", true);
+  }
+  const bool is_empty = errors.empty() && read.pod.pod.containers.empty();
+  if (is_empty && is_workload && (manifests_ || (is_written && !reads_others()))) {
+    const std::string message = fmt::format("has no containers; {}", kRenderPatch);
+    if (manifests_) {
+      errors.push_back(
+          {.message = message, .field = written_title(object), .offset = value.offset});
+    } else if (!is_misspelt) {
+      add("", message, true);
+    }
+  } else if (is_empty && manifests_ && !is_misspelt && read.kind == ObjectKind::kPod) {
+    add("spec.containers", "required", true);
+  } else if (errors.empty() && manifests_ && !is_misspelt && is_workload) {
+    std::ranges::move(check_workload(value, object.path, kind), std::back_inserter(found));
+  }
+
+  for (ManifestError& error : found) {
+    Finding& finding = error.finding;
+    if (std::ranges::count(errors, finding.field, &Finding::field) > 0) continue;
+    finding.object = written_title(object);
+    finding.place = place_of(object.places->at(finding.offset));
+    error.may_be_new = error.may_be_new || (from_server && error.misread);
+    // No rollout can be forecast with the strategy of another kind, or with a directive of a patch.
+    const std::string& field = finding.field;
+    const bool is_directive = field.find(".$") != field.npos || field.starts_with('$');
+    if (is_directive) finding.message = fmt::format("unknown field; {}", kRenderPatch);
+    if (manifests_ && is_workload && (is_directive || field.ends_with("trategy.type"))) {
+      errors.push_back(with_object(finding));
+    } else {
+      note_error(std::move(error));
+    }
+  }
+}
+
+void ObjectReader::note_error(ManifestError error) {
+  // Errors of one sort must not crowd out graver ones.
+  constexpr std::ptrdiff_t kMostOfASort = 100;
+  std::vector<ManifestError>& all = snapshot_.record.manifest_errors;
+  const auto is_alike = [&](const ManifestError& other) {
+    return other.misread == error.misread && other.may_be_new == error.may_be_new;
+  };
+  if (std::ranges::count_if(all, is_alike) < kMostOfASort) all.push_back(std::move(error));
+}
+
+void ObjectReader::note_applied(const ReadObject& object) {
+  const SnapshotPod& pod = object.pod;
+  const bool has_labels = std::ranges::any_of(
+      pod.labels, [](const schedule::Label& label) { return !is_hash_label(label.key); });
+  const bool is_partial = object.update && !object.workload.selector && !reads_others() &&
+                          !pod.images.empty() &&
+                          (!has_labels || std::ranges::count(pod.images, "") > 0);
+  applied_.push_back({pod.namespace_name, pod.workload_kind, pod.name, pod.place,
+                      !object.names_namespace && namespace_.empty(), is_partial, manifests_,
+                      object.workload.selector});
+}
+
+void ObjectReader::add_owned_workloads() {
+  std::set<std::string> titles;
+  for (const Applied& each : applied_) {
+    if (each.is_asked) titles.insert(object_title(each.kind, each.namespace_name, each.name));
+  }
+  for (const ReadObject& each : owned_) {
+    titles.insert(object_title(each.pod.workload_kind, each.pod.namespace_name, each.pod.name));
+  }
+  for (ReadObject& each : std::exchange(owned_, {})) {
+    const schedule::ControllerReference owner =
+        each.owner.value_or(schedule::ControllerReference());
+    if (!titles.contains(object_title(owner.kind, each.pod.namespace_name, owner.name))) {
+      each.owner.reset();
+      note_applied(each);
+    }
+    add_workload(std::move(each));
+  }
+}
+
+void ObjectReader::match_manifests() {
+  if (applied_.empty()) return;
+  // By kind and name.
+  std::map<std::pair<std::string_view, std::string_view>, std::set<std::string_view>> namespaces;
+  for (const SnapshotPod& pod : snapshot_.pods) {
+    if (pod.is_new && !pod.has_workload) continue;
+    const WorkloadName own = workload_name(pod);
+    if (!own.kind.empty()) namespaces[{own.kind, own.name}].insert(own.namespace_name);
+  }
+  for (const UpdateStrategy& each : snapshot_.updates) {
+    if (each.created) namespaces[{each.kind, each.name}].insert(each.namespace_name);
+  }
+  std::map<WorkloadName, const Workload*> stored;
+  for (const Workload& each : snapshot_.workloads) {
+    if (each.pod != nullptr && !each.pod->has_workload) continue;
+    stored[{each.namespace_name, each.kind, each.name}] = &each;
+  }
+
+  for (const Applied& each : applied_) {
+    const std::set<std::string_view>& running = namespaces[{each.kind, each.name}];
+    const bool is_update = running.contains(each.namespace_name);
+    std::string& doubt = snapshot_.record.namespace_doubt;
+    if (each.guessed && !is_update && !running.empty() && doubt.empty()) {
+      doubt = fmt::format(
+          "{} {} names no namespace, so it counts as new in default, but one runs in {}; pass -n "
+          "{}",
+          each.kind, each.name, *running.begin(), running.size() == 1 ? *running.begin() : "NAME");
+    }
+    Finding finding{.place = each.place,
+                    .field = "spec.selector",
+                    .object = object_title(each.kind, each.namespace_name, each.name)};
+    const auto before = stored.find({each.namespace_name, each.kind, each.name});
+    if (each.is_partial && (is_update || (each.guessed && !running.empty()))) {
+      finding.message = fmt::format("required; {}", kRenderPatch);
+      if (each.is_asked) {
+        report(with_object(finding));
+      } else {
+        note_error({finding, true});
+      }
+    } else if (each.is_asked && each.selector && before != stored.end() &&
+               before->second->selector && before->second->selector != each.selector &&
+               each.kind != "ReplicationController") {
+      finding.message = "differs from that of the running one, and is immutable";
+      note_error({finding});
+    }
+  }
+}
+
+void ObjectReader::settle_manifest_errors() {
+  std::vector<ManifestError>& all = snapshot_.record.manifest_errors;
+  if (!snapshot_.errors.empty()) {
+    // A misspelt field is often why a required one is missing.
+    std::vector<Finding> causes;
+    for (const ManifestError& each : all) {
+      if (each.misread) causes.push_back(with_object(each.finding));
+    }
+    snapshot_.errors.insert(snapshot_.errors.begin(), causes.begin(), causes.end());
+  } else if (is_later_release(snapshot_.record.version)) {
+    for (const ManifestError& each : all) {
+      if (each.may_be_new) snapshot_.warnings.push_back(with_object(each.finding));
+    }
+    std::erase_if(all, [](const ManifestError& each) { return each.may_be_new; });
+  }
+}
+
+}  // namespace tightfit
