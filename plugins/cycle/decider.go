@@ -32,6 +32,8 @@ type decider struct {
 	mirror   *mirror
 	filled   time.Time // when the mirror began
 	failures int
+	memory   memory
+	isFull   bool // the engine is emptied before the next question
 }
 
 // decisions is the engine.
@@ -41,6 +43,7 @@ type decisions interface {
 	Decide(*v1.Pod) (engine.Decision, error)
 	Scores(*v1.Pod) ([]int64, error)
 	MissedNominations(*v1.Pod) bool
+	Clear()
 	Close()
 }
 
@@ -130,6 +133,11 @@ const (
 // ask brings the engine up to date and asks it. If the engine has lost its copy of the cluster, it gets a new one and is
 // asked once more.
 func (d *decider) ask(nodes []fwk.NodeInfo, question func() error) (err error) {
+	if d.isFull {
+		d.engine.Clear()
+		d.fill()
+		refills.Inc()
+	}
 	lost := false
 	for range 2 {
 		d.mirror.follow(nodes)
@@ -142,11 +150,16 @@ func (d *decider) ask(nodes []fwk.NodeInfo, question func() error) (err error) {
 	if err != nil || lost {
 		d.failures++
 	}
+	if err == nil {
+		d.isFull = d.memory.isExceeded(engine.HeapBytes, len(nodes), d.mirror.podNumbers.taken())
+	}
 	return err
 }
 
 // fill makes the next ask tell the engine, which is empty, of all nodes and pods.
-func (d *decider) fill() { d.mirror, d.filled = &mirror{cluster: d.engine}, time.Now() }
+func (d *decider) fill() {
+	d.mirror, d.filled, d.memory, d.isFull = &mirror{cluster: d.engine}, time.Now(), memory{}, false
+}
 
 // Close frees the engine. The scheduler calls it when it stops; kube-scheduler's own cycle decides from then on.
 func (d *decider) Close() error {

@@ -21,6 +21,11 @@ var (
 		Namespace: "tightfit", Subsystem: "cycle", Name: "image_locality_differences_total", StabilityLevel: metrics.ALPHA,
 		Help: "Compared pods for which kube-scheduler's outdated counts of nodes with an image give other scores (effect score), or even another node (effect node).",
 	}, []string{"effect"})
+	heapBytes = metrics.NewGauge(&metrics.GaugeOpts{
+		Namespace: "tightfit", Subsystem: "cycle", Name: "heap_bytes", StabilityLevel: metrics.ALPHA,
+		Help: "Memory in use outside Go's heap, nearly all of it by the engines of all profiles.",
+	})
+	refills = counter("refills_total", "Times that an engine was emptied and filled again, to free what it kept of deleted pods.")
 )
 
 func counter(name, help string) *metrics.Counter {
@@ -30,7 +35,7 @@ func counter(name, help string) *metrics.Counter {
 }
 
 var registerMetrics = sync.OnceFunc(func() {
-	legacyregistry.MustRegister(decided, fallbacks, seconds, imageDifferences)
+	legacyregistry.MustRegister(decided, fallbacks, seconds, imageDifferences, heapBytes, refills)
 	imageDifferences.WithLabelValues(effectScore)
 	imageDifferences.WithLabelValues(effectNode)
 })

@@ -141,6 +141,8 @@ type numbers struct {
 	free []uint32
 }
 
+func (n *numbers) taken() int { return int(n.used) - len(n.free) }
+
 func (n *numbers) take() uint32 {
 	if last := len(n.free) - 1; last >= 0 {
 		number := n.free[last]

@@ -171,6 +171,11 @@ func (scripted) Scores(*v1.Pod) ([]int64, error) { return nil, nil }
 func (scripted) MissedNominations(*v1.Pod) bool  { return false }
 func (scripted) Close()                          {}
 
+func (s scripted) Clear() {
+	clear(s.nodes)
+	clear(s.pods)
+}
+
 func (s scripted) Decide(pod *v1.Pod) (engine.Decision, error) {
 	name := s.choose(pod)
 	for number, node := range s.nodes {

@@ -294,12 +294,27 @@ func (e *Engine) ask(pod *v1.Pod) error {
 	return nil
 }
 
+// Clear makes the engine empty and frees its memory: it must be told of all nodes and pods again. If it fails, the next
+// question returns ErrStale.
+func (e *Engine) Clear() {
+	e.forget()
+	var detail C.tightfit_error
+	if C.tightfit_cycle_clear(e.cycle, &detail) != C.TIGHTFIT_OK {
+		e.failure = errors.New(C.GoString(&detail.message[0]))
+	}
+	trimHeap()
+}
+
 // reset makes the engine empty after a failure.
 func (e *Engine) reset(err error) error {
+	e.forget()
+	return fmt.Errorf("%w: %w", ErrStale, err)
+}
+
+func (e *Engine) forget() {
 	e.changes, e.nodes, e.reserved, e.failure = e.changes[:0], nil, nil, nil
 	clear(e.objects.namespaces)
 	e.limits.reset()
-	return fmt.Errorf("%w: %w", ErrStale, err)
 }
 
 // meet tells of a namespace before its first pod.

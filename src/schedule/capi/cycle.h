@@ -38,6 +38,9 @@ void tightfit_cycle_free(tightfit_cycle* cycle);
 // How many there are in this process.
 int64_t tightfit_cycle_count(void);
 
+// Empties the cluster.
+tightfit_status tightfit_cycle_clear(tightfit_cycle* cycle, tightfit_error* error);
+
 // Applies the changes. On an error the cluster is empty afterwards, here and below.
 tightfit_status tightfit_cycle_change(tightfit_cycle* cycle, tightfit_flat changes,
                                       tightfit_error* error);

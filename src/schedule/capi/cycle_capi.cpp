@@ -39,10 +39,7 @@ tightfit_status after(tightfit_cycle* cycle, tightfit_flat changes, tightfit_err
     return problem.empty() ? answer() : capi::invalid_argument(error, problem);
   });
   if (status == TIGHTFIT_OK) return status;
-  const tightfit_status cleared = capi::guarded(error, [&] {
-    cycle->mirror.clear();
-    return TIGHTFIT_OK;
-  });
+  const tightfit_status cleared = tightfit_cycle_clear(cycle, error);
   return cleared == TIGHTFIT_OK ? status : cleared;
 }
 
@@ -73,6 +70,13 @@ tightfit_status tightfit_cycle_new(tightfit_flat profile, const tightfit_policy*
 void tightfit_cycle_free(tightfit_cycle* cycle) { delete cycle; }
 
 int64_t tightfit_cycle_count(void) { return capi::LiveHandle<capi::CycleLibrary>::count; }
+
+tightfit_status tightfit_cycle_clear(tightfit_cycle* cycle, tightfit_error* error) {
+  return capi::guarded(error, [&] {
+    cycle->mirror.clear();
+    return TIGHTFIT_OK;
+  });
+}
 
 tightfit_status tightfit_cycle_change(tightfit_cycle* cycle, tightfit_flat changes,
                                       tightfit_error* error) {
