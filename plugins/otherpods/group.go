@@ -12,6 +12,9 @@ const (
 	mostGroupNodes = 1 << 18 // of all groups together
 )
 
+// leastSweep is how many pods must have gone between two calls of dropUnused, besides an eighth of those that are there.
+const leastSweep = 500
+
 // groups are the groups that were asked for.
 type groups struct {
 	byKey map[string]*group
@@ -65,6 +68,17 @@ func (all *groups) shrink(used *group) {
 		}
 		all.nodes -= len(oldest.list)
 		delete(all.byKey, oldest.key)
+	}
+	groupCount.Set(float64(len(all.byKey)))
+}
+
+// dropUnused removes the groups that were not asked for since that time. They may refer to pods that have gone.
+func (all *groups) dropUnused(since int64) {
+	for key, g := range all.byKey {
+		if g.time < since {
+			all.nodes -= len(g.list)
+			delete(all.byKey, key)
+		}
 	}
 	groupCount.Set(float64(len(all.byKey)))
 }

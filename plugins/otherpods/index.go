@@ -29,6 +29,9 @@ type index struct {
 	question     int64
 	groups       groups
 	antiAffinity antiAffinityNodes
+	pods         int
+	gone         int   // pods that have left their place in a node's list since swept
+	swept        int64 // the time at which unused groups were dropped
 }
 
 type nodeState struct {
@@ -75,10 +78,15 @@ func (x *index) follow(cycle fwk.CycleState, nodes []fwk.NodeInfo) {
 		refreshed++
 	})
 	nodesRefreshed.Add(float64(refreshed))
+	if x.gone > leastSweep+x.pods/8 {
+		x.groups.dropUnused(x.swept)
+		x.gone, x.swept = 0, x.time
+	}
 }
 
 func (x *index) remove(node fwk.NodeInfo, state nodeState) {
 	x.release(state.pods)
+	x.gone += len(state.pods)
 	x.groups.remove(node)
 	x.antiAffinity.remove(node, state.filed)
 	x.relabel()
@@ -93,9 +101,12 @@ func (x *index) refresh(state *nodeState, node fwk.NodeInfo) {
 	}
 	infos := node.GetPods()
 	pods := make([]member, len(infos))
+	x.pods += len(pods)
+	x.gone += len(state.pods)
 	for i, info := range infos {
 		if i < len(state.pods) && state.pods[i].info == info { // all but a few, as new ones are put at the end
 			pods[i] = state.pods[i]
+			x.gone--
 		} else {
 			pods[i] = member{info, x.kindOf(info)}
 		}
@@ -111,6 +122,7 @@ func (x *index) refresh(state *nodeState, node fwk.NodeInfo) {
 }
 
 func (x *index) release(pods []member) {
+	x.pods -= len(pods)
 	for _, pod := range pods {
 		if pod.kind.pods--; pod.kind.pods == 0 {
 			delete(x.kinds, pod.kind.key)
