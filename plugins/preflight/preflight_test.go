@@ -141,8 +141,9 @@ func TestReadyMadePolicies(t *testing.T) {
 			continue
 		}
 		whole++
-		if ok, lines := check(t, string(text)); !ok || len(lines) > 0 {
-			t.Errorf("%s: %t, %q", file, ok, lines)
+		var out strings.Builder
+		if ok := Check(file, &out, Options{Plugins: []string{"TightFitDeletionCost"}}); !ok || out.Len() > 0 {
+			t.Errorf("%s: %t, %q", file, ok, out.String())
 		}
 	}
 	if whole < 5 {

@@ -29,6 +29,7 @@ import (
 
 	"tightfit.dev/plugins/cycle"
 	"tightfit.dev/plugins/cycleargs"
+	"tightfit.dev/plugins/deletioncost"
 	"tightfit.dev/plugins/dropin"
 	"tightfit.dev/plugins/internal/capi"
 	"tightfit.dev/plugins/otherpods"
@@ -36,7 +37,7 @@ import (
 	"tightfit.dev/plugins/tightfit"
 )
 
-// NewCommand is app.NewSchedulerCommand with four plugins more and these additions: TightFit scores instead of
+// NewCommand is app.NewSchedulerCommand with five plugins more and these additions: TightFit scores instead of
 // NodeResourcesFit, two plugins take the place of PodTopologySpread and InterPodAffinity, and with --tightfit-cycle one
 // chooses the nodes (see package dropin); the --config file is checked before anything starts (see preflight.Check),
 // TightFit's flags are available, and --version also prints its version. If the API server has an older minor, the
@@ -50,7 +51,7 @@ func NewCommand(options ...app.Option) *cobra.Command {
 	dropin.InstallCycle()
 	options = append([]app.Option{app.WithPlugin(tightfit.Name, tightfit.New),
 		app.WithPlugin(otherpods.SpreadName, otherpods.NewSpread), app.WithPlugin(otherpods.AffinityName, otherpods.NewAffinity),
-		app.WithPlugin(cycle.Name, cycle.New)}, options...)
+		app.WithPlugin(cycle.Name, cycle.New), app.WithPlugin(deletioncost.Name, deletioncost.New)}, options...)
 	command := app.NewSchedulerCommand(options...)
 	addFlags(command)
 	checkFirst(command, pluginNames(options))

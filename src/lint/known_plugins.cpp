@@ -23,13 +23,15 @@ bool is_declared(const LintOptions& options, std::string_view name) {
 
 bool has_plugin(const LintOptions& options, std::string_view name) {
   if (is_declared(options, name)) return true;
-  if (name == kTightFit) return options.target.kind == TargetKind::kTightFit;
+  if (name == kTightFit || name == kDeletionCostPlugin) {
+    return options.target.kind == TargetKind::kTightFit;
+  }
   return is_known_plugin(name, options.target.semantics);
 }
 
 std::string nearest_plugin(const LintOptions& options, std::string_view name) {
   std::vector<std::string_view> candidates = known_plugins(options.target.semantics);
-  if (!has_plugin(options, kTightFit)) std::erase(candidates, kTightFit);
+  std::erase_if(candidates, [&](std::string_view each) { return !has_plugin(options, each); });
   candidates.insert(candidates.end(), options.plugins.begin(), options.plugins.end());
   const std::string_view nearest = nearest_name(name, candidates);
   // Such as the kind of a plugin's arguments.

@@ -23,6 +23,7 @@ void lint_all(const RuleInput& input) {
   lint_plugin_names(input);
   lint_disabled_plugins(input);
   lint_scored_twice(input);
+  lint_bind_order(input);
   lint_plugin_args(input);
   lint_weights(input);
   lint_resources(input);

@@ -132,6 +132,7 @@ void lint_startup(const RuleInput& input);
 void lint_plugin_names(const RuleInput& input);
 void lint_disabled_plugins(const RuleInput& input);
 void lint_scored_twice(const RuleInput& input);
+void lint_bind_order(const RuleInput& input);
 void lint_plugin_args(const RuleInput& input);
 void lint_weights(const RuleInput& input);
 void lint_resources(const RuleInput& input);

@@ -168,6 +168,28 @@ void lint_scored_twice(const RuleInput& input) {
   });
 }
 
+void lint_bind_order(const RuleInput& input) {
+  for_each_plugin_entry(input, [&](const PluginEntry& entry) {
+    if (!entry.enabled || entry.name != kDeletionCostPlugin) return;
+    if (!has_plugin(input.options, entry.name) || input.problems.full(rules::kBindOrder)) return;
+    const ProfilePlugins& plugins = entry.profile.plugins;
+    if (entry.point.value_or(ExtensionPoint::kBind) != ExtensionPoint::kBind ||
+        !plugins.enables_at(entry.name, ExtensionPoint::kBind)) {
+      return;
+    }
+    const auto report = [&](const char* message) {
+      input.problems.add(rules::kBindOrder, entry.name_value, entry.path.child("name"), message);
+    };
+    if (!sets_deletion_cost(plugins)) {
+      report(
+          "DefaultBinder comes first and binds all pods, so none gets a cost; under bind, disable "
+          "DefaultBinder and enable it again after this plugin");
+    } else if (plugins_at(plugins, ExtensionPoint::kBind).back().name == entry.name) {
+      report("pods that get no cost are never bound; under bind, enable DefaultBinder after it");
+    }
+  });
+}
+
 // Entries of `disabled` without effect.
 
 namespace {

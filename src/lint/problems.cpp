@@ -30,6 +30,7 @@ const std::vector<const Rule*>& all_rules() {
         &kRetiredPluginIgnored,
         &kDisabledWithoutEffect,
         &kScoredTwice,
+        &kBindOrder,
         &kUnusedArgs,
         &kUnusedArgsInvalid,
         &kUncheckedArgs,

@@ -58,6 +58,8 @@ inline constexpr Rule kDisabledWithoutEffect{"disabled-without-effect", kWarning
                                              "A plugin is disabled where it does not run"};
 inline constexpr Rule kScoredTwice{"scored-twice", kWarning,
                                    "TightFit and NodeResourcesFit score the same thing"};
+inline constexpr Rule kBindOrder{"bind-order", kWarning,
+                                 "TightFitDeletionCost is not followed by DefaultBinder"};
 inline constexpr Rule kUnusedArgs{"unused-args", kWarning,
                                   "Arguments have no effect in their profile"};
 inline constexpr Rule kUnusedArgsInvalid{"unused-args-invalid", kWarning,

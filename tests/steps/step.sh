@@ -107,6 +107,7 @@ run() {
     emulation) tests/emulated.sh ;;
     policies)
       python3 bench/policies.py build/release/bin/tightfit >build/policies.md
+      python3 bench/scale_in.py build/release/bin/tightfit >>build/policies.md
       if grep '^|' build/policies.md | grep -vxFf docs/policies.md; then
         echo "error: docs/policies.md lacks these rows" >&2
         exit 1

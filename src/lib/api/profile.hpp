@@ -98,6 +98,7 @@ struct Profile {
   std::vector<Plugin> pre_score;
   std::vector<ScorePlugin> score;
   PreemptionSettings preemption;
+  bool sets_deletion_cost = false;      // TightFitDeletionCost binds before DefaultBinder
   std::vector<std::string> unmodelled;  // enabled plugins that are not known here, by name
   std::vector<Extender> extenders;
   bool unmodelled_scores = false;  // at least one of those plugins or extenders scores

@@ -94,6 +94,7 @@ constexpr PluginRow kPlugins[] = {
     {"TaintToleration", kFiltersAndScores, {k137, k137}},
     {"TaintToleration", points({kFilter, kPreScore, kScore}), {.first = k138}},
     {"TightFit", points({kPreScore, kScore})},
+    {kDeletionCostPlugin, points({kBind})},
     {"TopologyPlacementGenerator", points({kPlacementGenerate}), {.first = k136}},
     {"VolumeBinding", kFiltersAndScores | points({kReserve, kPreBind})},
     {"VolumeRestrictions", kFilters},
@@ -270,6 +271,14 @@ std::vector<EnabledPlugin> plugins_at(const ProfilePlugins& plugins, ExtensionPo
   }
   result.insert(result.end(), others.begin(), others.end());
   return result;
+}
+
+bool sets_deletion_cost(const ProfilePlugins& plugins) {
+  for (const EnabledPlugin& plugin : plugins_at(plugins, ExtensionPoint::kBind)) {
+    if (plugin.name == kDeletionCostPlugin) return true;
+    if (plugin.name == "DefaultBinder") break;
+  }
+  return false;
 }
 
 std::map<std::string_view, std::int64_t> score_weights(const ProfilePlugins& plugins) {

@@ -44,7 +44,9 @@ constexpr std::size_t extension_point_count(Semantics semantics) noexcept {
 // The field of `plugins`, such as "preFilter".
 std::string_view extension_point_name(ExtensionPoint point);
 
-// The in-tree plugins of kube-scheduler, and TightFit.
+inline constexpr std::string_view kDeletionCostPlugin = "TightFitDeletionCost";
+
+// The in-tree plugins of kube-scheduler, TightFit and TightFitDeletionCost.
 bool is_known_plugin(std::string_view plugin, Semantics semantics);
 
 // Their names.
@@ -95,6 +97,9 @@ ProfilePlugins merge_plugins(const Value* plugins, Semantics semantics, const Fi
 // others enabled at the point. The result refers to `plugins`. Source: expandMultiPointPlugins of
 // pkg/scheduler/framework/runtime.
 std::vector<EnabledPlugin> plugins_at(const ProfilePlugins& plugins, ExtensionPoint point);
+
+// Whether TightFitDeletionCost is asked to bind pods: DefaultBinder leaves none to later plugins.
+bool sets_deletion_cost(const ProfilePlugins& plugins);
 
 // The plugins at the extension point Score and their weights: `score` takes precedence over
 // multiPoint, and a weight of 0 becomes 1.

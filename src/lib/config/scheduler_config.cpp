@@ -57,6 +57,7 @@ class ProfileMaker {
     to_.pre_score = plugins(ExtensionPoint::kPreScore);
     read_scores();
     read_preemption();
+    to_.sets_deletion_cost = sets_deletion_cost(from_.plugins);
     read_unknown_plugins();
     // The profile's own percentage takes precedence even if it is 0.
     constexpr std::string_view kPercentage = "percentageOfNodesToScore";

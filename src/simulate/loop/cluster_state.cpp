@@ -40,6 +40,7 @@ ClusterState::ClusterState(const Scene& scene, const Prices& prices, Semantics s
       semantics_(semantics),
       cluster_(scene.cluster()),
       creation_(scene.snapshot(), semantics),
+      deletion_costs_(scene.snapshot()),
       indexes_(cluster_.pods().size(), kNoIndex) {
   for (NodeId id = 0; id < scene.node_count(); ++id) {
     const SnapshotNode& node = scene.node(id);
@@ -47,6 +48,7 @@ ClusterState::ClusterState(const Scene& scene, const Prices& prices, Semantics s
     const int tenants = is_control_plane(node) ? 1 : 0;
     nodes_.push_back({&node, nullptr, 0, prices.of(node).value_or(0), tenants, ++versions_});
     counts_.nodes_used += tenants;
+    deletion_costs_.add_node(*this, id);
   }
 }
 
@@ -263,6 +265,9 @@ void ClusterState::bind(PodIndex index, NodeId node, const schedule::Profile* pr
                         std::uint32_t ties) {
   LivePod& pod = pods_[index];
   if (profile != nullptr) schedule::reserve_volumes(cluster_, *profile, *pod.spec, node);
+  if (profile != nullptr && profile->sets_deletion_cost) {
+    pod.binding_cost = deletion_costs_.of(*this, index, node);
+  }
   pod.id = cluster_.place_pod(*pod.spec, node);
   pod.node = node;
   pod.ties = ties;
@@ -502,6 +507,7 @@ NodeId ClusterState::add_node(const NodeShape& shape) {
   const NodeId id = add_node_like(cluster_, shape, name());
   if (id >= nodes_.size()) nodes_.resize(id + 1);
   nodes_[id] = {&shape.node, &shape, number, shape.price.value_or(0), 0, ++versions_};
+  deletion_costs_.add_node(*this, id);
   changes_.freed.push_back(id);
   changes_.nodes = true;
   return id;

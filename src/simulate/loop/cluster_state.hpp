@@ -20,6 +20,7 @@
 #include "api/profile.hpp"
 #include "cluster/creation.hpp"
 #include "cluster/scene.hpp"
+#include "simulate/loop/deletion_costs.hpp"
 #include "simulate/loop/live_objects.hpp"
 
 namespace tightfit::loop {
@@ -169,6 +170,7 @@ class ClusterState {
   Semantics semantics_;
   schedule::Cluster cluster_;
   PodCreation creation_;
+  DeletionCosts deletion_costs_;
   Timing timing_;
   std::mt19937_64 random_;
   Millis now_ = 0;

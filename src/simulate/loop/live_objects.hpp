@@ -56,6 +56,7 @@ struct LivePod {
   std::uint64_t uid = 0;     // decides between pods that are equal otherwise
   Millis created = 0;
   Millis ready_since = 0;
+  std::optional<std::int32_t> binding_cost{};  // the deletion cost that the scheduler has set
 
   bool is_active() const { return phase != Phase::kGone && phase != Phase::kTerminating; }
   bool is_waiting() const { return phase == Phase::kRefused || phase == Phase::kPending; }

@@ -5,6 +5,7 @@
 #include <unordered_map>
 
 #include "simulate/loop/controllers.hpp"
+#include "simulate/loop/deletion_costs.hpp"
 
 namespace tightfit::loop {
 namespace {
@@ -47,11 +48,10 @@ class DeletionRank {
     if (is_ready) stage = 5;
     const auto [restarts, sidecar_restarts] =
         pod.in_input ? most_restarts(pod.source->pod) : std::pair(0, 0);
-    const bool has_cost = pod.in_input || pod.source->state == PodState::kTemplate;
     // Upstream goes straight to the UID if two times differ within their class. That is no strict
     // order; here restarts and creation still count then, which only replaces chance.
     rank_ = {stage,
-             has_cost ? pod.source->deletion_cost : 0,
+             deletion_cost(pod),
              -beside,
              is_ready ? age_class(state.now() - pod.ready_since) : 0,
              -std::int64_t{restarts},
@@ -72,13 +72,15 @@ class DeletionRank {
 // The pods that are deleted next, up to `count`.
 std::vector<PodIndex> pods_to_delete(const ClusterState& state, const LiveWorkload& workload,
                                      std::uint32_t revision, std::int64_t count) {
-  // The pods of the Deployment's other ReplicaSets count, too.
+  // The pods of the Deployment's other ReplicaSets count, too. A ReplicaSet finds them, and its
+  // own, by its controller: without one it counts none.
+  const bool counts_on_node = workload.kind != WorkloadKind::kReplicaSet;
   std::unordered_map<schedule::NodeId, std::int64_t> on_node;
   std::vector<PodIndex> waiting;
   std::vector<PodIndex> pods;
   for (const PodIndex index : workload.pods) {
     const LivePod& pod = state.pod(index);
-    if (pod.is_running()) ++on_node[pod.node];
+    if (counts_on_node && pod.is_running()) ++on_node[pod.node];
     if (!pod.is_active() || pod.revision != revision) continue;
     pods.push_back(index);
     if (pod.is_waiting()) waiting.push_back(index);
