@@ -75,6 +75,10 @@ std::string change_for(const Obstacle& obstacle) {
       if (!obstacle.skew || obstacle.skew->emptiest.empty()) {
         return fmt::format("Add nodes with another {}, or lower minDomains.", domain.key);
       }
+      if (obstacle.skew->is_tainted) {
+        return fmt::format("Set nodeTaintsPolicy: Honor, so that the tainted {}={} does not count.",
+                           domain.key, obstacle.skew->emptiest);
+      }
       return fmt::format("Make room in {}={}, raise maxSkew, or use ScheduleAnyway.", domain.key,
                          obstacle.skew->emptiest);
     case Reason::kPodAffinity:

@@ -10,6 +10,7 @@
 
 #include "api/label_selector.hpp"
 #include "base/names.hpp"
+#include "cluster/spread.hpp"
 #include "explain/causes.hpp"
 #include "explain/pod_answer.hpp"
 #include "schedule/cycle/decide.hpp"
@@ -61,21 +62,10 @@ schedule::Label domain_of(const schedule::Cycle& cycle, schedule::NodeId node,
 void add_skew(const schedule::Cycle& cycle, schedule::NodeId node, Obstacle& obstacle) {
   const auto constraints = schedule::spread_constraints(cycle, /*do_not_schedule=*/true);
   if (!constraints) return;
-  const schedule::SpreadEligibility eligibility(cycle);
-  const schedule::Cluster& cluster = cycle.cluster;
   for (const schedule::SpreadConstraint& constraint : *constraints) {
     obstacle.domain = domain_of(cycle, node, constraint.topology_key);
     if (obstacle.domain->value.empty()) return;
-    const std::vector<std::int64_t> counts = schedule::count_selected_pods(cycle, constraint);
-    std::map<std::string, std::int64_t> domains;
-    for (schedule::NodeId each = 0; each < counts.size(); ++each) {
-      const schedule::NodeState& state = cluster.node(each);
-      if (!state.exists || !schedule::has_all_topologies(state, *constraints) ||
-          !eligibility.counts(state, constraint)) {
-        continue;
-      }
-      domains[domain_of(cycle, each, constraint.topology_key).value] += counts[each];
-    }
+    const auto domains = pods_by_domain(cycle, *constraints, constraint);
     const auto own = domains.find(obstacle.domain->value);
     Obstacle::Skew skew{own != domains.end() ? own->second : 0, 0, "", constraint.max_skew};
     if (static_cast<std::int64_t>(domains.size()) >= constraint.min_domains) {
@@ -86,6 +76,9 @@ void add_skew(const schedule::Cycle& cycle, schedule::NodeId node, Obstacle& obs
     }
     const bool counts_itself = constraint.selector.matches(cycle.labels.labels, cycle.texts());
     if (skew.pods + (counts_itself ? 1 : 0) - skew.fewest <= skew.max) continue;
+    schedule::SpreadConstraint honoring = constraint;
+    honoring.honor_node_taints = true;
+    skew.is_tainted = !pods_by_domain(cycle, *constraints, honoring).contains(skew.emptiest);
     obstacle.skew = skew;
     return;
   }

@@ -108,8 +108,9 @@ struct Obstacle {
   struct Skew {
     std::int64_t pods = 0;
     std::int64_t fewest = 0;
-    std::string emptiest;  // the value of the label there; "": too few domains
-    std::int64_t max = 0;  // maxSkew
+    std::string emptiest;     // the value of the label there; "": too few domains
+    std::int64_t max = 0;     // maxSkew
+    bool is_tainted = false;  // no node of the emptiest domain takes the pod, for its taints
   };
   std::optional<Skew> skew;
   // For the other reasons: the claim, label or feature at fault. For pod affinity: the selector.
