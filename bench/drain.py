@@ -64,6 +64,10 @@ def quality(program: str, replays: int) -> tuple[float, float]:
     held, shares = [], []
     for name, bound in json.loads((HERE / "data/drain/bounds.json").read_text()).items():
         items = json.loads(gzip.decompress((HERE / f"data/drain/{name}.json.gz").read_bytes()))["items"]
+        for item in items:
+            if item["kind"] == "ReplicaSet":  # As Deployments they also need room for their next rollout.
+                owner = item["metadata"]["name"].rpartition("-")[0]
+                item["metadata"]["ownerReferences"] = [{"apiVersion": "apps/v1", "kind": "Deployment", "name": owner, "controller": True}]
         listed, seconds = plan(program, items, "--max-utilization", "100", "--price-label", "price")
         nodes = [item["metadata"] for item in items if item["kind"] == "Node"]
         shares.append(100 * sum(float(node["labels"]["price"]) for node in nodes if node["name"] in listed) / bound)

@@ -193,6 +193,12 @@ class NodeLoss(unittest.TestCase):
         self.assertEqual(self.delayed(*web(nodeTaintsPolicy="Honor")), [])
         self.assertNotIn("Until", self.text)
 
+    def test_explain_suggests_the_policy_only_for_a_tainted_zone(self):
+        pods = [pod(f"web-{on}1", on, topologySpreadConstraints=spread("web")) for on in "ab"] + [pod("web-new", topologySpreadConstraints=spread("web"))]
+        for third, suggests in (node("c", {ZONE: "c"}, taints=[{"key": UNREACHABLE, "effect": "NoSchedule"}]), True), (node("c", {ZONE: "c"}, {"cpu": "0"}), False):
+            text = said([node("a", {ZONE: "a"}), node("b", {ZONE: "b"}), third, *pods], "explain", "web-new")
+            self.assertEqual("Set nodeTaintsPolicy: Honor" in text, suggests, text)
+
     def test_other_pods_that_wait_for_the_deletion(self):
         self.assertEqual(self.delayed(member("db-0", "a"), member("db-1", "b"), member("cache-0", "c"), pod("web-1", "a")),
                          [("team/statefulset/db", 1, "StatefulSet")])
@@ -260,7 +266,7 @@ class NextRollout(unittest.TestCase):
         self.assertEqual(drained(self.api()), {name: (False, ["RolloutStalls"]) for name in "abcd"})
         self.assertEqual(len(listed(self.api("def"))), 2)
         self.assertIn("d the next rollout would stall: team/deployment/api: 0/4 nodes are available", said(self.api(), "drain"))
-        document(self.api(), "drain")
+        self.assertIn("With maxUnavailable: 1 it needs no spare room.", json.dumps(document(self.api(), "drain")))
 
     def test_a_named_node_gets_a_warning(self):
         self.assertEqual(drained(self.api(), "d"), {"d": (True, ["RolloutStalls"])})
@@ -274,6 +280,9 @@ class NextRollout(unittest.TestCase):
         quota = thing("v1", "ResourceQuota", "team", spec={"hard": {"pods": "3"}}, status={"used": {"pods": "3"}})
         self.assertEqual(listed([*self.api(), quota]), ["d"])
         self.assertEqual(listed([*self.api(""), node("d", has={"cpu": "500m"})]), ["d"])
+
+    def test_it_goes_if_the_workload_does_not_run_yet(self):
+        self.assertEqual(len(listed([node("a"), node("b"), pod("big-1", cpu="3")])), 1)
 
     def test_it_goes_if_the_new_pod_can_preempt(self):
         def cluster(priority):

@@ -74,7 +74,9 @@ NextRollouts::NextRollouts(const Scene& scene, const Configuration& configuratio
                         std::string_view(source.name));
     });
     const LeavingPod& model = *members.back();
-    if (strategy.paused || strategy.type == Type::kOnDelete ||
+    const bool runs = std::ranges::any_of(
+        members, [](const LeavingPod* pod) { return pod->source->state == PodState::kBound; });
+    if (!runs || strategy.paused || strategy.type == Type::kOnDelete ||
         !profile_of(configuration, *model.source)) {
       continue;
     }
@@ -156,8 +158,9 @@ std::optional<Hold> NextRollouts::try_restart(const Restart& restart, const PodI
       !schedule::find_victims(cluster, profile, *pod, memory).empty()) {
     return std::nullopt;
   }
-  return Hold{restart.pods.back()->source, HoldReason::kRolloutStalls,
-              waiting_message(cluster, profile, *pod)};
+  std::string why = waiting_message(cluster, profile, *pod);
+  if (restart.needs_only_one) why += " With maxUnavailable: 1 it needs no spare room.";
+  return Hold{restart.pods.back()->source, HoldReason::kRolloutStalls, std::move(why)};
 }
 
 NextRollouts::PodIds NextRollouts::ids_after(const std::vector<ReplayedMove>& moves) const {
