@@ -10,6 +10,7 @@
 #include "api/label_selector.hpp"
 #include "base/names.hpp"
 #include "base/text.hpp"
+#include "kube/objects/workload_name.hpp"
 
 namespace tightfit::hpa {
 namespace {
@@ -20,27 +21,15 @@ constexpr std::pair<std::string_view, std::string_view> kScalableKinds[] = {
     {"ReplicaSet", "apps/v1"},
     {"ReplicationController", "v1"}};
 
-// A ReplicaSet is named after its Deployment or Rollout, with the hash that its pods have as a
-// label.
-std::string top_owner(const SnapshotPod& pod) {
-  if (!pod.controller) return "";
-  const std::string& name = pod.controller->name;
-  for (const schedule::Label& label : pod.labels) {
-    if (pod.controller->kind != "ReplicaSet" || !name.ends_with('-' + label.value)) continue;
-    const std::string above = name.substr(0, name.size() - label.value.size() - 1);
-    if (label.key == "pod-template-hash") return "Deployment/" + above;
-    if (label.key == "rollouts-pod-template-hash") return "Rollout/" + above;
-  }
-  return pod.controller->kind + '/' + name;
+std::string owner_text(const SnapshotPod& pod) {
+  const WorkloadName owner = workload_name(pod);
+  return pod.controller ? fmt::format("{}/{}", owner.kind, owner.name) : "";
 }
 
+// An autoscaler may scale the workload at the top, or the pod's own controller.
 bool is_pod_of_target(const SnapshotPod& pod, const Workload& target) {
-  if (!pod.controller) return false;
-  const std::string& name = pod.controller->name;
-  if (pod.controller->kind == target.kind) return name == target.name;
-  const std::string owner = top_owner(pod);
-  if (!owner.starts_with("ReplicaSet/")) return owner == target.kind + '/' + target.name;
-  return name.substr(0, name.rfind('-')) == target.name;  // a dump without the label
+  const WorkloadName name{target.namespace_name, target.kind, target.name};
+  return pod.controller && (workload_name(pod) == name || controller_name(pod) == name);
 }
 
 }  // namespace
@@ -74,7 +63,7 @@ std::vector<ForeignPod> foreign_pods(const Workload& target,
     // The controller ignores these. If no pod is the target's, the input may just lack all owners.
     if (pod->terminating || pod->pod.status.phase == PodPhase::kFailed) continue;
     if (is_pod_of_target(*pod, target) || (!pod->controller && !owns_some)) continue;
-    pods.push_back({pod->name, top_owner(*pod)});
+    pods.push_back({pod->name, owner_text(*pod)});
   }
   return pods;
 }

@@ -40,20 +40,23 @@ inline WorkloadName controller_name(const SnapshotPod& pod) {
 }
 
 // Returns the workload at the top. Most dumps lack the object in between, so its name has to tell:
-// a ReplicaSet is named after its Deployment and a hash, a Job after its CronJob and a time.
+// a ReplicaSet is named after its Deployment or Rollout and a hash, a Job after its CronJob and a
+// time.
 inline WorkloadName workload_name(const SnapshotPod& pod) {
   if (pod.state == PodState::kTemplate) return {pod.namespace_name, pod.workload_kind, pod.name};
   const WorkloadName own = controller_name(pod);
   const std::size_t dash = own.name.rfind('-');
   if (dash == own.name.npos || dash + 1 == own.name.size()) return own;
   const std::string_view end = own.name.substr(dash + 1);
-  const auto is_hash = [&](const auto& label) {
-    return label.key == kTemplateHash && label.value == end;
-  };
-  if (own.kind == "ReplicaSet" &&
-      (end.find_first_not_of("bcdfghjklmnpqrstvwxz2456789") == end.npos ||
-       std::ranges::any_of(pod.labels, is_hash))) {
-    return {own.namespace_name, "Deployment", own.name.substr(0, dash)};
+  if (own.kind == "ReplicaSet") {
+    const auto hash = std::ranges::find_if(pod.labels, [&](const auto& label) {
+      return is_hash_label(label.key) && label.value == end;
+    });
+    const bool has_hash = hash != pod.labels.end();
+    if (has_hash || end.find_first_not_of("bcdfghjklmnpqrstvwxz2456789") == end.npos) {
+      return {own.namespace_name, has_hash && hash->key == kRolloutHash ? "Rollout" : "Deployment",
+              own.name.substr(0, dash)};
+    }
   }
   const bool is_timed = own.kind == "Job" && end.find_first_not_of("0123456789") == end.npos;
   return is_timed ? WorkloadName{own.namespace_name, "CronJob", own.name.substr(0, dash)} : own;
