@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "base/shell_word.hpp"
 #include "base/time.hpp"
 #include "cli/log.hpp"
 #include "cli/scheduler_choice.hpp"
@@ -194,13 +195,20 @@ class StudyAnswer {
       const Measure& measure = measures[breach.condition->measure];
       const std::string with = breach.configuration.empty() ? "" : " with " + breach.configuration;
       if (breach.fails) {
-        log_error(fmt::format("{}: {} is {}{}", text, measure.name,
-                              measure_text(measure, breach.value, OutputFormat::kWide), with));
+        const auto value = [&](std::int64_t each) {
+          return measure_text(measure, each, OutputFormat::kWide);
+        };
+        const std::string too = breach.first_too
+                                    ? fmt::format(" ({} with {}, too)", value(*breach.first_too),
+                                                  comparison.configurations.front().name)
+                                    : "";
+        log_error(
+            fmt::format("{}: {} is {}{}{}", text, measure.name, value(breach.value), with, too));
         code = ExitCode::kFindings;
       } else {
         log_warning(fmt::format(
-            "{0}: passes on the median, but is true in {1} of {2} runs{3}; '{0}{4}' would fail",
-            text, breach.runs, options_.orders, with, kInAnyRun));
+            "{}: passes on the median, but is true in {} of {} runs{}; {} would fail", text,
+            breach.runs, options_.orders, with, shell_word(fmt::format("{}{}", text, kInAnyRun))));
       }
     }
     return code;

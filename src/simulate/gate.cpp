@@ -115,9 +115,9 @@ std::vector<Breach> judge(const std::vector<Condition>& conditions, const Compar
                                : condition.other == Condition::Other::kNow
                                    ? comparison.baseline[measure]
                                    : condition.number;
+    std::optional<std::int64_t> first_too;
     for (const ComparedConfiguration& compared : all) {
-      if (all.size() > 1 && &compared == &other) continue;
-      Breach breach{&condition, compared.name};
+      Breach breach{&condition, compared.name, false, 0, 0, first_too};
       for (std::size_t run = 0; run < compared.runs.size(); ++run) {
         const std::int64_t value = compared.runs[run][measure];
         if (!holds(value, condition.op, is_paired ? other.runs[run][measure] : bound)) continue;
@@ -127,6 +127,10 @@ std::vector<Breach> judge(const std::vector<Condition>& conditions, const Compar
       if (!condition.in_any_run && (is_paired || bounds == Bounds::kMedian)) {
         breach.value = compared.median(measure);
         breach.fails = holds(breach.value, condition.op, bound);
+      }
+      if (all.size() > 1 && &compared == &other) {
+        if (breach.fails && !is_paired) first_too = breach.value;
+        continue;
       }
       if (breach.fails || breach.runs > 0) breaches.push_back(std::move(breach));
     }

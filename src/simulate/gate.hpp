@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -42,6 +43,8 @@ struct Breach {
   bool fails = false;      // false: the median counts, and does not meet the condition
   std::int64_t value = 0;  // the median if that counts, else of the first run that meets it
   std::int64_t runs = 0;   // that meet it
+  // The value of the first configuration, if that is not checked but would fail as well.
+  std::optional<std::int64_t> first_too{};
 };
 
 // Returns the breaches by condition, then by configuration. A configuration that a condition names

@@ -43,6 +43,14 @@ class EveryRun(unittest.TestCase):
     def test_in_any_run(self):
         self.assertEqual(self.gate("podsLost > 0 in any run"), (1, "error: podsLost > 0 in any run: podsLost is 1 with default"))
 
+    def test_a_gate_for_a_change_passes_without_one(self):
+        config = "apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\n"
+        for condition, status, message in (("podsLost > today.yaml", 0, ""), ("podsLost > today.yaml in any run", 0, ""),
+                                           ("podsLost > 0 in any run", 1, "podsLost is 1 with new.yaml (1 with today.yaml, too)")):
+            done = run(list(self.TIGHT), "compare", "today.yaml", "new.yaml", "--orders", "11", "--fail-on", condition,
+                       **{"today.yaml": config, "new.yaml": config})
+            self.assertEqual((done.returncode, done.stderr.partition("in any run: ")[2].strip()), (status, message))
+
     def test_a_clear_pass_says_nothing(self):
         self.assertEqual(self.gate("podsLost > 1"), (0, ""))
         self.assertEqual(self.gate("podsLost > 1 in any run"), (0, ""))
