@@ -109,8 +109,17 @@ CLI::Option* as_time(CLI::Option* option) {
 
 void split_lists(CLI::App& command) {
   for (CLI::Option* option : command.get_options()) {
-    if (option->get_expected_max() <= 1) continue;
     const std::string type = option->get_type_name();
+    if (option->get_expected_max() <= 1) {
+      // These would match nothing, which reads like an answer.
+      const bool is_name = type == "LABEL" || option->check_lname("namespace");
+      if (is_name && option->count() > 0 && option->results().back().find(',') != type.npos) {
+        throw CLI::ValidationError(
+            option->get_name(),
+            "takes one name, got " + tightfit::quoted(option->results().back()));
+      }
+      continue;
+    }
     std::vector<std::string> values;
     for (const std::string& value : option->results()) {
       std::vector<std::string> parts;

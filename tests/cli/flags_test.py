@@ -86,6 +86,8 @@ class Flags(unittest.TestCase):
         self.assertIn("nodesUsed is 1", run(CLUSTER, "simulate", "--from-empty", "--fail-on", "podsLost > 0,nodesUsed > 0").stderr)
         self.refused("simulate --remove-nodes n1,n9", 'no node "n9"')
         self.refused("simulate --add-nodes small=1,5", "small=1,5")
+        for words in "nodes --by gpu,spot", "requests -n team,other":
+            self.refused(words, "takes one name")
 
     def test_commas_that_separate_nothing(self):
         self.same("simulate --orders 1 --remove-nodes", "gpu,spot", "gpu=,spot=")
@@ -109,6 +111,9 @@ class Tables(unittest.TestCase):
             self.assertEqual([step["time"] for step in steps], ["2026-12-13T00:00:00Z", "2026-12-14T00:00:00Z"])
         for rows, message in ("01/02/2026,8,team/web,3", "ambiguous"), ("2026-12-01,8,team/web,3\n2026-12-01,9,team/web,4", "time of day"):
             self.assertIn(message, run(CLUSTER, "simulate", "--trace", "t", t="date,hour,workload,replicas\n" + rows).stderr)
+
+    def test_a_point_that_may_mark_thousands(self):
+        self.assertIn('"64.000" is ambiguous', run([], "nodes", "-f", "t", t="sn;cpu_milli;memory_mib;gpu\na;64.000;512;0\n").stderr)
 
     def test_a_quiet_replay(self):
         replay = json.dumps({"kind": "HPAReplay", "autoscalers": [{"autoscaler": "team/web", "target": "Deployment/web", "scalings": []}]})

@@ -56,6 +56,7 @@ class Tables(unittest.TestCase):
         for text in [table(row="{t:" + time + "},{v}") for time in times] + [
                 table(points=POINTS[::-1]), table("timestamp,value", "{s}000,{v}"), table("CPU of web\n\nTime,cpu"),
                 table("time,cpu (millicores)", "{s},{milli}"), table(row="{s},{v} cores"), table(",time,cpu", "7,{s},{v}"),
+                *(table(f"time,cpu ({unit})", "{s},0.00{milli}") for unit in ["thousands", "in thousands", "k cores", "x1000"]),
                 table("Time,web-a,web-b", "{s},{half},{half}"), table("time,cpu,Remarks", "{s},{v},checked"),
                 table("Time,Metric,Value", "{s},web-a,{half}\n{s},web-b,{half}"),
                 table(row="{s},{v}\n{s}.2,null\n{s}.4,undefined")]:

@@ -237,7 +237,8 @@ class CsvReader {
       name = brace == 0 ? legend_label(name, "__name__") : name.substr(0, brace);
     } else if (!options_.metrics.contains(name)) {
       // The end of a custom metric's name, as in queue_mb, is no unit to convert from.
-      const HeadingParts parts = split_heading(cell.text);
+      HeadingParts parts = split_heading(cell.text);
+      if (parts.bracketed) parts.unit = unit_in_brackets(parts.unit);
       const bool resource = is_resource_heading(metric_.empty() ? parts.name : title.series.metric);
       if (is_series_unit(parts.unit) && (parts.bracketed || resource)) {
         title.unit = parts.unit;

@@ -35,6 +35,14 @@ const SeriesUnit* find_series_unit(std::string_view word) {
       {"rps", "", kRate},         {"ops/s", "", kRate},      {"ops", "", kRate},
       {"msg/s", "", kRate},       {"c/s", "", kRate},        {"%", "", kPercent},
       {"percent", "", kPercent},  {"pct", "", kPercent}};
+  static constexpr SeriesUnit kMultiples[] = {
+      {"thousand", "k", kAnything}, {"thousands", "k", kAnything}, {"x1000", "k", kAnything},
+      {"1000s", "k", kAnything},    {"000s", "k", kAnything},      {"million", "M", kAnything},
+      {"millions", "M", kAnything}, {"krps", "k", kRate},          {"kreq/s", "k", kRate},
+      {"kops", "k", kRate}};
+  for (const SeriesUnit& unit : kMultiples) {
+    if (equals_but_for_case(word, unit.name)) return &unit;
+  }
   for (const SeriesUnit& unit : kUnits) {
     // The case of a single letter is its meaning.
     if (word.size() == 1 ? word == unit.name : equals_but_for_case(word, unit.name)) return &unit;
@@ -62,6 +70,14 @@ bool is_no_value(std::string_view text) {
 }  // namespace
 
 bool is_series_unit(std::string_view word) { return find_series_unit(word) != nullptr; }
+
+std::string_view unit_in_brackets(std::string_view text) {
+  if (is_series_unit(text)) return text;
+  if (text.starts_with("in ")) text.remove_prefix(3);
+  const std::string_view first = text.substr(0, text.find_first_of(" /"));
+  const SeriesUnit* const unit = find_series_unit(first);
+  return unit != nullptr && !unit->suffix.empty() ? first : text;
+}
 
 SeriesValue table_value(std::string_view text, std::string_view unit, std::string_view metric,
                         Semantics semantics) {

@@ -30,6 +30,10 @@ std::string order_flaw(const Series& series, Millis at);
 // Whether the word is a unit that table_value() reads or refuses by name.
 bool is_series_unit(std::string_view word);
 
+// The part of a heading's unit that scales its values: "k" of "k req/s", "thousands" of "in
+// thousands". Otherwise the text itself.
+std::string_view unit_in_brackets(std::string_view text);
+
 // series_value() for a cell as dashboards format it: "2740 MiB", "1.2K req/s", "null". `unit` is
 // that of the heading, or "", and counts for a cell without one. A unit must suit the metric.
 SeriesValue table_value(std::string_view text, std::string_view unit, std::string_view metric,

@@ -123,6 +123,13 @@ class ObjectsOfTable : public ByteSource {
   std::int64_t number_in(const TableRow& row, std::optional<std::size_t> column, double most) {
     const std::string text = table_.number_text(cell_of(row, column));
     const std::optional<double> number = parse_real(text);
+    // 64.000 is sixty-four thousand in German.
+    const bool unclear = text.ends_with(".000") && text.size() <= 7 && !text.starts_with('0');
+    if (unclear) {
+      refuse(row.front(), tightfit::quoted(text) +
+                              " is ambiguous: write it without decimals or a thousands separator");
+      return 0;
+    }
     if (number && *number >= 0 && *number <= most && *number == std::floor(*number)) {
       return static_cast<std::int64_t>(*number);
     }
