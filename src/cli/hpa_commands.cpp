@@ -70,12 +70,8 @@ class HpaExplainCommand final : public Command {
     }
     auto now = now_.empty() ? hpa::latest_sample(cluster) : parse_time(now_);
     if (!now) now = cluster.read_at;
-    if (!now) {
-      return Failure{ExitCode::kUsage,
-                     {"the files hold no metrics, which also tell the time of the sync (--now "
-                      "sets one); to make a file: " +
-                      std::string(kUsageCommand)}};
-    }
+    if (!now) now = hpa::failing_since(cluster);
+    if (!now) return no_metrics(cluster);
     const bool what_if = !targets_.empty() || replicas_ >= 0 || inputs_.basis();
     hpa::ExplainOptions options{.view = {.replicas = {}, .basis = inputs_.basis()},
                                 .just_started = just_started_,
@@ -99,6 +95,16 @@ class HpaExplainCommand final : public Command {
   }
 
  private:
+  static Failure no_metrics(const hpa::Cluster& cluster) {
+    for (const hpa::AutoscalerObject& each : cluster.autoscalers) {
+      if (each.failure) log_warning(hpa::full_name(each) + ": " + each.failure->text());
+    }
+    return {ExitCode::kUsage,
+            {"the files hold no metrics, which also tell the time of the sync (--now "
+             "sets one); to make a file: " +
+             std::string(kUsageCommand)}};
+  }
+
   // Sets the target of every autoscaler that has the metric. Returns an error or "".
   static std::string set_target(hpa::Cluster& cluster, std::string_view option,
                                 Semantics semantics) {

@@ -22,12 +22,28 @@ std::string autoscaler_line(const std::string& autoscaler) {
 
 namespace {
 
+// If the input lacks the metrics, the status knows more than a sync does.
+std::string verdict_text(const hpa::Explanation& each, const std::string& reason) {
+  const hpa::Decision& decision = each.decision;
+  if (!each.failure)
+    return hpa::explain_text(decision, each.autoscaler, each.notes.empty(), reason);
+  const std::string status = visible_text(each.failure->text());
+  const bool lacks_values = std::ranges::any_of(decision.metrics, [](const auto& metric) {
+    return metric.error && metric.error->kind == hpa::MetricErrorKind::kApiFailed;
+  });
+  if (lacks_values && decision.path == hpa::SyncPath::kMetricsFailed && reason.empty()) {
+    return visible_text(each.autoscaler) + ": " + status + "\n";
+  }
+  const bool agrees = decision.path != hpa::SyncPath::kEvaluated || !reason.empty();
+  return hpa::explain_text(decision, each.autoscaler, each.notes.empty() && agrees, reason) +
+         "  its status: " + status + "\n";
+}
+
 Answer explanation_text(const std::vector<hpa::Explanation>& explanations, hpa::Millis now) {
   std::string text = "At " + time_text(now) + ":\n";
   for (const hpa::Explanation& each : explanations) {
     const hpa::KedaExplanation keda = each.keda.value_or(hpa::KedaExplanation());
-    text += hpa::explain_text(each.decision, each.autoscaler, each.notes.empty(),
-                              keda.decides ? keda.message : "");
+    text += verdict_text(each, keda.decides ? keda.message : "");
     if (!keda.decides && !keda.message.empty())
       text += "  KEDA: " + visible_text(keda.message) + "\n";
     if (!each.foreign.empty()) {
@@ -71,6 +87,12 @@ Answer hpa_explanation_report(const std::vector<hpa::Explanation>& explanations,
     }
     for (const auto& [resource, share] : each.foreign_usage)
       entry["foreignUsageShare"][resource] = share;
+    if (const auto& failure = each.failure) {
+      entry["statusFailure"] = {
+          {"reason", failure->reason},
+          {"message", failure->message},
+          {"since", failure->since ? Json(time_text(*failure->since)) : Json()}};
+    }
     if (!each.keda) continue;
     entry["keda"] = {{"scaledObject", each.keda->scaled_object},
                      {"active", each.keda->active ? Json(*each.keda->active) : Json()},

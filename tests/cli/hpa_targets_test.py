@@ -11,6 +11,7 @@ import unittest
 
 TIGHTFIT = pathlib.Path(sys.argv.pop(1)).resolve() / "tightfit"
 NOW = "2026-12-01T08:00:00Z"
+ARGO = "argoproj.io/v1alpha1"
 CONTAINERS = {"containers": [{"name": "main", "image": "a", "resources": {"requests": {"cpu": "1"}}}]}
 
 
@@ -23,14 +24,28 @@ def deployment(replicas, name="web", app="web"):
                                                       "template": {"metadata": {"labels": {"app": app}}, "spec": CONTAINERS}})
 
 
+def stored(item, *owner):
+    """As the API server has it; `owner` is the version, kind and name of its controller."""
+    references = [{**dict(zip(["apiVersion", "kind", "name"], owner, strict=True)), "controller": True}] if owner else []
+    return {**item, "metadata": {**item["metadata"], "uid": "1", "ownerReferences": references}}
+
+
+def replica_set(name, replicas, owner="web", kind="Deployment"):
+    return stored({**deployment(replicas, name), "kind": "ReplicaSet"}, ARGO if kind == "Rollout" else "apps/v1", kind, owner)
+
+
+def usage(name, cpu):
+    return thing("metrics.k8s.io/v1beta1", "PodMetrics", name, timestamp=NOW, window="30s", containers=[{"name": "main", "usage": {"cpu": cpu}}])
+
+
 def pod(owner):
     reference = {"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": owner + "-5d", "uid": owner, "controller": True}
     return thing("v1", "Pod", owner + "-1", {"labels": {"app": "web", "pod-template-hash": "5d"}, "ownerReferences": [reference]},
-                 spec=CONTAINERS, status={"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]})
+                 spec=CONTAINERS, status={"phase": "Running", "startTime": "2026-12-01T06:00:00Z", "conditions": [{"type": "Ready", "status": "True"}]})
 
 
-def autoscaler(name="web", version="apps/v1", source=None, metric=None):
-    spec = {"scaleTargetRef": {"apiVersion": version, "kind": "Deployment", "name": "web"}, "maxReplicas": 9}
+def autoscaler(name="web", version="apps/v1", source=None, metric=None, kind="Deployment", target="web"):
+    spec = {"scaleTargetRef": {"apiVersion": version, "kind": kind, "name": target}, "maxReplicas": 9}
     if source:
         spec["metrics"] = [{"type": source, source.lower(): {"metric": {"name": metric},
                                                              "target": {"type": "AverageValue", "averageValue": "10"}}}]
@@ -88,7 +103,7 @@ class Targets(unittest.TestCase):
         self.assertIn("[target-not-scalable]", run(objects, "lint").stdout)
 
     def test_overlap(self):
-        own = [autoscaler(), deployment(1)]
+        own = [autoscaler(), stored(deployment(1))]
         self.assertEqual(self.answer([*own, pod("web"), pod("web-batch")])["foreignPods"],
                          [{"name": "web-batch-1", "owner": "Deployment/web-batch"}])
         self.assertEqual(run([*own, pod("web"), deployment(1, "other", "other")], "lint").stdout, "")
@@ -96,6 +111,62 @@ class Targets(unittest.TestCase):
         self.assertRegex(run(both, "lint").stdout, "Deployment/other.*overlapping-selector")
         self.assertEqual(run(both, "lint", "-o", "name").stdout, "horizontalpodautoscaler.autoscaling/web\n")
         self.assertEqual(json.loads(run(both, "lint", "-o", "json").stdout)["findings"][0]["autoscaler"], "shop/web")
+
+    def test_own_replica_sets_are_no_overlap(self):
+        own = [autoscaler(), stored(deployment(1)), pod("web"), replica_set("web-5d", 1), replica_set("web-old", 0)]
+        self.assertEqual(run(own, "lint").stdout, "")
+        self.assertEqual(run([*own, replica_set("gone-5d", 0, "gone")], "lint").stdout, "")
+        other = [stored(deployment(1, "other")), replica_set("other-5d", 1, "other")]
+        self.assertIn("also matches the pods of Deployment/other, which", run([*own, *other], "lint").stdout)
+        self.assertIn("also matches the pods of Deployment/other, which", run([*own, other[1]], "lint").stdout)
+        self.assertIn("also matches other-1 (Deployment/other), which", run([*own, *other, pod("other")], "lint").stdout)
+
+    def test_what_an_operator_owns_is_no_overlap(self):
+        app = stored({**deployment(1, "app"), "apiVersion": "example.test/v1", "kind": "App"})
+        app["spec"] = {**app["spec"], "selector": {"matchLabels": {"app": "web"}}}
+        below = [app, stored(deployment(1), "example.test/v1", "App", "app"), replica_set("web-5d", 1), pod("web")]
+        for target in autoscaler(), autoscaler(version="example.test/v1", kind="App", target="app"):
+            self.assertEqual(run([target, *below], "lint").stdout, "")
+
+    def test_rollout_with_workload_ref(self):
+        def rollout(**rest):
+            reference = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "web"}
+            return stored(thing(ARGO, "Rollout", "web", spec={"replicas": 1, "workloadRef": reference}, **rest))
+
+        own, idle = pod("web"), pod("idle")
+        own["metadata"]["labels"] = {"app": "web", "rollouts-pod-template-hash": "5d"}
+        idle["metadata"]["labels"] = {"app": "idle"}
+        rest = [autoscaler(version=ARGO, kind="Rollout"), own, idle, usage("web-1", "1600m"), usage("idle-1", "3")]
+        for known in [rollout(), stored(deployment(0))], [rollout(status={"selector": "app=web"})]:
+            got = self.answer([*rest, *known])
+            self.assertEqual((got["to"], got.get("assumptions"), got.get("foreignPods")), (2, None, None))
+            self.assertEqual(run([*rest, *known, replica_set("web-5d", 1, kind="Rollout")], "lint").stdout, "")
+        self.assertRegex(run([*rest, rollout()], "explain").stderr, "error.*workloadRef")
+
+    def test_replicas_in_manifest(self):
+        scaler = autoscaler()
+        scaler["spec"]["minReplicas"] = 3
+        got = run([scaler, deployment(1)], "lint", "--strict")
+        self.assertEqual(got.returncode, 1)
+        self.assertRegex(got.stdout, "resets the count to 1, below minReplicas 3.*replicas-in-manifest")
+        for fine in deployment(None), stored(deployment(3)):
+            self.assertEqual(run([scaler, fine], "lint").stdout, "")
+
+    def test_status_that_says_it_fails(self):
+        def with_status(reason, name="web"):
+            condition = {"type": "ScalingActive", "status": "False", "reason": reason, "message": "no API", "lastTransitionTime": NOW}
+            return {**autoscaler(name), "status": {"currentReplicas": 1, "conditions": [condition]}}
+
+        own, quote = [stored(deployment(1)), pod("web")], f"not scaling since {NOW}: FailedGetResourceMetric (no API)"
+        broken = [with_status("FailedGetResourceMetric"), *own]
+        self.assertIn(quote + " [not-scaling]", run(broken, "lint").stdout)
+        got = run(broken, "explain")
+        self.assertEqual((got.returncode, got.stderr), (0, ""))
+        self.assertIn("shop/web: " + quote, " ".join(got.stdout.split()))
+        self.assertEqual(self.answer(broken)["statusFailure"]["reason"], "FailedGetResourceMetric")
+        self.assertRegex(" ".join(run([*broken, usage("web-1", "1600m")], "explain").stdout.split()), "probably scales from 1 to 2.*its status: not scaling")
+        self.assertIn(quote, run([*broken, autoscaler("other", target="other")], "explain").stderr)
+        self.assertEqual(run([with_status("ScalingDisabled"), *own], "lint").stdout, "")
 
     def test_adapter_with_only_v1beta1(self):
         group = "custom.metrics.k8s.io"

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "hpa/input/cluster_reader.hpp"
 
+#include <fmt/format.h>
+
 #include <array>
 #include <map>
 #include <utility>
@@ -10,6 +12,8 @@
 #include "api/scheduling_schema.hpp"
 #include "base/names.hpp"
 #include "base/text.hpp"
+#include "base/time.hpp"
+#include "hpa/input/scale_target.hpp"
 #include "hpa/sync.hpp"
 #include "kube/objects/snapshot.hpp"
 
@@ -129,20 +133,30 @@ void read_status(const ValueNode& root, const FieldPath& path, Fields& fields,
   autoscaler.last_scale = fields.time(last_scale, within.child("lastScaleTime"));
   std::string_view able_to_scale;  // the reasons of these conditions
   std::string_view scaling_limited;
-  fields.items(conditions, within.child("conditions"),
-               [&](const ValueNode& item, const FieldPath& at) {
-                 const auto [type_node, value, reason_node] =
-                     fields.members<3>(item, at, {"type", "status", "reason"});
-                 const std::string_view type = fields.text(type_node, at.child("type"));
-                 const std::string_view reason = fields.text(reason_node, at.child("reason"));
-                 if (type == condition_name(ConditionType::kScaledToZero)) {
-                   autoscaler.scaled_to_zero = fields.text(value, at.child("status")) == "True";
-                 } else if (type == condition_name(ConditionType::kAbleToScale)) {
-                   able_to_scale = reason;
-                 } else if (type == condition_name(ConditionType::kScalingLimited)) {
-                   scaling_limited = reason;
-                 }
-               });
+  fields.items(
+      conditions, within.child("conditions"), [&](const ValueNode& item, const FieldPath& at) {
+        const auto [type_node, value, reason_node, message, since] = fields.members<5>(
+            item, at, {"type", "status", "reason", "message", "lastTransitionTime"});
+        const std::string_view type = fields.text(type_node, at.child("type"));
+        const std::string_view reason = fields.text(reason_node, at.child("reason"));
+        const bool is_able = type == condition_name(ConditionType::kAbleToScale);
+        if (type == condition_name(ConditionType::kScaledToZero)) {
+          autoscaler.scaled_to_zero = fields.text(value, at.child("status")) == "True";
+        } else if (is_able) {
+          able_to_scale = reason;
+        } else if (type == condition_name(ConditionType::kScalingLimited)) {
+          scaling_limited = reason;
+        }
+        // AbleToScale fails first, and leaves ScalingActive as it was. A target at 0
+        // replicas disables scaling on purpose.
+        const bool is_active = type == condition_name(ConditionType::kScalingActive);
+        if ((is_able || (is_active && !autoscaler.failure)) && reason != "ScalingDisabled" &&
+            fields.text(value, at.child("status")) == "False") {
+          autoscaler.failure = {
+              std::string(reason), std::string(fields.text(message, at.child("message"))),
+              fields.time(since, at.child("lastTransitionTime")), item.value()->offset};
+        }
+      });
   autoscaler.failed_get_scale = able_to_scale == "FailedGetScale";
   const auto size = fields.count(desired, within.child("desiredReplicas"));
   if (!size) return;
@@ -172,6 +186,11 @@ void negotiate_custom_metrics(const Value& group, Cluster& cluster) {
 }
 
 }  // namespace
+
+std::string StatusFailure::text() const {
+  return fmt::format("not scaling{}: {}{}", since ? " since " + time_text(*since) : "", reason,
+                     message.empty() ? "" : " (" + message + ")");
+}
 
 bool ClusterReader::read_other(const TextObject& object) {
   if (object.kind == "APIGroup") {
@@ -332,6 +351,7 @@ void ClusterReader::finish() {
   }
   ObjectReader::finish();
   drop_repeated_autoscalers();
+  resolve_workload_refs(cluster_.objects.workloads);
 }
 
 std::string url_part(std::string_view text) {

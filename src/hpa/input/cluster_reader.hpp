@@ -38,6 +38,17 @@ KedaAutoscaler keda_autoscaler(const Value& scaled_object);
 
 // Autoscalers, the objects around them, and answers of the metrics APIs.
 
+// A condition in an autoscaler's status by which the controller says that it cannot scale.
+struct StatusFailure {
+  std::string reason{};  // "FailedGetResourceMetric"
+  std::string message{};
+  std::optional<Millis> since{};
+  std::size_t offset = 0;  // of the condition
+
+  // "not scaling since 2026-12-01T08:00:00Z: FailedGetResourceMetric (the HPA was unable ...)"
+  std::string text() const;
+};
+
 struct AutoscalerObject {
   std::string namespace_name{};
   std::string name{};
@@ -55,6 +66,7 @@ struct AutoscalerObject {
   bool lacks_trigger = false;
   std::optional<ScaledObject> keda{};  // that it belongs to
   bool failed_get_scale = false;       // the reason of the condition AbleToScale
+  std::optional<StatusFailure> failure{};
 
   // The position of a field with that offset.
   FilePosition place(std::size_t offset) const {

@@ -133,6 +133,15 @@ std::optional<Millis> latest_sample(const Cluster& cluster) {
   return latest;
 }
 
+std::optional<Millis> failing_since(const Cluster& cluster) {
+  std::optional<Millis> latest;
+  for (const AutoscalerObject& each : cluster.autoscalers) {
+    if (!each.failure) return std::nullopt;
+    latest = std::max(latest, each.failure->since);
+  }
+  return latest;
+}
+
 AutoscalerStatus status_before(const AutoscalerObject& autoscaler, Millis now) {
   AutoscalerStatus status;
   if (autoscaler.scaled_to_zero) {
@@ -156,7 +165,9 @@ std::vector<Explanation> explain_cluster(const Cluster& cluster, const Controlle
     const SyncInput input = view.input(autoscaler);
     Decision decision = decide(input, config, memory, status, now);
     const bool paused = autoscaler.keda && autoscaler.keda->paused;
-    if (!cluster.read_at && !paused) note_missing_values(autoscaler, decision, view);
+    // Nobody can save values that the controller does not get either.
+    if (!cluster.read_at && !paused && !autoscaler.failure)
+      note_missing_values(autoscaler, decision, view);
     name_missing_containers(autoscaler, view, decision);
     if (!options.what_if) {
       if (auto note = last_scale_note(autoscaler, decision)) view.notes.push_back(std::move(*note));
@@ -169,7 +180,8 @@ std::vector<Explanation> explain_cluster(const Cluster& cluster, const Controlle
                   .notes = std::move(view.notes),
                   .problems = std::move(view.problems),
                   .foreign = view.foreign,
-                  .foreign_usage = foreign_usage(autoscaler.loaded.spec, view)};
+                  .foreign_usage = foreign_usage(autoscaler.loaded.spec, view),
+                  .failure = options.what_if ? std::nullopt : autoscaler.failure};
     explain_keda(autoscaler, view, results[i]);
   });
   return results;

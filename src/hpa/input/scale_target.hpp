@@ -2,8 +2,10 @@
 // What can be wrong with the target of an autoscaler. All functions are thread-safe.
 #pragma once
 
+#include <functional>
 #include <span>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "hpa/autoscaler_model.hpp"
@@ -29,8 +31,18 @@ std::vector<ForeignPod> foreign_pods(const Workload& target,
 // "cruncher-1 (Deployment/cruncher), debug (no controller) and 2 more"
 std::string foreign_pods_text(std::span<const ForeignPod> pods);
 
-// The other workloads whose pod templates the target's selector matches, as "Job/migrate".
+// The workload of that kind and name in the target's namespace; null if the input has none.
+using WorkloadFinder = std::function<const Workload*(std::string_view kind, std::string_view name)>;
+
+// The other workloads whose pod templates the target's selector matches, as "Job/migrate". A
+// ReplicaSet stands for its owner. What the target owns, or is owned by, is none of them.
+// `templates` are those of the target's namespace.
 std::vector<std::string> overlapping_workloads(const Workload& target,
-                                               std::span<const SnapshotPod* const> templates);
+                                               std::span<const SnapshotPod* const> templates,
+                                               const WorkloadFinder& find);
+
+// Gives each Rollout with a workloadRef the template and the selector of that workload. If the
+// input lacks it, the selector is that of the Rollout's status.
+void resolve_workload_refs(std::vector<Workload>& workloads);
 
 }  // namespace tightfit::hpa

@@ -326,7 +326,14 @@ const Workload* ClusterViews::find_target(const AutoscalerObject& autoscaler) co
 std::vector<std::string> ClusterViews::overlapping(const Workload& target) const {
   const auto found = templates_.find(target.namespace_name);
   if (found == templates_.end()) return {};
-  return overlapping_workloads(target, found->second);
+  return overlapping_workloads(
+      target, found->second, [&](std::string_view kind, std::string_view name) {
+        const auto [first, last] =
+            workloads_.equal_range({target.namespace_name, std::string(name)});
+        const auto named =
+            std::find_if(first, last, [&](const auto& each) { return each.second->kind == kind; });
+        return named == last ? nullptr : named->second;
+      });
 }
 
 bool ClusterViews::lists_kind(const ObjectReference& target) const {
@@ -451,6 +458,11 @@ SyncView ClusterViews::view(std::size_t index) const {
     view.problems.push_back(full_name(autoscaler) + ": spec.scaleTargetRef: " + view.unscalable);
   } else if (target != nullptr) {
     take_selector(*target, view);
+    if (const auto& source = target->workload_ref; source && !target->selector) {
+      view.problems.push_back(full_name(autoscaler) + ": the selector of its target is in " +
+                              source->kind + ' ' + source->name +
+                              " (spec.workloadRef), which is not among the inputs");
+    }
     if (autoscaler.failed_get_scale)
       view.notes.emplace_back("its status says FailedGetScale: nothing is scaled while that lasts");
   } else if (lists_kind(reference)) {

@@ -165,6 +165,7 @@ struct Explanation {
   std::vector<ForeignPod> foreign{};
   // Their share of the usage, from 0 to 1, by the resources that metrics name.
   std::map<std::string, double> foreign_usage{};
+  std::optional<StatusFailure> failure{};  // as in the autoscaler's status
 };
 
 // Runs a sync of each autoscaler at `now`. The scale is assumed to be written successfully.
@@ -173,6 +174,10 @@ std::vector<Explanation> explain_cluster(const Cluster& cluster, const Controlle
 
 // The status that the controller reads: whether the autoscaler itself scaled to zero.
 AutoscalerStatus status_before(const AutoscalerObject& autoscaler, Millis now);
+
+// If the status of every autoscaler says that it fails, the time since which all do. Such an input
+// has an answer without metrics.
+std::optional<Millis> failing_since(const Cluster& cluster);
 
 // The latest time of a sample; empty if there is none.
 std::optional<Millis> latest_sample(const Cluster& cluster);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "hpa/lint/autoscaler_lint.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <cmath>
 #include <string>
@@ -396,6 +398,31 @@ void lint_scale(const LintSubject& subject) {
   }
 }
 
+void lint_status(const LintSubject& subject) {
+  const std::optional<StatusFailure>& failure = subject.autoscaler.failure;
+  if (!failure || !subject.view.unscalable.empty()) return;  // that finding has the remedy, too
+  subject.report(rules::kNotScaling, failure->offset, "status.conditions", failure->text());
+}
+
+void lint_manifest_replicas(const LintSubject& subject) {
+  const Workload* const target = subject.target;
+  if (target == nullptr || target->created || target->status_replicas || !target->replicas) return;
+  const AutoscalerSpec& spec = subject.spec;
+  const std::int32_t replicas = *target->replicas;
+  if (replicas == spec.min_replicas && replicas == spec.max_replicas) return;
+  std::string effect;
+  if (replicas == 0 && spec.min_replicas > 0 && !subject.autoscaler.keda) {
+    effect = ", at which the autoscaler is off";
+  } else if (replicas < spec.min_replicas) {
+    effect = fmt::format(", below minReplicas {}", spec.min_replicas);
+  }
+  subject.report(rules::kReplicasInManifest,
+                 subject.autoscaler.loaded.object.scale_target.name.offset, "spec.scaleTargetRef",
+                 fmt::format("applying the manifest of {} {} resets the count to {}{}: leave "
+                             "spec.replicas out of it",
+                             target->kind, target->name, replicas, effect));
+}
+
 }  // namespace
 
 std::vector<Finding> lint(const Cluster& cluster, const ControllerConfig& config,
@@ -416,6 +443,7 @@ std::vector<Finding> lint(const Cluster& cluster, const ControllerConfig& config
                               .rival = views.rival(i),
                               .now = now,
                               .findings = findings};
+    lint_status(subject);
     lint_minimum(subject);
     lint_tolerance(subject);
     lint_bases(subject);
@@ -423,6 +451,7 @@ std::vector<Finding> lint(const Cluster& cluster, const ControllerConfig& config
     lint_metric_targets(subject);
     lint_node_size(subject);
     lint_scale(subject);
+    lint_manifest_replicas(subject);
     lint_rival(subject);
     lint_overlap(subject, views);
   }

@@ -47,12 +47,16 @@ inline constexpr Rule kTargetNotScalable{
     "scaleTargetRef names an API group or kind that cannot be scaled"};
 inline constexpr Rule kOverlappingSelector{"overlapping-selector", kWarning,
                                            "The target's selector matches pods of other workloads"};
+inline constexpr Rule kNotScaling{"not-scaling", kWarning,
+                                  "The autoscaler's status says that it cannot scale"};
+inline constexpr Rule kReplicasInManifest{"replicas-in-manifest", kWarning,
+                                          "Applying the target's manifest undoes the scaling"};
 
 inline constexpr const Rule* kAll[] = {
-    &kUnreachableMinimum, &kToleranceOverStep,   &kMissingRequest,  &kContainerNotFound,
-    &kStuckAtZero,        &kTargetTypeDisagrees, &kLimitBeyondNode, &kAverageDuringSurge,
-    &kMaxBelowCurrent,    &kTargetNotFound,      &kSharedTarget,    &kTargetNotScalable,
-    &kOverlappingSelector};
+    &kUnreachableMinimum,  &kToleranceOverStep,   &kMissingRequest,    &kContainerNotFound,
+    &kStuckAtZero,         &kTargetTypeDisagrees, &kLimitBeyondNode,   &kAverageDuringSurge,
+    &kMaxBelowCurrent,     &kTargetNotFound,      &kSharedTarget,      &kTargetNotScalable,
+    &kOverlappingSelector, &kNotScaling,          &kReplicasInManifest};
 
 }  // namespace tightfit::hpa::rules
 

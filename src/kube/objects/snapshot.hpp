@@ -115,6 +115,11 @@ struct Workload {
   // Its template. Null if another workload controls this one.
   const SnapshotPod* pod = nullptr;
   std::string template_node_name{};  // spec.template.spec.nodeName
+  bool created = false;              // the API server has the object; false for a manifest
+  std::optional<schedule::ControllerReference> owner{};
+  // Of an Argo Rollout: spec.workloadRef, which has its template, and status.selector.
+  std::optional<schedule::ControllerReference> workload_ref{};
+  std::string status_selector{};
 };
 
 // A ReplicaSet, StatefulSet or ReplicationController that is in the cluster.

@@ -433,6 +433,11 @@ class ObjectSchema {
       object.workload.status_replicas = replica_count(running, status_path.child("replicas"));
       object.admission.fails_to_create = CreationSchema(fields_).fails_to_create(status);
       count = object.workload.replicas;
+      object.workload.created = object.created;
+      object.workload.owner = object.owner;
+      if (object.pod.workload_kind == "Rollout") {
+        read_workload_ref(spec, status, spec_path, status_path, object.workload);
+      }
     }
     object.pod.replicas = count.value_or(1);
     object.pod.controller = controller_of_pods(kind, object);
@@ -462,6 +467,18 @@ class ObjectSchema {
                         {"VolumeBinding", "volumeClaimTemplate " +
                                               std::string(fields_.name(name, meta.child("name")))});
                   });
+  }
+
+  void read_workload_ref(const Node& spec, const Node& status, const FieldPath& spec_path,
+                         const FieldPath& status_path, Workload& workload) {
+    const auto [selector] = fields_.template members<1>(status, status_path, {"selector"});
+    workload.status_selector = fields_.text(selector, status_path.child("selector"));
+    const auto [reference] = fields_.template members<1>(spec, spec_path, {"workloadRef"});
+    if (reference.kind() == ValueKind::kNull) return;
+    const FieldPath path = spec_path.child("workloadRef");
+    const auto [kind, name] = fields_.template members<2>(reference, path, {"kind", "name"});
+    workload.workload_ref = {"", std::string(fields_.text(kind, path.child("kind"))),
+                             std::string(fields_.name(name, path.child("name")))};
   }
 
   std::optional<std::int32_t> replica_count(const Node& node, const FieldPath& path) {

@@ -350,9 +350,12 @@ bool ObjectReader::read_items(const TextObject& list, std::string_view field, co
 
 bool ObjectReader::add_custom_workload(const TextObject& object) {
   const Value* const spec = object.value.find("spec");
-  if (spec == nullptr || spec->find("selector") == nullptr || spec->find("replicas") == nullptr) {
-    return true;
-  }
+  const auto has = [&](std::string_view field) {
+    return spec != nullptr && spec->find(field) != nullptr;
+  };
+  // The manifest of an autoscaled Rollout has no replicas, and with workloadRef no selector.
+  const bool is_rollout = object.kind == "Rollout" && (has("selector") || has("workloadRef"));
+  if (!is_rollout && (!has("selector") || !has("replicas"))) return true;
   std::vector<Finding> errors;
   ReadObject read = read_document(object.document, object.value, object.path, object.kind,
                                   semantics_, errors, ObjectKind::kCustomWorkload);
