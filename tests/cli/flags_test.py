@@ -120,6 +120,13 @@ class Tables(unittest.TestCase):
         self.assertIn("no autoscaler ever scaled", run(CLUSTER, "simulate", "--trace", "t", t=replay).stderr)
 
 
+class Manifests(unittest.TestCase):
+    def test_fewer_replicas_are_named(self):
+        for replicas in 1, 2, 3:
+            text = said(CLUSTER, "simulate", "--orders", "1", "--pods", "new", new=json.dumps(workload("web", replicas, cpu="500m")))
+            self.assertEqual(re.findall(r"spec.replicas scales down (.*?)\. ", text), ["team/deployment/web from 2 to 1"] * (replicas == 1))
+
+
 class Commands(unittest.TestCase):
     def test_names_are_quoted_for_the_shell(self):
         for name in "n1", "n1;date", "it's$(id)`id`\\" + "-long" * 16:

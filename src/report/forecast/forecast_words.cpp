@@ -205,6 +205,27 @@ class Story {
       }
       tell_skew(update, title);
     }
+    tell_lowered_replicas();
+  }
+
+  // A count in the manifest of an autoscaled workload drops pods until the autoscaler adds them
+  // again.
+  void tell_lowered_replicas() {
+    std::vector<std::string> lowered;
+    for (const Change& update : forecaster_.updates()) {
+      const loop::LiveWorkload& workload =
+          forecaster_.cluster().state.workload(update.manifest.workload);
+      const std::int64_t replicas = update.manifest.replicas.value_or(workload.replicas);
+      if (workload.kind == loop::WorkloadKind::kDaemonSet || replicas >= workload.replicas)
+        continue;
+      lowered.push_back(
+          fmt::format("{} from {} to {}", workload.facts->title, workload.replicas, replicas));
+    }
+    if (lowered.empty()) return;
+    say(fmt::format("spec.replicas scales down {}. Leave that field out where an autoscaler sets "
+                    "the count; this forecast runs none.",
+                    listed_names(lowered)),
+        true);
   }
 
   void tell_restarts() {
