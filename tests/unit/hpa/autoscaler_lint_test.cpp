@@ -9,7 +9,7 @@ namespace tightfit::hpa::lint_test {
 namespace {
 
 constexpr std::string_view kSurroundings = R"(kind: Deployment
-metadata: {name: web, namespace: shop}
+metadata: {name: web, namespace: shop, uid: u}
 spec:
   replicas: 4
   selector: {matchLabels: {app: web}}
@@ -68,7 +68,7 @@ TEST(Lint, SaysNothingOfASoundOne) {
 // `count` replicas that all use as much of a resource of which they request 1000 milli.
 std::string busy(int count, const std::string& resource, const std::string& usage) {
   std::string text =
-      "kind: Deployment\nmetadata: {name: web, namespace: shop}\n"
+      "kind: Deployment\nmetadata: {name: web, namespace: shop, uid: u}\n"
       "spec: {replicas: " +
       std::to_string(count) + ", selector: {matchLabels: {app: web}}}\n---\n";
   for (int i = 0; i < count; ++i) {
@@ -206,7 +206,7 @@ TEST(Lint, AutoscalersThatBlockEachOther) {
            target + "}}\n---\n";
   };
   const auto workload = [](const std::string& name, int replicas) {
-    return "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: " + name +
+    return "apiVersion: apps/v1\nkind: Deployment\nmetadata: {uid: u, name: " + name +
            "}\nspec: {replicas: " + std::to_string(replicas) +
            ", selector: {matchLabels: {app: web}}}\n---\n";
   };

@@ -100,8 +100,9 @@ TEST(CsvForm, TimesAreDatesOrSeconds) {
       "cpu[]//: 1500=1000 2000=2000 3250=3000 4000=4000\n");
   EXPECT_EQ(read("time,cpu\n1970-01-01 00:00:01,1\n"), "cpu[]//: 1000=1000\n");
   EXPECT_EQ(read("time,cpu\n-1.5,1\n"), "cpu[]//: -1500=1000\n");
+  EXPECT_EQ(read("time,cpu\n1970-01-02,1\n"), "cpu[]//: 86400000=1000\n");
   for (const char* time :
-       {"", "NaN", "Inf", "1970-01-01", "1970-01-01 24:61", "1s", "0x10", "253402300800", "1e18"}) {
+       {"", "NaN", "Inf", "1970-01", "1970-01-01 24:61", "1s", "0x10", "253402300800", "1e18"}) {
     EXPECT_EQ(read(std::string("time,cpu\n") + time + ",1\n").substr(0, 12), "f:2:1: time:")
         << time;
   }
