@@ -20,7 +20,14 @@ constexpr std::string_view kV2Beta1 = "autoscaling/v2beta1";
 
 // The version of the object. Reports an object that is not a HorizontalPodAutoscaler of a known
 // version.
-std::string_view version_of(const Value& root, bool past_versions, Findings& findings) {
+std::string_view version_of(const Value& root, const LoadOptions& options, Findings& findings) {
+  if (options.listed && root.find("kind") == nullptr && root.find("apiVersion") == nullptr) {
+    // The API server gives every object of v2 its metrics.
+    const Value* const spec = root.find("spec");
+    const bool v2 =
+        spec != nullptr && (spec->find("metrics") != nullptr || spec->find("behavior") != nullptr);
+    return v2 ? kV2 : kV1;
+  }
   const auto text_of = [&](std::string_view name) -> std::string_view {
     const Value* value = root.find(name);
     const bool is_text = value != nullptr && value->kind == ValueKind::kString;
@@ -39,7 +46,7 @@ std::string_view version_of(const Value& root, bool past_versions, Findings& fin
     return "";
   }
   const std::string_view version = text_of("apiVersion");
-  if (past_versions && (version == kV2Beta2 || version == kV2Beta1)) {
+  if (options.past_versions && (version == kV2Beta2 || version == kV2Beta1)) {
     const FieldPath top;
     findings.add(root.find("apiVersion")->offset, top.child("apiVersion"), Stage::kStrict,
                  Kind::kNotSupported,
@@ -118,7 +125,7 @@ LoadedAutoscaler load_autoscaler(const Value& root, bool json, const LoadOptions
   if (root.kind != ValueKind::kMap) {
     findings.add(root, FieldPath(), Stage::kDecode, Kind::kDecode,
                  "must be a HorizontalPodAutoscaler, got " + describe(root));
-  } else if (const std::string_view version = version_of(root, options.past_versions, findings);
+  } else if (const std::string_view version = version_of(root, options, findings);
              !version.empty()) {
     load(root, json, version, options, result, findings);
   }

@@ -25,6 +25,8 @@ struct LoadOptions {
   const ApiAutoscaler* stored = nullptr;
   // Takes v2beta2 and v2beta1, which API servers do not know any more, with a finding at kStrict.
   bool past_versions = false;
+  // The object is an item of a HorizontalPodAutoscalerList, so it need not name kind and version.
+  bool listed = false;
 };
 
 struct LoadedAutoscaler {

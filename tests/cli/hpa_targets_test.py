@@ -168,6 +168,13 @@ class Targets(unittest.TestCase):
         self.assertIn(quote, run([*broken, autoscaler("other", target="other")], "explain").stderr)
         self.assertEqual(run([with_status("ScalingDisabled"), *own], "lint").stdout, "")
 
+    def test_lists_of_the_api_server(self):
+        cpu = {"type": "Resource", "resource": {"name": "cpu", "target": {"type": "Utilization", "averageUtilization": 40}}}
+        for version, target in ("v2", {"metrics": [cpu]}), ("v1", {"targetCPUUtilizationPercentage": 40}):
+            item = {"metadata": autoscaler()["metadata"], "spec": {**autoscaler()["spec"], **target}}
+            listed = {"kind": "HorizontalPodAutoscalerList", "apiVersion": "autoscaling/" + version, "items": [item]}
+            self.assertEqual(self.answer([listed, deployment(1), pod("web"), usage("web-1", "1200m")])["to"], 3)
+
     def test_adapter_with_only_v1beta1(self):
         group = "custom.metrics.k8s.io"
         answers = {

@@ -284,7 +284,9 @@ bool ClusterReader::read_scaled_object(const TextObject& object) {
 bool ClusterReader::read_autoscaler(const TextObject& object) {
   enter_text(object);
   AutoscalerObject result;
-  result.loaded = load_autoscaler(object.value, object.document.json, options_, *findings_);
+  LoadOptions options = options_;
+  options.listed = true;  // only its list can have told the kind of an object without one
+  result.loaded = load_autoscaler(object.value, object.document.json, options, *findings_);
   std::vector<Finding> errors;
   ValueReport report(errors, object.value.offset);
   Fields fields(semantics(), report);
