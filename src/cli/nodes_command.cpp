@@ -182,6 +182,10 @@ class CapacityCommand final : public Command {
       }
       const auto& quantity = std::get<Quantity>(parsed);
       if (quantity.sign() < 0) return Failure{ExitCode::kUsage, {"--" + name + ": is below 0"}};
+      if (name == kMemory && text.ends_with('m')) {
+        log_warning("--memory: m is a thousandth of a byte; did you mean " +
+                    text.substr(0, text.size() - 1) + "Mi?");
+      }
       pod.name += (pod.name.empty() ? "a pod with " : " and ") + name + " " + text;
       container.requests.set(name, quantity);
     }

@@ -68,6 +68,10 @@ class Flags(unittest.TestCase):
         self.refused("drain --max-utilization 0.8", "whole percentage")
         self.refused("simulate --rollouts 5%", "whole number")
 
+    def test_memory_in_thousandths_of_a_byte(self):
+        self.assertIn("did you mean 512Mi?", run(CLUSTER, "capacity", "--memory", "512m").stderr)
+        self.assertNotIn("did you mean", run(CLUSTER, "capacity", "--cpu", "500m", "--memory", "512Mi").stderr)
+
     def test_flags_of_autoscalers(self):
         answers = [tightfit("hpa", "sweep", *REPLAY, "-o", "json", *flags.split()) for flags in (
             "--tolerance 20% --hpa-tolerance 5%,30% --down-window 060,2min --sync-period 0.5min --replicas 010",
