@@ -137,7 +137,7 @@ def cell(values: list[float]) -> str:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("program", type=pathlib.Path, help="share_replay")
-    parser.add_argument("--orders", type=int, default=5, help="how many orders of nodes and arrivals (default: 5)")
+    parser.add_argument("--orders", type=int, default=10, help="how many orders of nodes and arrivals (default: 10)")
     parser.add_argument("--first", type=int, default=1, help="the seed of the first (default: 1)")
     options = parser.parse_args()
     if options.orders < 1:
