@@ -21,7 +21,7 @@ func amounts(pairs ...string) map[resourceapi.QualifiedName]resource.Quantity {
 	return all
 }
 
-// tests/cli/devices_test.py expects the same parts of the command line.
+// tests/cli/device_shares_test.py expects the same parts of the command line.
 func TestPartOfARequest(t *testing.T) {
 	quantity := func(text string) *resource.Quantity { return new(resource.MustParse(text)) }
 	values := &resourceapi.CapacityRequestPolicy{Default: quantity("10Gi"), ValidValues: []resource.Quantity{*quantity("10Gi"), *quantity("20Gi")}}
