@@ -39,12 +39,19 @@ class TrialNodes {
   // Returns how many pods found one.
   std::int64_t fill(const Demand& demand, const NodeShape* shape, std::int64_t most) {
     PodFitter fitter(state_.cluster(), *demand.profile, *demand.pod);
+    // New nodes make the filters count all pods again, so twice as many come each time. Only
+    // topology spread can tell whether an empty node is there early.
+    const std::int64_t growth = has_hard_spread(*demand.profile, *demand.pod) ? 1 : 2;
+    const std::size_t before = nodes_.size();
+    std::int64_t batch = 1;
     std::int64_t placed = 0;
-    for (std::size_t at = 0; placed < demand.count;) {
+    // If an empty node does not take the pod, another one will not either.
+    for (std::size_t at = 0; placed < demand.count && (shape == nullptr || at <= used_);) {
       if (at == nodes_.size()) {
-        // If an empty node does not take the pod, another one will not either.
-        if (shape == nullptr || used_ < nodes_.size() || std::ssize(nodes_) >= most) break;
-        add(*shape);
+        if (shape == nullptr || std::ssize(nodes_) >= most) break;
+        batch = std::min({batch, most - std::ssize(nodes_), demand.count - placed});
+        for (std::int64_t i = 0; i < batch; ++i) add(*shape);
+        batch *= growth;
         fitter.forget();
       }
       if (!fitter.fits(nodes_[at])) {
@@ -55,12 +62,20 @@ class TrialNodes {
       used_ = std::max(used_, at + 1);
       ++placed;
     }
+    while (nodes_.size() > std::max(before, placed < demand.count ? used_ + 1 : used_)) drop_last();
     return placed;
   }
 
   std::int64_t used() const { return static_cast<std::int64_t>(used_); }
 
  private:
+  void drop_last() {
+    schedule::Cluster& cluster = state_.cluster();
+    for (const auto pod : std::vector(cluster.node(nodes_.back()).pods)) cluster.remove_pod(pod);
+    cluster.remove_node(nodes_.back());
+    nodes_.pop_back();
+  }
+
   ClusterState& state_;
   schedule::Trial trial_;
   const char* suffix_;
