@@ -10,6 +10,7 @@
 #include "cli/scheduler_choice.hpp"
 #include "cli/simulate_options.hpp"
 #include "report/drain_report.hpp"
+#include "simulate/forecast/scale_down_forecast.hpp"
 
 namespace tightfit::cli {
 namespace {
@@ -93,8 +94,7 @@ class DrainCommand final : public Command {
     listing.rules = rules_;
     ASSIGN_OR_RETURN(autoscaling, autoscaler_.find(scene.snapshot(), invocation.semantics));
     if (nodes.empty() && (listing.style.is_text() || listing.style.is_document())) {
-      listing.scale_down =
-          explain_scale_down(scene.snapshot_cluster(), configuration.profiles.front(), autoscaling);
+      listing.scale_down = forecast_scale_down(scene, configuration, autoscaling);
     }
     warn_of_unpriced(scene, listing.prices, invocation);
     const DrainPlan plan = [&] {

@@ -17,13 +17,12 @@ void NodeAutoscalerOptions::define(CLI::App& app) {
            ->type_name("NAME")
            ->group(kGroup),
        {"cluster-autoscaler", "karpenter"});
-  filled(
-      app.add_option("--autoscaler-flag", flags_,
-                     "A flag of cluster-autoscaler, such as skip-nodes-with-local-storage=false; "
-                     "may be repeated. Default: those of its pod")
-          ->type_name("NAME=VALUE")
-          ->allow_extra_args(false)
-          ->group(kGroup));
+  filled(app.add_option("--autoscaler-flag", flags_,
+                        "A flag of the autoscaler, such as skip-nodes-with-local-storage=false; "
+                        "may be repeated. Default: those of its pod")
+             ->type_name("NAME=VALUE")
+             ->allow_extra_args(false)
+             ->group(kGroup));
 }
 
 Result<NodeAutoscaling, Failure> NodeAutoscalerOptions::find(
@@ -32,12 +31,16 @@ Result<NodeAutoscaling, Failure> NodeAutoscalerOptions::find(
     return Failure{ExitCode::kUsage, {"--autoscaler-flag: " + problem}};
   };
   const bool karpenter = name_ == "karpenter";
-  if (karpenter && !flags_.empty()) {
-    return refuse("Karpenter takes its settings from NodePools; pass them with -f");
-  }
   ClusterAutoscalerFlags own;
   for (const std::string& flag : flags_) {
-    if (const std::string problem = own.set(flag); !problem.empty()) return refuse(problem);
+    const bool is_karpenters = KarpenterFlags::has(flag);
+    if (karpenter && !is_karpenters) {
+      return refuse(
+          "Karpenter takes its settings from NodePools; pass them with -f. Its flags are "
+          "preference-policy and ignore-dra-requests");
+    }
+    const std::string problem = is_karpenters ? KarpenterFlags().set(flag) : own.set(flag);
+    if (!problem.empty()) return refuse(problem);
   }
   for (const auto& [group, least] : own.min_sizes) {
     if (least < 0 || least > own.max_sizes.at(group)) {

@@ -13,6 +13,7 @@
 #include "base/shell_word.hpp"
 #include "base/text.hpp"
 #include "report/explain_words.hpp"
+#include "report/render/amount_text.hpp"
 
 namespace tightfit {
 namespace {
@@ -98,6 +99,14 @@ Answer node_answer_text(const NodeAnswer& answer, const NodeAutoscaling& autosca
                   "(20 if it is not ready), and for 10 minutes after a scale-up."
                 : "It waits while it expects a pending pod to go there.");
   }
+  if (!answer.competition.empty()) {
+    out.put("\n");
+    out.say("Other nodes can go, too. If they are tried first, it waits or stays:");
+    const std::vector<BlockerGroup> rivalries = blocker_groups(answer.competition);
+    const std::size_t told = blockers_shown(rivalries.size(), style);
+    for (std::size_t i = 0; i < told; ++i) out.say(rivalries[i].text(), "- ");
+    out.put(more_with_wide(rivalries.size() - told));
+  }
   if (blockers.size() > 1) out.put("\nAlso:\n");
   const std::size_t shown = blockers_shown(blockers.size(), style);
   for (std::size_t i = 1; i < shown; ++i) {
@@ -138,6 +147,8 @@ Json node_answer_json(const NodeAnswer& answer, const NodeAutoscaling& autoscali
   }
   json["blockers"] = Json::array();
   for (const Blocker& blocker : answer.blockers) json["blockers"].push_back(blocker_json(blocker));
+  json["competition"] = Json::array();
+  for (const Blocker& each : answer.competition) json["competition"].push_back(blocker_json(each));
   json["moves"] = Json::array();
   for (const auto& [pod, node] : answer.moves) {
     json["moves"].push_back({{"pod", pod_title(*pod)}, {"node", node->name}});
@@ -248,6 +259,10 @@ void add_scale_down(const ScaleDownAnswer& answer, const Prices& prices, const O
       fmt::format("{} can remove {} of {}{}.", fmt::join(who, " and "), answer.removable.size(),
                   counted(static_cast<std::int64_t>(answer.node_count), "node"),
                   price_remark(answer.removable, prices));
+  if (answer.fewest != answer.most) {
+    summary += fmt::format(" By the order in which it tries them, {} to {} go.", answer.fewest,
+                           answer.most);
+  }
   if (!answer.blocked.empty()) {
     summary += fmt::format(" Workloads block {} more{}.", answer.blocked.size(),
                            price_remark(answer.blocked, prices));
@@ -297,6 +312,39 @@ Json scale_down_json(const ScaleDownAnswer& answer, const Prices& prices) {
   json["others"] = Json::object();
   for (const auto& [rule, nodes] : answer.others) json["others"][std::string(rule)] = nodes;
   return json;
+}
+
+std::string limit_text(const loop::ExceededLimit& limit) {
+  if (limit.resource.empty()) {
+    return fmt::format("Node group {} would need {}, but its maximum is {}: raise it.", limit.group,
+                       counted(limit.needed, "node"), limit.limit);
+  }
+  return fmt::format(
+      "NodePool {0} would need {1} {2}, but its limit is {3}: raise spec.limits.{1}.", limit.group,
+      limit.resource, amount_text(limit.resource, limit.needed),
+      amount_text(limit.resource, limit.limit));
+}
+
+Json limits_json(const std::vector<loop::ExceededLimit>& limits) {
+  Json json = Json::array();
+  for (const loop::ExceededLimit& limit : limits) {
+    json.push_back({{"group", limit.group},
+                    {"resource", limit.resource.empty() ? "nodes" : limit.resource},
+                    {"limit", limit.limit},
+                    {"needed", limit.needed},
+                    {"message", limit_text(limit)}});
+  }
+  return json;
+}
+
+void add_limits(const std::vector<loop::ExceededLimit>& limits, const OutputStyle& style,
+                Answer& out) {
+  if (limits.empty()) return;
+  if (style.is_document()) out.document["exceededLimits"] = limits_json(limits);
+  if (!style.is_text()) return;
+  std::string text = "No new node comes for it.";
+  for (const loop::ExceededLimit& limit : limits) text.append(" ").append(limit_text(limit));
+  out.blocks.insert(out.blocks.begin() + 1, Paragraph{std::move(text)});
 }
 
 }  // namespace tightfit

@@ -7,6 +7,7 @@
 #include "disruption/autoscaler/scale_down.hpp"
 #include "prices/prices.hpp"
 #include "report/render/answer.hpp"
+#include "simulate/loop/group_limits.hpp"
 
 namespace tightfit {
 
@@ -20,5 +21,12 @@ Answer node_answer_report(const NodeAnswer& answer, const NodeAutoscaling& autos
 void add_scale_down(const ScaleDownAnswer& answer, const Prices& prices, const OutputStyle& style,
                     Answer& out);
 Json scale_down_json(const ScaleDownAnswer& answer, const Prices& prices);
+
+// "Node group batch would need 3 nodes, but its maximum is 2.", and what to raise.
+std::string limit_text(const loop::ExceededLimit& limit);
+Json limits_json(const std::vector<loop::ExceededLimit>& limits);
+// Adds to the explanation of a pod, below its first sentence, why no node comes for it.
+void add_limits(const std::vector<loop::ExceededLimit>& limits, const OutputStyle& style,
+                Answer& out);
 
 }  // namespace tightfit

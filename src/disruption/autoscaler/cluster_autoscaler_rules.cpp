@@ -2,29 +2,33 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <functional>
+#include <iterator>
+#include <span>
 #include <utility>
 
 #include "base/time.hpp"
 #include "cluster/protection.hpp"
 #include "disruption/autoscaler/scale_down_rules.hpp"
 #include "kube/objects/autoscaler_names.hpp"
+#include "schedule/device_model.hpp"
 
 namespace tightfit::cluster_autoscaler {
 namespace {
 
-constexpr std::string_view kGpu = "nvidia.com/gpu";
 // The minor versions that brought these rules.
 constexpr int kSystemPodTimeout = 33;
-constexpr int kInclusiveThreshold = 35;
+constexpr int kDeviceUtilization = 35;
 constexpr int kOnCompletion = 36;
 
 bool is_of_daemon_set(const SnapshotPod& pod) {
   return is_owned_by(pod, "DaemonSet") || value_at(pod.annotations, kDaemonSetPod) == "true";
 }
 
-bool is_long_terminating(const SnapshotPod& pod, std::int64_t now) {
-  constexpr std::int64_t kExtraSeconds = 30;
-  return pod.deletion_time > 0 && now - pod.deletion_time - kExtraSeconds > pod.grace_seconds;
+// Whether a node at exactly the threshold may go.
+bool includes_threshold(const NodeAutoscaling& autoscaling) {
+  return autoscaling.is_at_least(34, 3) ||
+         (autoscaling.minor_version == 33 && autoscaling.is_at_least(33, 4));
 }
 
 std::string or_annotate(std::string_view first) {
@@ -35,17 +39,24 @@ std::optional<Blocker> check_replicas(const ScaleDownFacts& facts, const Snapsho
   const ClusterAutoscalerFlags& flags = facts.autoscaling.flags;
   if (!pod.controller || !flags.skip_custom_controllers) return std::nullopt;
   const auto& [version, kind, name] = *pod.controller;
+  const auto lost = [&] {
+    return Blocker{"ControllerNotFound", &pod,
+                   fmt::format("belongs to {} {}, which is not in the input", pod.controller->kind,
+                               pod.controller->name),
+                   "If its controller is gone, delete the pod."};
+  };
+  const auto& unscaled = facts.snapshot.unscaled_controllers;
+  if (const auto all = unscaled.find(kind); all != unscaled.end() && is_built_in(*pod.controller)) {
+    if (all->second.contains(pod.namespace_name + "/" + name)) return std::nullopt;
+    return lost();
+  }
   const KindsPresent& present = facts.snapshot.present;
   const bool is_listed = (kind == "ReplicaSet" && present.replica_sets) ||
                          (kind == "StatefulSet" && present.stateful_sets) ||
                          (kind == "ReplicationController" && present.replication_controllers);
   if (!is_listed || (version != "apps/v1" && version != "v1")) return std::nullopt;
   const Workload* const workload = facts.workloads.controller_of(pod);
-  if (workload == nullptr) {
-    return Blocker{"ControllerNotFound", &pod,
-                   fmt::format("belongs to {} {}, which is not in the input", kind, name),
-                   "If its controller is gone, delete the pod."};
-  }
+  if (workload == nullptr) return lost();
   if (kind == "StatefulSet" || workload->replicas.value_or(1) >= flags.min_replica_count) {
     return std::nullopt;
   }
@@ -101,52 +112,129 @@ std::optional<Blocker> check_local_storage(const SnapshotPod& pod) {
                              pod.controller ? " template" : "", kSafeToEvictVolumes, all)};
 }
 
-// The first rule that has an opinion decides, so their order matters.
-std::optional<Blocker> check_pod(const ScaleDownFacts& facts, const SnapshotPod& pod) {
-  const NodeAutoscaling& autoscaling = facts.autoscaling;
-  const ClusterAutoscalerFlags& flags = autoscaling.flags;
-  if (is_static(pod) || is_long_terminating(pod, autoscaling.now)) return std::nullopt;
-  if (auto blocker = check_replicas(facts, pod)) return blocker;
-  if (is_of_daemon_set(pod)) return std::nullopt;
-  const BudgetList budgets = facts.budgets.matching(pod);
-  const std::string_view safe = value_at(pod.annotations, kSafeToEvict);
-  if (safe == "true") return check_eviction(pod, budgets);
-  if (safe == "on-completion" && autoscaling.minor_version >= kOnCompletion) {
-    return Blocker{"OnCompletion", &pod,
-                   fmt::format("has the annotation {}=on-completion", kSafeToEvict),
-                   "Wait until the pod has finished."};
+// The extended resource by which a node with GPUs is measured; "" for other nodes.
+std::string_view gpu_resource(const NodeAutoscaling& autoscaling, const SnapshotNode& node) {
+  for (const std::string_view resource : {"nvidia.com/gpu", "habana.ai/gaudi", "gpu.intel.com/xe",
+                                          "amd.com/gpu", "microsoft.com/directx"}) {
+    if (amount_of(node.allocatable, resource) <= 0) continue;
+    if (resource != "amd.com/gpu" || autoscaling.is_at_least(34, 3)) return resource;
   }
-  if (auto blocker = check_controller(flags, pod)) return blocker;
-  if (flags.skip_system_pods && pod.namespace_name == "kube-system" && budgets.empty()) {
-    return check_system_pod(autoscaling, pod);
-  }
-  if (safe == "false") {
-    return Blocker{"NotSafeToEvictAnnotation", &pod,
-                   fmt::format("has the annotation {}=false", kSafeToEvict),
-                   "Remove the annotation if the pod may be restarted."};
-  }
-  if (flags.skip_local_storage) {
-    if (auto blocker = check_local_storage(pod)) return blocker;
-  }
-  for (const schedule::DisruptionBudget* budget : budgets) {
-    if (budget->disruptions_allowed < 1) return budget_blocker(pod, {budget});
-  }
-  return check_eviction(pod, budgets);
-}
-
-bool has_gpus(const SnapshotNode& node) {
   for (const std::string_view key :
        {"k8s.amazonaws.com/accelerator", "cloud.google.com/gke-accelerator",
         "kubernetes.azure.com/accelerator"}) {
-    if (!value_at(node.labels, key).empty()) return true;
+    if (!value_at(node.labels, key).empty()) return "nvidia.com/gpu";
   }
-  return amount_of(node.allocatable, kGpu) > 0;
+  return "";
+}
+
+// The places of the node's own ResourceSlices, those of one pool together.
+std::span<const std::uint32_t> slices_of(const schedule::Devices* devices, std::string_view node) {
+  if (devices == nullptr) return {};
+  const auto own = devices->slices_of_node.find(node);
+  if (own == devices->slices_of_node.end()) return {};
+  return own->second;
+}
+
+// Of the node's fullest pool; nothing if it has no ResourceSlice.
+std::optional<NodeUtilization> device_utilization(const schedule::DeviceUse& use,
+                                                  std::string_view node) {
+  struct Count {
+    double all = 0;
+    double used = 0;
+  };
+  std::map<std::uint32_t, Count> pools;  // by their first slice
+  for (const std::uint32_t place : slices_of(use.objects(), node)) {
+    const schedule::ResourceSlice& slice = use.objects()->slices[place];
+    Count& count = pools[slice.pool_begin];
+    for (schedule::DeviceId id = slice.begin; id < slice.end; ++id) {
+      const schedule::Device& device = use.objects()->devices[id];
+      if (!device.counts) continue;
+      ++count.all;
+      if (use.users()[device.first] > 0) ++count.used;
+    }
+  }
+  std::optional<NodeUtilization> fullest;
+  for (const auto& [first, count] : pools) {
+    const double share = count.all > 0 ? count.used / count.all : 0;
+    if (fullest && share <= fullest->share) continue;
+    const schedule::ResourceSlice& slice = use.objects()->slices[first];
+    fullest = {fmt::format("{}/{}", slice.driver, slice.pool), share, false, 0, true};
+  }
+  return fullest;
+}
+
+void doubt_devices(const ScaleDownFacts& facts, const SnapshotNode& node, const NodePods& pods,
+                   RuleFindings& found) {
+  const schedule::Devices* const devices = facts.snapshot.surroundings.devices.get();
+  const auto has_claims = [](const SnapshotPod* pod) { return !pod->resource_claims.empty(); };
+  if (devices == nullptr && std::ranges::any_of(pods, has_claims)) {
+    found.doubts.emplace_back(
+        "a node with ResourceSlices is measured by its devices, which the input lacks");
+  }
+  for (const std::uint32_t place : slices_of(devices, node.name)) {
+    for (auto id = devices->slices[place].begin; id < devices->slices[place].end; ++id) {
+      if (devices->devices[id].form != schedule::DeviceForm::kPartition) continue;
+      found.doubts.emplace_back("partitions of devices count as whole ones for the utilization");
+      return;
+    }
+  }
 }
 
 }  // namespace
 
-bool moves(const SnapshotPod& pod) {
-  return !is_static(pod) && !is_of_daemon_set(pod) && !pod.terminating;
+bool moves(const SnapshotPod& pod) { return !is_static(pod) && !is_of_daemon_set(pod); }
+
+bool is_long_terminating(const SnapshotPod& pod, std::int64_t now) {
+  constexpr std::int64_t kExtraSeconds = 30;
+  return pod.deletion_time > 0 && now - pod.deletion_time - kExtraSeconds > pod.grace_seconds;
+}
+
+bool heeds_budgets(const SnapshotPod& pod) {
+  return value_at(pod.annotations, kSafeToEvict) != "true";
+}
+
+// The real one stops at the first rule that blocks. A rule that lets the pod go ends both.
+std::vector<Blocker> check_pod(const ScaleDownFacts& facts, const SnapshotPod& pod) {
+  const NodeAutoscaling& autoscaling = facts.autoscaling;
+  const ClusterAutoscalerFlags& flags = autoscaling.flags;
+  std::vector<Blocker> all;
+  const auto blocks = [&](std::optional<Blocker> blocker) {
+    if (blocker) all.push_back(std::move(*blocker));
+    return blocker.has_value();
+  };
+  if (is_static(pod) || is_long_terminating(pod, autoscaling.now)) return all;
+  blocks(check_replicas(facts, pod));
+  if (is_of_daemon_set(pod)) return all;
+  const BudgetList budgets = facts.budgets.matching(pod);
+  if (!heeds_budgets(pod)) {
+    blocks(check_eviction(pod, budgets));
+    return all;
+  }
+  const std::string_view safe = value_at(pod.annotations, kSafeToEvict);
+  if (safe == "on-completion" && autoscaling.minor_version >= kOnCompletion) {
+    all.push_back({"OnCompletion", &pod,
+                   fmt::format("has the annotation {}=on-completion", kSafeToEvict),
+                   "Wait until the pod has finished."});
+    return all;
+  }
+  blocks(check_controller(flags, pod));
+  if (flags.skip_system_pods && pod.namespace_name == "kube-system" && budgets.empty() &&
+      !blocks(check_system_pod(autoscaling, pod))) {
+    return all;
+  }
+  if (safe == "false") {
+    all.push_back({"NotSafeToEvictAnnotation", &pod,
+                   fmt::format("has the annotation {}=false", kSafeToEvict),
+                   "Remove the annotation if the pod may be restarted."});
+  }
+  if (flags.skip_local_storage) blocks(check_local_storage(pod));
+  for (const schedule::DisruptionBudget* budget : budgets) {
+    if (budget->disruptions_allowed < 1) all.push_back(budget_blocker(pod, {budget}));
+  }
+  if (budgets.size() > 1 || all.empty() || all.back().rule != "NotEnoughPdb") {
+    blocks(check_eviction(pod, budgets));
+  }
+  return all;
 }
 
 RuleFindings check(const ScaleDownFacts& facts, const SnapshotNode& node, const NodePods& pods) {
@@ -172,8 +260,10 @@ RuleFindings check(const ScaleDownFacts& facts, const SnapshotNode& node, const 
                         "Repair it, or set --scale-down-unready-enabled=true."});
   }
   for (const SnapshotPod* pod : pods) {
-    if (auto blocker = check_pod(facts, *pod)) blockers.push_back(std::move(*blocker));
+    std::ranges::move(check_pod(facts, *pod), std::back_inserter(blockers));
   }
+  if (facts.autoscaling.minor_version >= kDeviceUtilization)
+    doubt_devices(facts, node, pods, found);
   if (!facts.autoscaling.is_assumed() && !flags.min_sizes.contains(node_group(node))) {
     found.doubts.emplace_back("the minimum sizes of node groups are not known");
   }
@@ -184,46 +274,56 @@ RuleFindings check(const ScaleDownFacts& facts, const SnapshotNode& node, const 
 }
 
 NodeUtilization utilization(const NodeAutoscaling& autoscaling, const SnapshotNode& node,
-                            const NodePods& pods) {
+                            const NodePods& pods, const schedule::Cluster& cluster,
+                            schedule::NodeId id) {
   const ClusterAutoscalerFlags& flags = autoscaling.flags;
-  const auto of = [&](std::string_view resource) {
+  const std::string_view gpu = gpu_resource(autoscaling, node);
+  const double threshold = gpu.empty() ? flags.threshold : flags.gpu_threshold;
+  const auto of = [&](std::string_view resource, auto amount_in) {
     double requested = 0;
-    auto allocatable = static_cast<double>(amount_of(node.allocatable, resource));
+    auto allocatable = static_cast<double>(amount_in(node.allocatable));
     for (const SnapshotPod* pod : pods) {
-      const auto amount = static_cast<double>(amount_of(pod->node_request, resource));
+      const auto amount = static_cast<double>(amount_in(pod->node_request));
       // Pods that a flag ignores make the node smaller instead.
       if ((flags.ignore_daemon_sets && is_of_daemon_set(*pod)) ||
           (flags.ignore_mirror_pods && is_static(*pod))) {
         allocatable -= amount;
-      } else if (!is_long_terminating(*pod, autoscaling.now)) {
+      } else if (!pod->terminating || !is_long_terminating(*pod, autoscaling.now)) {
         requested += amount;
       }
     }
     return NodeUtilization{std::string(resource), allocatable > 0 ? requested / allocatable : 0,
-                           resource == kGpu,
-                           resource == kGpu ? flags.gpu_threshold : flags.threshold};
+                           !gpu.empty(), threshold};
   };
-  if (has_gpus(node)) return of(kGpu);
-  const NodeUtilization cpu = of(kCpu);
-  const NodeUtilization memory = of(kMemory);
+  if (autoscaling.minor_version >= kDeviceUtilization && amount_of(node.allocatable, gpu) <= 0) {
+    if (auto used = device_utilization(cluster.devices(), cluster.node_name(id))) {
+      used->of_gpus = !gpu.empty();
+      used->threshold = threshold;
+      return *used;
+    }
+  }
+  if (!gpu.empty()) return of(gpu, [&](const auto& amounts) { return amount_of(amounts, gpu); });
+  const NodeUtilization cpu = of(kCpu, std::mem_fn(&schedule::Resources::milli_cpu));
+  const NodeUtilization memory = of(kMemory, std::mem_fn(&schedule::Resources::memory));
   return cpu.share > memory.share ? cpu : memory;
 }
 
 bool is_underutilized(const NodeAutoscaling& autoscaling, const NodeUtilization& used) {
   return used.share < used.threshold ||
-         (used.share == used.threshold && autoscaling.minor_version >= kInclusiveThreshold);
+         (used.share == used.threshold && includes_threshold(autoscaling));
 }
 
 Blocker not_underutilized(const NodeAutoscaling& autoscaling, const NodeUtilization& used) {
-  const bool inclusive = autoscaling.minor_version >= kInclusiveThreshold;
-  return Blocker{"NotUnderutilized", nullptr,
-                 fmt::format("pods request {:.4g}% of its {}, which is {} the threshold of {:.4g}%",
-                             used.share * 100, used.resource, inclusive ? "above" : "not below",
-                             used.threshold * 100),
-                 used.share >= 1 ? "Lower the requests of its pods if they use less."
-                                 : fmt::format("Raise --scale-down-{}utilization-threshold above "
-                                               "{:.4g}, or lower the requests of its pods.",
-                                               used.of_gpus ? "gpu-" : "", used.share)};
+  const bool inclusive = includes_threshold(autoscaling);
+  return Blocker{
+      "NotUnderutilized", nullptr,
+      fmt::format("pods request {:.4g}% of its {}{}, which is {} the threshold of {:.4g}%",
+                  used.share * 100, used.of_devices ? "devices in " : "", used.resource,
+                  inclusive ? "above" : "not below", used.threshold * 100),
+      used.share >= 1 ? "Lower the requests of its pods if they use less."
+                      : fmt::format("Raise --scale-down-{}utilization-threshold above "
+                                    "{:.4g}, or lower the requests of its pods.",
+                                    used.of_gpus ? "gpu-" : "", used.share)};
 }
 
 std::optional<Blocker> check_group(const ClusterAutoscalerFlags& flags, std::string_view group,

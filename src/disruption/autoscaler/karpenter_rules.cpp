@@ -34,9 +34,7 @@ std::optional<Blocker> check_annotation(const SnapshotPod& pod, std::int64_t now
                  "Remove the annotation if the pod may be restarted."};
 }
 
-std::optional<Blocker> check_pod(const ScaleDownFacts& facts, const SnapshotPod& pod) {
-  if (pod.terminating) return std::nullopt;
-  if (auto blocker = check_annotation(pod, facts.autoscaling.now)) return blocker;
+std::optional<Blocker> check_pod_budgets(const ScaleDownFacts& facts, const SnapshotPod& pod) {
   // Karpenter never evicts these, so their budgets do not matter.
   const std::vector<schedule::Taint> disrupted = {
       {kDisruptedTaint, "", schedule::TaintEffect::kNoSchedule}};
@@ -52,6 +50,12 @@ std::optional<Blocker> check_pod(const ScaleDownFacts& facts, const SnapshotPod&
     return budget_blocker(pod, budgets);
   }
   return check_eviction(pod, budgets);
+}
+
+void check_pod(const ScaleDownFacts& facts, const SnapshotPod& pod, std::vector<Blocker>& all) {
+  if (pod.terminating) return;
+  if (auto found = check_annotation(pod, facts.autoscaling.now)) all.push_back(std::move(*found));
+  if (auto found = check_pod_budgets(facts, pod)) all.push_back(std::move(*found));
 }
 
 // A percentage is rounded up. What cannot be read allows nothing, as in Karpenter.
@@ -98,12 +102,10 @@ void check_pool(const ScaleDownFacts& facts, const NodePool& pool, const NodePod
                         "Lower spec.replicas of the NodePool."});
     return;
   }
-  bool is_empty = true;
+  const bool is_empty = found.is_empty;
   std::int64_t last_start = 0;
   for (const SnapshotPod* pod : pods) {
-    if (!moves(*pod)) continue;
-    is_empty = false;
-    last_start = std::max(last_start, pod->start_time);
+    if (moves(*pod)) last_start = std::max(last_start, pod->start_time);
   }
   const std::int64_t delay = seconds_of(pool.consolidate_after);
   const std::string setting =
@@ -112,6 +114,7 @@ void check_pool(const ScaleDownFacts& facts, const NodePool& pool, const NodePod
     blockers.push_back(
         {"ConsolidationDisabled", nullptr, setting, "Set it to a duration, such as 5m."});
   } else if (last_start > 0 && facts.autoscaling.now < last_start + delay) {
+    found.is_settling = true;
     blockers.push_back({"ConsolidateAfter", nullptr,
                         fmt::format("{}, and a pod started on the node at {}", setting,
                                     time_text(last_start * 1000)),
@@ -132,13 +135,60 @@ void check_pool(const ScaleDownFacts& facts, const NodePool& pool, const NodePod
   check_budgets(facts, pool, is_empty ? "Empty" : "Underutilized", found);
 }
 
-bool has_preferences(const SnapshotPod* pod) {
-  const auto& spreading = pod->spread_constraints;
-  return moves(*pod) &&
-         (!pod->node_affinity.preferred.empty() || !pod->pod_affinity.preferred.empty() ||
-          !pod->pod_anti_affinity.preferred.empty() ||
-          std::any_of(spreading.begin(), spreading.end(),
-                      [](const auto& each) { return !each.do_not_schedule; }));
+// Whether evicting the pod costs nothing: by its priority and its deletion cost, from 1 for most.
+bool is_free(const SnapshotPod* pod) {
+  return !moves(*pod) || 1 + pod->deletion_cost / 0x1p27 + pod->priority / 0x1p25 <= 0;
+}
+
+// It compares prices, for which it has to know what the node is.
+void check_labels(const ScaleDownFacts& facts, const SnapshotNode& node, RuleFindings& found) {
+  const bool is_whole = !value_at(node.labels, "karpenter.sh/registered").empty();
+  for (const std::string_view key : {std::string_view("node.kubernetes.io/instance-type"),
+                                     std::string_view("karpenter.sh/capacity-type"), kZoneLabel}) {
+    if (!value_at(node.labels, key).empty() || !(is_whole || facts.shows_label(key))) continue;
+    found.blockers.push_back({"MissingLabel", nullptr,
+                              fmt::format("it has no label {}, and so no price", key),
+                              "Restore the label from its NodeClaim."});
+  }
+}
+
+// Takes the heaviest one out.
+template <typename Term>
+bool drop_heaviest(std::vector<Term>& terms) {
+  if (terms.empty()) return false;
+  terms.erase(std::ranges::max_element(terms, {}, &Term::weight));
+  return true;
+}
+
+bool drop_preference(schedule::Pod& pod) {
+  if (drop_heaviest(pod.pod_affinity.preferred) || drop_heaviest(pod.pod_anti_affinity.preferred) ||
+      drop_heaviest(pod.node_affinity.preferred)) {
+    return true;
+  }
+  const auto soft = std::ranges::find(pod.spread_constraints, false,
+                                      &schedule::TopologySpreadConstraint::do_not_schedule);
+  if (soft == pod.spread_constraints.end()) return false;
+  pod.spread_constraints.erase(soft);
+  return true;
+}
+
+schedule::Pod require_preferences(schedule::Pod pod) {
+  for (schedule::PodAffinity* affinity : {&pod.pod_affinity, &pod.pod_anti_affinity}) {
+    for (const auto& each : affinity->preferred) affinity->required.push_back(each.term);
+  }
+  for (auto& constraint : pod.spread_constraints) constraint.do_not_schedule = true;
+  schedule::NodeAffinity& nodes = pod.node_affinity;
+  if (nodes.preferred.empty()) return pod;
+  // Only the heaviest one counts.
+  const auto& wanted =
+      std::ranges::max_element(nodes.preferred, {}, &schedule::PreferredNodeTerm::weight)
+          ->term.match_expressions;
+  if (wanted.empty()) return pod;
+  if (!nodes.required) nodes.required.emplace(1);
+  for (schedule::NodeSelectorTerm& term : *nodes.required) {
+    term.match_expressions.insert(term.match_expressions.end(), wanted.begin(), wanted.end());
+  }
+  return pod;
 }
 
 }  // namespace
@@ -184,21 +234,55 @@ RuleFindings check(const ScaleDownFacts& facts, const SnapshotNode& node, const 
   const std::vector<NodePool>& pools = facts.snapshot.node_pools;
   const auto pool = std::find_if(pools.begin(), pools.end(),
                                  [&](const NodePool& each) { return each.name == name; });
-  if (pool == pools.end()) {
+  found.is_empty = std::ranges::all_of(pods, is_free);
+  if (pool == pools.end() && !pools.empty()) {
+    blockers.push_back({"NodePoolNotFound", nullptr,
+                        fmt::format("its NodePool {} is not in the input", name),
+                        "Create the NodePool again, or delete the node."});
+  } else if (pool == pools.end()) {
     found.doubts.emplace_back(
         "NodePools are missing from the input (kubectl get nodepools), so this assumes their "
         "defaults");
   } else if (!found.being_deleted) {
     check_pool(facts, *pool, pods, found);
   }
+  const bool is_simulated = !found.is_empty && !found.being_deleted;
+  if (is_simulated && !name.empty() && is_initialized(node)) check_labels(facts, node, found);
   for (const SnapshotPod* pod : pods) {
-    if (auto blocker = check_pod(facts, *pod)) blockers.push_back(std::move(*blocker));
-  }
-  if (std::any_of(pods.begin(), pods.end(), has_preferences)) {
-    found.doubts.emplace_back(
-        "Karpenter may keep a node for the preferred affinity or spreading of its pods");
+    check_pod(facts, *pod, blockers);
+    if (!moves(*pod)) continue;
+    if (found.is_empty) {
+      found.doubts.emplace_back(
+          "a node whose pods cost nothing to evict is empty for Karpenter at 2266468, but not "
+          "for 1.15.2");
+    } else if (is_simulated && facts.autoscaling.karpenter.ignores_claims &&
+               !pod->resource_claims.empty()) {
+      blockers.push_back({kClaimsRule, pod,
+                          "has a ResourceClaim, and by default Karpenter moves no such pod",
+                          "Set Karpenter's --ignore-dra-requests=false."});
+    }
   }
   return found;
+}
+
+std::vector<schedule::Pod> with_preferences(const schedule::Pod& pod) {
+  std::vector<schedule::Pod> steps;
+  schedule::Pod rest = pod;
+  for (schedule::Pod before = rest; drop_preference(rest); before = rest) {
+    steps.push_back(require_preferences(before));
+  }
+  return steps;
+}
+
+const schedule::Taint* soft_taint(const Snapshot& snapshot, const SnapshotNode& node,
+                                  const schedule::Pod& pod) {
+  for (const schedule::Taint& taint : node.taints) {
+    if (taint.effect != schedule::TaintEffect::kPreferNoSchedule) continue;
+    if (std::ranges::any_of(snapshot.node_pools, &NodePool::has_soft_taint)) break;
+    const auto tolerates = [&](const auto& each) { return schedule::tolerates(each, taint); };
+    if (std::ranges::none_of(pod.tolerations, tolerates)) return &taint;
+  }
+  return nullptr;
 }
 
 }  // namespace tightfit::karpenter

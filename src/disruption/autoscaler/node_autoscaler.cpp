@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <algorithm>
 #include <charconv>
 #include <utility>
 
@@ -100,14 +101,30 @@ int minor_of_version(std::string_view version) {
 }
 
 // cluster-autoscaler is released with Kubernetes, and has to match the cluster's minor version.
-int autoscaler_version(const Snapshot& snapshot, const SnapshotPod* pod, Semantics semantics) {
-  if (pod != nullptr) {
-    std::string_view image = pod->autoscaler_image;
-    image = image.substr(0, image.find('@'));
-    if (const int minor = minor_of_version(image.substr(image.rfind(':') + 1))) return minor;
+void find_version(const Snapshot& snapshot, Semantics semantics, NodeAutoscaling& found) {
+  if (found.pod != nullptr) {
+    std::string_view tag = found.pod->autoscaler_image;
+    tag = tag.substr(0, tag.find('@'));
+    tag = tag.substr(tag.rfind(':') + 1);
+    found.minor_version = minor_of_version(tag);
+    if (found.minor_version != 0) {
+      const std::size_t dot = tag.find('.', tag.find('.') + 1);
+      int patch = 0;
+      if (dot != std::string_view::npos &&
+          std::from_chars(tag.data() + dot + 1, tag.data() + tag.size(), patch).ec == std::errc()) {
+        found.patch_version = patch;
+      }
+      return;
+    }
   }
   const int own = minor_of_version(snapshot.record.version);
-  return own > 0 && own < kOldestAutoscaler ? own : minor_of_version(semantics_name(semantics));
+  found.minor_version =
+      own > 0 && own < kOldestAutoscaler ? own : minor_of_version(semantics_name(semantics));
+}
+
+std::string_view flag_name(std::string_view flag) {
+  if (flag.starts_with("--")) flag.remove_prefix(2);
+  return flag.substr(0, flag.find('='));
 }
 
 // A manifest says what the user is about to apply, so it goes before the running pod.
@@ -166,11 +183,31 @@ std::string ClusterAutoscalerFlags::set(std::string_view flag) {
   return fmt::format("{} must be {}, got {}", name, expected, tightfit::quoted(text));
 }
 
+bool KarpenterFlags::has(std::string_view flag) {
+  return flag_name(flag) == "preference-policy" || flag_name(flag) == "ignore-dra-requests";
+}
+
+std::string KarpenterFlags::set(std::string_view flag) {
+  const std::size_t equals = flag.find('=');
+  const std::string_view text = equals == std::string_view::npos ? "true" : flag.substr(equals + 1);
+  std::string_view expected;
+  is_given = true;
+  if (flag_name(flag) == "ignore-dra-requests") {
+    expected = read_flag_value(text, ignores_claims);
+  } else if (text == "Respect" || text == "Ignore") {
+    respects_preferences = text == "Respect";
+  } else {
+    expected = "Respect or Ignore";
+  }
+  if (expected.empty()) return "";
+  return fmt::format("{} must be {}, got {}", flag_name(flag), expected, tightfit::quoted(text));
+}
+
 NodeAutoscaler NodeAutoscaling::of(const SnapshotNode& node) const {
   if (chosen) return *chosen;
-  const bool karpenter = !value_at(node.labels, kNodePoolLabel).empty() ||
-                         (shows_karpenter && !shows_cluster_autoscaler);
-  return karpenter ? NodeAutoscaler::kKarpenter : NodeAutoscaler::kClusterAutoscaler;
+  const bool is_karpenters = !value_at(node.labels, kNodePoolLabel).empty() ||
+                             (shows_karpenter && !shows_cluster_autoscaler);
+  return is_karpenters ? NodeAutoscaler::kKarpenter : NodeAutoscaler::kClusterAutoscaler;
 }
 
 NodeAutoscaling find_node_autoscaling(const Snapshot& snapshot, Semantics semantics,
@@ -180,9 +217,10 @@ NodeAutoscaling find_node_autoscaling(const Snapshot& snapshot, Semantics semant
   found.chosen = chosen;
   found.now = latest_time(snapshot);
   found.pod = autoscaler_pod(snapshot);
-  found.minor_version = autoscaler_version(snapshot, found.pod, semantics);
+  find_version(snapshot, semantics, found);
+  const bool has_flags = !std::ranges::all_of(flags, KarpenterFlags::has);
   found.shows_karpenter = !snapshot.node_pools.empty();
-  found.shows_cluster_autoscaler = found.pod != nullptr || !flags.empty();
+  found.shows_cluster_autoscaler = found.pod != nullptr || has_flags;
   // Annotations of pods tell nothing: charts set them for whatever cluster they come to.
   for (const SnapshotNode& node : snapshot.nodes) {
     if (!value_at(node.labels, kNodePoolLabel).empty()) found.shows_karpenter = true;
@@ -193,15 +231,17 @@ NodeAutoscaling find_node_autoscaling(const Snapshot& snapshot, Semantics semant
     }
   }
   if (found.pod != nullptr) {
-    read_pod_flags(*found.pod, !flags.empty(), found);
+    read_pod_flags(*found.pod, has_flags, found);
   } else if (found.is_assumed()) {
     doubt(found, kMayFitOtherwise,
           "no node autoscaler found; assuming cluster-autoscaler's defaults");
-  } else if (flags.empty()) {
+  } else if (!has_flags) {
     doubt(found, kMayFitOtherwise,
           "cluster-autoscaler's pod is not in the input; assuming its defaults");
   }
-  for (const std::string& flag : flags) found.flags.set(flag);
+  for (const std::string& flag : flags) {
+    KarpenterFlags::has(flag) ? found.karpenter.set(flag) : found.flags.set(flag);
+  }
   // Without its pod the version is the cluster's, about which every answer has a note.
   if (found.minor_version < kOldestAutoscaler && found.pod != nullptr) {
     doubt(found, 0,

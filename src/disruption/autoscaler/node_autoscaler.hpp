@@ -48,14 +48,28 @@ struct ClusterAutoscalerFlags {
   std::string set(std::string_view flag);
 };
 
+// Karpenter's flags, with its defaults.
+struct KarpenterFlags {
+  bool respects_preferences = true;
+  bool ignores_claims = true;  // it then finds no node for a pod that has a ResourceClaim
+  bool is_given = false;       // by the user
+
+  // Whether "name=value", with or without dashes, names one of them.
+  static bool has(std::string_view flag);
+  // Applies such a flag. Returns what is wrong with it, or "".
+  std::string set(std::string_view flag);
+};
+
 // Refers to the snapshot. Many threads can read it.
 struct NodeAutoscaling {
   std::optional<NodeAutoscaler> chosen;  // by the user, for all nodes
   bool shows_karpenter = false;
   bool shows_cluster_autoscaler = false;
   ClusterAutoscalerFlags flags;
+  KarpenterFlags karpenter;
   const SnapshotPod* pod = nullptr;  // cluster-autoscaler's, which the flags were read from
   int minor_version = 0;             // of cluster-autoscaler: 37 for 1.37
+  std::optional<int> patch_version;  // absent: the latest is assumed
   // Why the real cluster-autoscaler may have other rules or flags.
   Caveats caveats;
   // The latest time in the input, in seconds since 1970. A dump does not say when it was made.
@@ -63,11 +77,15 @@ struct NodeAutoscaling {
 
   // Whose rules apply to the node. A cluster may have both.
   NodeAutoscaler of(const SnapshotNode& node) const;
+  bool is_at_least(int minor, int patch) const {
+    return minor_version > minor ||
+           (minor_version == minor && patch_version.value_or(patch) >= patch);
+  }
   // Whether nothing tells that the cluster has an autoscaler at all.
   bool is_assumed() const { return !chosen && !shows_karpenter && !shows_cluster_autoscaler; }
 };
 
-// `flags` override those of cluster-autoscaler's pod; each must be one that set() accepts.
+// `flags` override those of cluster-autoscaler's pod; each must be one that a set() accepts.
 NodeAutoscaling find_node_autoscaling(const Snapshot& snapshot, Semantics semantics,
                                       std::optional<NodeAutoscaler> chosen,
                                       const std::vector<std::string>& flags);

@@ -27,7 +27,7 @@ std::optional<std::vector<PodMove>> simulate_removal(schedule::Cluster& cluster,
     if (const auto profile = profile_of(policy.configuration, *pod)) {
       const schedule::Pod asked = moved_pod(*pod);
       PodFitter fitter(cluster, policy.configuration.profiles[*profile], asked);
-      if (const schedule::NodeId to = policy.choose_node(fitter); to != schedule::kNoNode) {
+      if (const schedule::NodeId to = policy.choose_node(asked, fitter); to != schedule::kNoNode) {
         moves.push_back({pod, cluster.place_pod(asked, to)});
         continue;
       }

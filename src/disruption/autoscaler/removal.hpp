@@ -14,7 +14,7 @@ namespace tightfit {
 struct RemovalPolicy {
   const Configuration& configuration;  // only its filters count
   // Returns a node that the pod fits on, or kNoNode. Never the node that is being removed.
-  std::function<schedule::NodeId(PodFitter&)> choose_node;
+  std::function<schedule::NodeId(const schedule::Pod&, PodFitter&)> choose_node;
   // Called with the pod that fits nowhere, while the earlier ones are still in their new places.
   std::function<void(const schedule::Pod&)> on_stuck;
 };

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "disruption/autoscaler/scale_down.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <set>
 #include <tuple>
@@ -23,6 +25,21 @@ bool depends_on_settings(const Blocker& blocker) {
          (blocker.rule == "NotReplicated" && blocker.pod->controller);
 }
 
+bool depends_on_karpenters_flags(const Blocker& blocker) {
+  return blocker.rule == karpenter::kClaimsRule || blocker.rule == karpenter::kPreferenceRule;
+}
+
+Caveat assumed_karpenter(Effects effect) {
+  return {CaveatKind::kNodeAutoscaler,
+          "Karpenter's flags are not read; assuming its defaults (--autoscaler-flag)", effect};
+}
+
+Blocker preference_blocker(const SnapshotPod& pod) {
+  return {karpenter::kPreferenceRule, &pod,
+          "prefers an affinity or spreading that only a new node would meet",
+          "Drop the preference, or set Karpenter's --preference-policy=Ignore."};
+}
+
 // The rule that keeps the node whatever its pods are; "" if there is none.
 std::string_view rule_of_node(const RuleFindings& found) {
   return found.blockers.empty() || found.blockers.front().pod != nullptr
@@ -37,6 +54,7 @@ class NodeRemoval {
     std::vector<std::pair<const SnapshotPod*, const SnapshotNode*>> done;
     const SnapshotPod* stuck = nullptr;  // fits nowhere: nothing has changed then
     std::string why;
+    bool by_preference = false;  // it would fit but for its preferences
   };
 
   NodeRemoval(const SnapshotCluster& source, const schedule::Profile& profile,
@@ -79,7 +97,8 @@ class NodeRemoval {
     return autoscaling_.of(source_.node(node)) == NodeAutoscaler::kKarpenter;
   }
   NodeUtilization utilization(NodeId node) const {
-    return cluster_autoscaler::utilization(autoscaling_, source_.node(node), pods_on(node));
+    return cluster_autoscaler::utilization(autoscaling_, source_.node(node), pods_on(node),
+                                           cluster_, node);
   }
 
   // `threshold`: for nodes without GPUs.
@@ -97,44 +116,119 @@ class NodeRemoval {
     return cluster_autoscaler::check_group(autoscaling_.flags, group, group_sizes_[group]);
   }
 
+  bool exists(NodeId node) const { return cluster_.node(node).exists; }
+
   // Removes the node if its pods fit on the others. `explain`: Moves::why is wanted.
   Moves move_pods(NodeId node, bool explain) {
     Moves moves;
-    // Nodes that stay anyway come first, so that pods do not land on the next one to go.
-    const auto fullest = [&](PodFitter& fitter) {
-      const auto found = std::find_if(order_.rbegin(), order_.rend(), [&](NodeId to) {
-        return to != node && cluster_.node(to).exists && fitter.fits(to) && takes_pods(to);
-      });
-      return found != order_.rend() ? *found : schedule::kNoNode;
+    const auto choose = [&](const schedule::Pod& pod, PodFitter& fitter) {
+      return is_karpenters(node) ? choose_as_karpenter(node, pod, fitter, moves)
+                                 : fullest(node, fitter, nullptr);
     };
     const auto stuck = [&](const schedule::Pod& pod) {
       moves.stuck = static_cast<const SnapshotPod*>(&pod);
-      if (explain) moves.why = why_nowhere(pod, node);
+      if (explain && moves.why.empty() && !moves.by_preference) {
+        moves.why = "fits on no other node: " + why_nowhere(pod, node);
+      }
     };
     const auto done =
-        simulate_removal(cluster_, node, leaving(node), {configuration_, fullest, stuck});
+        simulate_removal(cluster_, node, leaving(node), {configuration_, choose, stuck});
     if (!done) return moves;
-    cluster_.remove_node(node);
     pods_.resize(cluster_.pods().size());
     for (const auto& [pod, id] : *done) {
+      const NodeId to = cluster_.pods()[id].node;
       pods_[id] = moved_.emplace_back(static_cast<const SnapshotPod*>(pod));
-      moves.done.emplace_back(pods_[id], &source_.node(cluster_.pods()[id].node));
+      moves.done.emplace_back(pods_[id], &source_.node(to));
+      findings_[to].is_empty = false;
     }
-    for (const std::string& doubt : findings_[node].doubts) {
-      add_caveats(caveats_, {{CaveatKind::kNodeAutoscaler, doubt, kMayBeWorse}});
-    }
-    if (!findings_[node].being_deleted) --group_sizes_[node_group(source_.node(node))];
+    erase(node);
     return moves;
   }
 
-  // Removes the node as if no pod blocked, or returns the rule that keeps it.
+  // Removes the node as if no pod blocked, or returns the rule that keeps it. A preference that
+  // keeps it becomes one of its blockers, so that it does not count the next time.
   std::string_view remove(NodeId node, double threshold) {
-    if (!findings_[node].being_deleted) {
-      if (const std::string_view rule = rule_of_node(findings_[node]); !rule.empty()) return rule;
-      if (const auto blocker = check_threshold(node, threshold)) return blocker->rule;
-      if (const auto blocker = check_group(node)) return blocker->rule;
+    if (const std::string_view rule = rule_but_for_pods(node, threshold); !rule.empty())
+      return rule;
+    const Moves moves = move_pods(node, /*explain=*/false);
+    if (moves.stuck == nullptr) return "";
+    if (!moves.by_preference) return kNoPlaceRule;
+    return findings_[node].blockers.emplace_back(preference_blocker(*moves.stuck)).rule;
+  }
+
+  // The rule that keeps the node even if all its pods could go; "" if there is none.
+  std::string_view rule_but_for_pods(NodeId node, double threshold) {
+    if (findings_[node].being_deleted) return "";
+    if (const std::string_view rule = rule_of_node(findings_[node]); !rule.empty()) return rule;
+    if (const auto blocker = check_threshold(node, threshold)) return blocker->rule;
+    if (const auto blocker = check_group(node)) return blocker->rule;
+    return "";
+  }
+
+  // Makes the cluster what the forecast leaves of it.
+  void follow(const ScaleDownForecast& forecast) {
+    for (const NodeId node : forecast.removed) note_moved(node);
+    for (NodeId node = 0; node < cluster_.nodes().size(); ++node) {
+      for (const PodId pod : std::vector(cluster_.node(node).pods)) {
+        if (!forecast.stays[pod]) cluster_.remove_pod(pod);
+      }
     }
-    return move_pods(node, /*explain=*/false).stuck != nullptr ? kNoPlaceRule : "";
+    for (const NodeId node : forecast.removed) erase(node);
+    for (const auto& [pod, node] : forecast.arrived) {
+      if (!is_karpenters(node) && autoscaling_.flags.ignores(*pod)) continue;
+      const PodId id = cluster_.place_pod(moved_pod(*pod), node);
+      pods_.resize(cluster_.pods().size());
+      pods_[id] = pod;
+      findings_[node].is_empty = false;
+    }
+  }
+
+  // Lets caveats() cover the node and its pods, too.
+  void note_moved(NodeId node) {
+    for (const schedule::Pod* pod : leaving(node)) {
+      moved_.push_back(static_cast<const SnapshotPod*>(pod));
+    }
+    note_doubts(node);
+  }
+
+  // cluster-autoscaler tries all nodes in one simulation, in any order, and each that can go uses
+  // up budgets and room. Returns what the node may lack then. Discard this object afterwards.
+  std::vector<Blocker> find_competition(NodeId node) {
+    constexpr std::size_t kMostRivals = 100;  // the time grows with their pods times all nodes
+    const double threshold = autoscaling_.flags.threshold;
+    std::vector<NodeId> rivals;
+    std::map<const schedule::DisruptionBudget*, std::int64_t> used;
+    const Budgets budgets(source_.snapshot());
+    for (const NodeId other : order_) {
+      if (other == node || is_karpenters(other) || !findings_[other].blockers.empty() ||
+          !rule_but_for_pods(other, threshold).empty()) {
+        continue;
+      }
+      if (rivals.size() < kMostRivals) rivals.push_back(other);
+      for (const schedule::Pod* pod : leaving(other)) {
+        for (const auto* budget : budgets.matching(static_cast<const SnapshotPod&>(*pod))) {
+          ++used[budget];
+        }
+      }
+    }
+    std::vector<Blocker> found;
+    for (const schedule::Pod* each : leaving(node)) {
+      const auto& pod = static_cast<const SnapshotPod&>(*each);
+      if (!cluster_autoscaler::heeds_budgets(pod)) continue;
+      for (const auto* budget : budgets.matching(pod)) {
+        if (used[budget] < budget->disruptions_allowed) continue;
+        found.push_back(
+            {"NotEnoughPdb", &pod,
+             fmt::format("is under PodDisruptionBudget {}, which their pods use up", budget->name),
+             ""});
+      }
+    }
+    findings_[node].being_deleted = true;  // so that it takes none of their pods
+    for (const NodeId rival : rivals) move_pods(rival, /*explain=*/false);
+    if (const SnapshotPod* const stuck = move_pods(node, /*explain=*/false).stuck) {
+      found.push_back({kNoPlaceRule, stuck, "fits nowhere once their pods have moved", ""});
+    }
+    return found;
   }
 
   // What may keep the nodes that were removed here.
@@ -152,6 +246,63 @@ class NodeRemoval {
   }
 
  private:
+  void note_doubts(NodeId node) {
+    for (const std::string& doubt : findings_[node].doubts) {
+      add_caveats(caveats_, {{CaveatKind::kNodeAutoscaler, doubt, kMayBeWorse}});
+    }
+  }
+
+  void erase(NodeId node) {
+    cluster_.remove_node(node);
+    note_doubts(node);
+    if (!findings_[node].being_deleted) --group_sizes_[node_group(source_.node(node))];
+  }
+
+  // Nodes that stay anyway come first, so that pods do not land on the next one to go.
+  // `picky`: the pod, if Karpenter's rules for destinations apply.
+  NodeId fullest(NodeId from, PodFitter& fitter, const schedule::Pod* picky) const {
+    const auto found = std::find_if(order_.rbegin(), order_.rend(), [&](NodeId to) {
+      return to != from && exists(to) && fitter.fits(to) && takes_pods(to) &&
+             (picky == nullptr || karpenter_refusal(to, *picky).empty());
+    });
+    return found != order_.rend() ? *found : schedule::kNoNode;
+  }
+
+  // Why Karpenter moves the pod to no such node, though the scheduler would allow it; or "".
+  std::string karpenter_refusal(NodeId to, const schedule::Pod& pod) const {
+    if (findings_[to].is_settling) return "is within its consolidateAfter";
+    const schedule::Taint* const taint =
+        karpenter::soft_taint(source_.snapshot(), source_.node(to), pod);
+    return taint == nullptr ? "" : fmt::format("has the taint {}:PreferNoSchedule", taint->key);
+  }
+
+  // It gives up a preference only if a new node cannot meet it. The emptied node stands for one.
+  NodeId choose_as_karpenter(NodeId from, const schedule::Pod& pod, PodFitter& fitter,
+                             Moves& moves) {
+    const NodeId plain = fullest(from, fitter, &pod);
+    if (plain == schedule::kNoNode) {
+      if (const NodeId to = fullest(from, fitter, nullptr); to != schedule::kNoNode) {
+        moves.why = fmt::format("fits only where Karpenter moves no pod: {} {}",
+                                source_.node(to).name, karpenter_refusal(to, pod));
+      }
+      return plain;
+    }
+    if (!autoscaling_.karpenter.respects_preferences ||
+        std::ranges::count(findings_[from].blockers, karpenter::kPreferenceRule, &Blocker::rule) >
+            0) {
+      return plain;
+    }
+    for (const schedule::Pod& demanding : karpenter::with_preferences(pod)) {
+      PodFitter strict(cluster_, configuration_.profiles.front(), demanding);
+      if (const NodeId to = fullest(from, strict, &pod); to != schedule::kNoNode) return to;
+      moves.by_preference = strict.fits(from);
+      if (moves.by_preference) return schedule::kNoNode;
+      findings_[from].doubts.emplace_back(
+          "Karpenter keeps a node if a new one of another kind meets a preference of its pods");
+    }
+    return plain;
+  }
+
   NodePods pods_on(NodeId node) const {
     std::vector<PodId> ids = cluster_.node(node).pods;
     std::sort(ids.begin(), ids.end());
@@ -163,9 +314,13 @@ class NodeRemoval {
 
   // The pods that need another node.
   std::vector<const schedule::Pod*> leaving(NodeId node) const {
-    const auto moves = is_karpenters(node) ? karpenter::moves : cluster_autoscaler::moves;
     NodePods pods = pods_on(node);
-    std::erase_if(pods, [&](const SnapshotPod* pod) { return !moves(*pod); });
+    const bool by_karpenter = is_karpenters(node);
+    std::erase_if(pods, [&](const SnapshotPod* pod) {
+      if (by_karpenter) return findings_[node].is_empty || !karpenter::moves(*pod);
+      return !cluster_autoscaler::moves(*pod) ||
+             cluster_autoscaler::is_long_terminating(*pod, autoscaling_.now);
+    });
     return {pods.begin(), pods.end()};
   }
 
@@ -259,6 +414,8 @@ NodeAnswer explain_node_removal(const SnapshotCluster& cluster, const schedule::
   // Once the deletion has begun, only pods can hold it up.
   if (found.being_deleted) blockers.erase(blockers.begin(), of_pods);
 
+  std::optional<NodeRemoval> together;
+  if (blockers.empty() && answer.utilization && !found.being_deleted) together.emplace(removal);
   NodeRemoval::Moves moves = removal.move_pods(node, /*explain=*/true);
   answer.moves = std::move(moves.done);
   Caveats assumed = answer.utilization ? autoscaling.caveats : Caveats();
@@ -273,13 +430,22 @@ NodeAnswer explain_node_removal(const SnapshotCluster& cluster, const schedule::
            "Karpenter may replace the node by a cheaper one, which is not simulated",
            kMayBeBetter});
     }
-    blockers.push_back({kNoPlaceRule, moves.stuck, "fits on no other node: " + moves.why,
-                        "Make room elsewhere, or relax the pod's requests or constraints."});
+    const char* const remedy =
+        moves.stuck->terminating
+            ? "Wait: the pod is being deleted, and counts until it is gone."
+            : "Make room elsewhere, or relax the pod's requests or constraints.";
+    blockers.push_back(moves.by_preference ? preference_blocker(*moves.stuck)
+                                           : Blocker{kNoPlaceRule, moves.stuck, moves.why, remedy});
   }
   if (blockers.empty()) {
+    if (together && !answer.moves.empty()) answer.competition = together->find_competition(node);
     add_caveats(assumed, removal.caveats());
     add_caveats(answer.caveats, assumed, kMayBeWorse);
     return answer;
+  }
+  if (!autoscaling.karpenter.is_given &&
+      std::ranges::all_of(blockers, depends_on_karpenters_flags)) {
+    answer.caveats.push_back(assumed_karpenter(kMayBeBetter));
   }
   // Without budgets in the input, every pod of kube-system seems to have none.
   if (!cluster.snapshot().present.disruption_budgets &&
@@ -292,37 +458,49 @@ NodeAnswer explain_node_removal(const SnapshotCluster& cluster, const schedule::
 }
 
 ScaleDownAnswer explain_scale_down(const SnapshotCluster& cluster, const schedule::Profile& profile,
-                                   const NodeAutoscaling& autoscaling) {
+                                   const NodeAutoscaling& autoscaling,
+                                   const ScaleDownForecast& forecast) {
   NodeRemoval removal(cluster, profile, autoscaling);
   ScaleDownAnswer answer;
   answer.is_assumed = autoscaling.is_assumed();
   answer.node_count = removal.order().size();
   answer.threshold = autoscaling.flags.threshold;
+  removal.follow(forecast);
+  for (const NodeId node : forecast.removed) answer.removable.push_back(&cluster.node(node));
   std::set<NodeAutoscaler> autoscalers;
-  std::vector<NodeId> too_full;
   std::vector<NodeId> blocked;
   for (const NodeId node : removal.order()) {
     autoscalers.insert(autoscaling.of(cluster.node(node)));
-    if (!removal.findings(node).blockers.empty()) {
+    if (!removal.exists(node)) continue;
+    const RuleFindings& found = removal.findings(node);
+    std::string_view rule;
+    if (found.blockers.empty() && (removal.is_karpenters(node) || found.being_deleted)) {
+      rule = removal.remove(node, answer.threshold);
+    } else if (found.blockers.empty()) {
+      rule = removal.rule_but_for_pods(node, answer.threshold);
+      if (rule.empty()) rule = forecast.kept_by[node];
+    }
+    if (!found.blockers.empty()) {
       blocked.push_back(node);
-    } else if (const std::string_view rule = removal.remove(node, answer.threshold); rule.empty()) {
+    } else if (rule.empty()) {
       answer.removable.push_back(&cluster.node(node));
     } else {
       ++answer.others[rule];
-      if (rule != kNoPlaceRule) too_full.push_back(node);
     }
   }
   answer.autoscalers.assign(autoscalers.begin(), autoscalers.end());
+  answer.fewest = answer.removable.size() - forecast.removed.size() + forecast.fewest;
+  answer.most = answer.removable.size() - forecast.removed.size() + forecast.most;
 
   const bool has_threshold = autoscalers.contains(NodeAutoscaler::kClusterAutoscaler);
   if (has_threshold) answer.caveats = autoscaling.caveats;
   if (has_threshold && answer.threshold < kHigherThreshold) {
-    NodeRemoval higher = removal;
     SnapshotNodes& freed = answer.at_higher_threshold.emplace();
-    for (const NodeId node : too_full) {
-      if (higher.remove(node, kHigherThreshold).empty()) freed.push_back(&cluster.node(node));
+    for (const NodeId node : forecast.at_higher_threshold) {
+      if (!removal.exists(node)) continue;
+      removal.note_moved(node);
+      freed.push_back(&cluster.node(node));
     }
-    add_caveats(answer.caveats, higher.caveats());
   }
 
   const Workloads owners(cluster.snapshot());
@@ -337,6 +515,10 @@ ScaleDownAnswer explain_scale_down(const SnapshotCluster& cluster, const schedul
     }
     answer.blocked.push_back(&cluster.node(node));
     add_blocked(owners, cluster.node(node), found.blockers, workloads);
+    if (!autoscaling.karpenter.is_given &&
+        std::ranges::any_of(found.blockers, depends_on_karpenters_flags)) {
+      add_caveats(answer.caveats, {assumed_karpenter(kMayBeBetter)});
+    }
   }
   add_caveats(answer.caveats, removal.caveats());
   for (auto& [name, workload] : workloads) answer.workloads.push_back(std::move(workload));

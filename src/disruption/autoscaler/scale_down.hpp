@@ -31,6 +31,8 @@ struct NodeAnswer {
   double threshold = 0;
   std::vector<std::pair<const SnapshotPod*, const SnapshotNode*>>
       moves;  // if all pods fit elsewhere
+  // If nothing blocks: why it may wait or stay all the same, because other nodes can go, too.
+  std::vector<Blocker> competition;
   Caveats caveats;
 };
 
@@ -49,6 +51,20 @@ struct BlockingWorkload {
 
 inline constexpr double kHigherThreshold = 0.7;
 
+// What cluster-autoscaler does until it comes to rest, in the median of several runs. Ids are those
+// of the snapshot's cluster.
+struct ScaleDownForecast {
+  std::vector<schedule::NodeId> removed;
+  std::vector<schedule::NodeId> at_higher_threshold;  // what kHigherThreshold removes after that
+  // The remaining nodes before that: whether a pod is still there, and the new pods.
+  std::vector<bool> stays;  // by PodId
+  std::vector<std::pair<const SnapshotPod*, schedule::NodeId>> arrived;
+  std::vector<std::string_view> kept_by;  // by NodeId: the rule, if no other one applies
+  // How many nodes go in the runs.
+  std::size_t fewest = 0;
+  std::size_t most = 0;
+};
+
 // The answer for a cluster. Moved pods add up: all of `removable` can go together, also with all of
 // `blocked` or with all of `at_higher_threshold`.
 struct ScaleDownAnswer {
@@ -56,6 +72,8 @@ struct ScaleDownAnswer {
   bool is_assumed = false;                  // nothing tells that the cluster has an autoscaler
   std::size_t node_count = 0;
   SnapshotNodes removable;
+  std::size_t fewest = 0;  // that go in a run of the forecast; `removable` is of the median one
+  std::size_t most = 0;
   SnapshotNodes blocked;                    // could go as well, but for the workloads
   std::vector<BlockingWorkload> workloads;  // the one with most nodes first
   double threshold = 0;
@@ -65,7 +83,9 @@ struct ScaleDownAnswer {
   Caveats caveats;
 };
 
+// `forecast` tells which of cluster-autoscaler's nodes go. Karpenter's are tried here.
 ScaleDownAnswer explain_scale_down(const SnapshotCluster& cluster, const schedule::Profile& profile,
-                                   const NodeAutoscaling& autoscaling);
+                                   const NodeAutoscaling& autoscaling,
+                                   const ScaleDownForecast& forecast);
 
 }  // namespace tightfit

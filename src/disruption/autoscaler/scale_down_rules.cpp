@@ -11,7 +11,8 @@ namespace tightfit {
 ScaleDownFacts::ScaleDownFacts(const Snapshot& objects, const NodeAutoscaling& found)
     : snapshot(objects), autoscaling(found), budgets(objects), workloads(objects) {
   for (const SnapshotNode& node : snapshot.nodes) {
-    if (!karpenter::is_initialized(node)) continue;
+    if (!karpenter::is_initialized(node) || value_at(node.labels, kNodePoolLabel).empty()) continue;
+    for (const schedule::Label& label : node.labels) pool_labels_.insert(label.key);
     PoolSize& pool = pools_[value_at(node.labels, kNodePoolLabel)];
     ++pool.nodes;
     if (node.not_ready || karpenter::is_being_deleted(node)) ++pool.disrupted;

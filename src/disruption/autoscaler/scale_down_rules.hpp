@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -12,6 +13,7 @@
 #include "cluster/budgets.hpp"
 #include "cluster/workloads.hpp"
 #include "disruption/autoscaler/node_autoscaler.hpp"
+#include "schedule/state/cluster.hpp"
 
 namespace tightfit {
 
@@ -26,6 +28,8 @@ struct Blocker {
 // What the rules say about one node.
 struct RuleFindings {
   bool being_deleted = false;
+  bool is_empty = false;     // for Karpenter, which then looks for no room
+  bool is_settling = false;  // within Karpenter's consolidateAfter, so it takes no moved pods
   std::vector<Blocker> blockers;
   std::vector<std::string> doubts;  // what may keep the node although no rule here does
 };
@@ -33,9 +37,10 @@ struct RuleFindings {
 // The share of a node that cluster-autoscaler compares with its threshold.
 struct NodeUtilization {
   std::string resource;
-  double share = 0;  // requests over allocatable
-  bool of_gpus = false;
-  double threshold = 0;  // that applies to it
+  double share = 0;         // requests over allocatable
+  bool of_gpus = false;     // the threshold for GPUs applies
+  double threshold = 0;     // that applies to it
+  bool of_devices = false;  // the resource is "DRIVER/POOL" of the node's ResourceSlices
 };
 
 using NodePods = std::vector<const SnapshotPod*>;
@@ -52,6 +57,8 @@ class ScaleDownFacts {
   ScaleDownFacts(const Snapshot& objects, const NodeAutoscaling& found);
 
   PoolSize pool_size(std::string_view name) const;
+  // Whether some node of a NodePool has the label. Hand-written inputs omit Karpenter's labels.
+  bool shows_label(std::string_view key) const { return pool_labels_.contains(key); }
 
   const Snapshot& snapshot;
   const NodeAutoscaling& autoscaling;
@@ -60,6 +67,7 @@ class ScaleDownFacts {
 
  private:
   std::map<std::string_view, PoolSize> pools_;
+  std::set<std::string_view> pool_labels_;
 };
 
 // Says why these budgets of the pod block: there are several, or the one allows no disruption.
@@ -73,25 +81,44 @@ namespace cluster_autoscaler {
 
 // All but the threshold and the size of the node group, which change as other nodes are removed.
 RuleFindings check(const ScaleDownFacts& facts, const SnapshotNode& node, const NodePods& pods);
+// The part of check() for one pod: all that keep its node, in the order in which the log would
+// name them.
+std::vector<Blocker> check_pod(const ScaleDownFacts& facts, const SnapshotPod& pod);
+// `id`: of the node in the cluster, which tells the devices in use.
 NodeUtilization utilization(const NodeAutoscaling& autoscaling, const SnapshotNode& node,
-                            const NodePods& pods);
+                            const NodePods& pods, const schedule::Cluster& cluster,
+                            schedule::NodeId id);
 bool is_underutilized(const NodeAutoscaling& autoscaling, const NodeUtilization& used);
 Blocker not_underutilized(const NodeAutoscaling& autoscaling, const NodeUtilization& used);
 // `size`: of the group, without nodes that are being deleted.
 std::optional<Blocker> check_group(const ClusterAutoscalerFlags& flags, std::string_view group,
                                    std::int64_t size);
-// Whether the pod needs a place on another node.
+// Whether a running pod needs a place on another node.
 bool moves(const SnapshotPod& pod);
+// Whether the pod should have ended long ago, and so counts for nothing. `now`: seconds since 1970.
+bool is_long_terminating(const SnapshotPod& pod, std::int64_t now);
+// Whether a budget that allows nothing keeps the node from being unneeded. Other pods only use it.
+bool heeds_budgets(const SnapshotPod& pod);
 
 }  // namespace cluster_autoscaler
 
 // Source: pkg/controllers/disruption of kubernetes-sigs/karpenter at 2266468.
 namespace karpenter {
 
+// The rules that its flags can lift.
+inline constexpr std::string_view kClaimsRule = "ResourceClaim";
+inline constexpr std::string_view kPreferenceRule = "Preference";
+
 RuleFindings check(const ScaleDownFacts& facts, const SnapshotNode& node, const NodePods& pods);
 bool moves(const SnapshotPod& pod);
 bool is_initialized(const SnapshotNode& node);
 bool is_being_deleted(const SnapshotNode& node);
+// Returns the pod with its preferences as requirements, and then with one fewer of them each time,
+// in the order in which Karpenter gives them up. The pod without any is not among them.
+std::vector<schedule::Pod> with_preferences(const schedule::Pod& pod);
+// Returns a PreferNoSchedule taint for which Karpenter does not move the pod there, or null.
+const schedule::Taint* soft_taint(const Snapshot& snapshot, const SnapshotNode& node,
+                                  const schedule::Pod& pod);
 
 }  // namespace karpenter
 

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "simulate/loop/controllers.hpp"
+#include "simulate/loop/group_limits.hpp"
 #include "simulate/loop/scale_up.hpp"
 
 namespace tightfit::loop {
@@ -42,7 +43,8 @@ ClusterAutoscaler::ClusterAutoscaler(const ClusterState& state, const Configurat
       taken_(autoscaling_.now),
       boot_(boot),
       last_scan_(state.now()),
-      next_scan_(state.now() + kScanInterval) {
+      next_scan_(state.now() + kScanInterval),
+      statuses_(state.nodes().size()) {
   for (schedule::NodeId id = 0; id < state.nodes().size(); ++id) {
     const LiveNode& node = state.nodes()[id];
     if (node.source != nullptr) count_node(groups.group_of(id, node), node.price, 1);
@@ -53,6 +55,11 @@ void ClusterAutoscaler::count_node(const std::string& group, Money price, int si
   sizes_[group] += sign;
   bill_.nodes += sign;
   bill_.price += price * sign;
+}
+
+void ClusterAutoscaler::set_threshold(double threshold) {
+  autoscaling_.flags.threshold = threshold;
+  for (NodeStatus& status : statuses_) status.recheck = 0;
 }
 
 Bill ClusterAutoscaler::bill(Millis now) const {
@@ -100,18 +107,16 @@ void ClusterAutoscaler::scale_up(ClusterState& state) {
   }
   std::erase_if(demand, [&](const Demand& each) { return autoscaling_.flags.ignores(*each.pod); });
 
-  std::vector<Expansion> offers;
-  for (const NodeShape& shape : groups_.shapes()) {
-    std::int64_t most = std::min(kMostNodesAtOnce, kMostNodesInAll - bill_.nodes);
-    const auto& limits = autoscaling_.flags.max_sizes;
-    if (const auto limit = limits.find(shape.group); limit != limits.end()) {
-      most = std::min(most, limit->second - sizes_[shape.group]);
-    }
-    if (most > 0) offers.push_back({&shape, most});
-  }
   std::vector<const NodeShape*> booting;
   booting.reserve(booting_.size());
   for (const auto& [time, shape] : booting_) booting.push_back(shape);
+  const GroupLimits limits(state, groups_, autoscaling_.flags, booting);
+  std::vector<Expansion> offers;
+  for (const NodeShape& shape : groups_.shapes()) {
+    const std::int64_t most =
+        std::min({kMostNodesAtOnce, kMostNodesInAll - bill_.nodes, limits.room_for(shape)});
+    if (most > 0) offers.push_back({&shape, most});
+  }
   std::vector<Demand> hopeless = demand;
   std::vector<Expansion> expansions = estimate_expansions(state, hopeless, booting, offers);
   if (expansions.empty()) {

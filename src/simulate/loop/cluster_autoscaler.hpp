@@ -41,18 +41,33 @@ class ClusterAutoscaler final : public PeriodicController {
 
   // No further node is taken away.
   void stop_scale_down() { paused_until_ = next_search_ = INT64_MAX; }
+  // The node of the input is never removed.
+  void spare(schedule::NodeId node) { statuses_[node].is_kept = true; }
+  void set_threshold(double threshold);
+  bool has_unneeded() const { return !unneeded_.empty(); }
+  // The rule by which the node stayed when it was last tried.
+  std::string_view kept_by(schedule::NodeId node) const { return statuses_[node].kept_by; }
   // Up to `now`, which is not before the last scan.
   Bill bill(Millis now) const;
   // Whether a node is booting or being drained.
   bool is_busy() const { return !booting_.empty() || draining_.has_value(); }
 
  private:
+  // What the rules say of a pod.
+  struct PodRules {
+    bool blocks = false;
+    bool expires = false;     // a blocker passes with time
+    bool may_change = false;  // so the rules are asked each time
+    BudgetList budgets{};
+  };
   struct NodeStatus {
-    std::uint64_t version = 0;  // of the node, when `is_eligible` was found
+    std::optional<bool> is_kept;  // whatever its pods are
+    std::uint64_t version = 0;    // of the node, when `is_eligible` was found
     bool is_eligible = false;
     Millis recheck = 0;  // of an ineligible node: some rules depend on the time
     std::optional<Millis> unneeded_since;
     Millis next_trial = 0;
+    std::string_view kept_by = "NotUnneededOtherReason";
     // The pod that fitted nowhere in the last trial, and until when it may stand for a trial.
     const schedule::Pod* stuck = nullptr;
     Millis stuck_until = 0;
@@ -71,6 +86,7 @@ class ClusterAutoscaler final : public PeriodicController {
 
   // In node_removal.cpp.
   std::vector<PodIndex> leaving_pods(const ClusterState& state, schedule::NodeId node) const;
+  const PodRules& rules_of(const SnapshotPod& pod);
   bool is_eligible(const ClusterState& state, schedule::NodeId node);
   bool can_shrink(const std::string& group) const;
   bool is_still_stuck(const ClusterState& state, schedule::Schedulers& schedulers,
@@ -99,6 +115,7 @@ class ClusterAutoscaler final : public PeriodicController {
   // Pending pods that need no new look until the time, as long as there are no more of them.
   std::unordered_map<const schedule::Pod*, std::pair<Millis, std::int64_t>> considered_;
 
+  std::unordered_map<const SnapshotPod*, PodRules> pod_rules_;
   std::vector<NodeStatus> statuses_;  // by NodeId
   std::vector<schedule::NodeId> unneeded_;
   std::optional<Drain> draining_;

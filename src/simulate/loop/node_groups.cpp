@@ -167,6 +167,11 @@ std::vector<std::string> NodeGroups::names() const {
   return names;
 }
 
+Footprint capacity_of(const SnapshotNode& node) {
+  return {node.allowed_pods, std::max(node.capacity_milli_cpu, node.allocatable.milli_cpu),
+          std::max(node.capacity_memory, node.allocatable.memory)};
+}
+
 std::string shape_name(const NodeShape& shape) {
   return shape.zone.empty() ? shape.group : shape.group + "/" + shape.zone;
 }

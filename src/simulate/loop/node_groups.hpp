@@ -38,6 +38,9 @@ class NodeGroups {
   std::vector<std::string> groups_;  // by node of the scene
 };
 
+// The node's cpu and memory by status.capacity, or its allocatable ones if the input lacks that.
+Footprint capacity_of(const SnapshotNode& node);
+
 // "GROUP/ZONE", or "GROUP" without a zone.
 std::string shape_name(const NodeShape& shape);
 

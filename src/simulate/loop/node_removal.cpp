@@ -6,6 +6,7 @@
 #include "disruption/autoscaler/removal.hpp"
 #include "simulate/loop/cluster_autoscaler.hpp"
 #include "simulate/loop/controllers.hpp"
+#include "simulate/loop/group_limits.hpp"
 
 namespace tightfit::loop {
 namespace {
@@ -36,26 +37,49 @@ std::vector<PodIndex> ClusterAutoscaler::leaving_pods(const ClusterState& state,
   return pods;
 }
 
+// Replicas share their source, and few rules depend on the time.
+const ClusterAutoscaler::PodRules& ClusterAutoscaler::rules_of(const SnapshotPod& pod) {
+  const auto [known, is_new] = pod_rules_.try_emplace(&pod);
+  PodRules& rules = known->second;
+  if (!is_new && !rules.may_change) return rules;
+  rules = {.may_change = pod.deletion_time > 0, .budgets = facts_.budgets.matching(pod)};
+  for (const Blocker& each : cluster_autoscaler::check_pod(facts_, pod)) {
+    // The controller of a manifest exists by now.
+    if (each.rule == "ControllerNotFound" && pod.state == PodState::kTemplate) continue;
+    rules.blocks = true;
+    rules.expires = rules.expires || each.rule == "UnmovableKubeSystemPod";
+  }
+  rules.may_change = rules.may_change || rules.expires;
+  return rules;
+}
+
 bool ClusterAutoscaler::is_eligible(const ClusterState& state, schedule::NodeId id) {
   const LiveNode& node = state.nodes()[id];
   NodeStatus& status = statuses_[id];
-  if (node.source == nullptr || groups_.group_of(id, node).empty()) return false;
+  if (node.source == nullptr) return false;
   if (status.version == node.version && state.now() < status.recheck) return status.is_eligible;
   status.version = node.version;
   status.recheck = INT64_MAX;
+  status.is_eligible = false;
+  if (!status.is_kept) {
+    status.is_kept = groups_.group_of(id, node).empty() ||
+                     !cluster_autoscaler::check(facts_, *node.source, {}).blockers.empty();
+  }
+  if (*status.is_kept) return false;
   NodePods pods;
+  pods.reserve(state.cluster().node(id).pods.size());
   for (const schedule::PodId pod : state.cluster().node(id).pods) {
     const SnapshotPod* const source = state.pod(state.index_of(pod)).source;
-    if (!autoscaling_.flags.ignores(*source)) pods.push_back(source);
+    if (!has_expendable_pods_ || !autoscaling_.flags.ignores(*source)) pods.push_back(source);
   }
   status.is_eligible = cluster_autoscaler::is_underutilized(
-      autoscaling_, cluster_autoscaler::utilization(autoscaling_, *node.source, pods));
+      autoscaling_,
+      cluster_autoscaler::utilization(autoscaling_, *node.source, pods, state.cluster(), id));
   if (!status.is_eligible) return false;
-  for (const Blocker& each : cluster_autoscaler::check(facts_, *node.source, pods).blockers) {
-    // The ReplicaSet of a manifest exists by now.
-    if (each.rule == "ControllerNotFound" && each.pod->state == PodState::kTemplate) continue;
-    if (each.rule == "UnmovableKubeSystemPod") status.recheck = state.now() + kRecheckTimeout;
-    status.is_eligible = false;
+  for (const SnapshotPod* pod : pods) {
+    const PodRules& rules = rules_of(*pod);
+    if (rules.expires) status.recheck = state.now() + kRecheckTimeout;
+    if (rules.blocks) status.is_eligible = false;
   }
   return status.is_eligible;
 }
@@ -107,7 +131,7 @@ bool ClusterAutoscaler::try_moves(ClusterState& state, schedule::NodeId node,
     const bool has_run = pod.in_input && pod.source->state == PodState::kBound;
     pods.push_back(has_run ? pod.source : &state.spec_of(pod.workload, pod.revision, pod.ordinal));
   }
-  const auto in_turn = [&](PodFitter& fitter) {
+  const auto in_turn = [&](const schedule::Pod& /*pod*/, PodFitter& fitter) {
     for (std::size_t tried = 0; tried < closed.size(); ++tried) {
       const auto to = static_cast<schedule::NodeId>(++rotation_ % closed.size());
       if (to != node && !closed[to] && fitter.fits(to)) return to;
@@ -117,7 +141,10 @@ bool ClusterAutoscaler::try_moves(ClusterState& state, schedule::NodeId node,
   NodeStatus& status = statuses_[node];
   status.stuck = nullptr;
   status.stuck_until = state.now() + kHour;
-  const auto stuck = [&](const schedule::Pod& pod) { status.stuck = &pod; };
+  const auto stuck = [&](const schedule::Pod& pod) {
+    status.stuck = &pod;
+    status.kept_by = "NoPlaceToMovePods";
+  };
   return simulate_removal(state.cluster(), node, std::move(pods), {configuration_, in_turn, stuck})
       .has_value();
 }
@@ -233,7 +260,7 @@ void ClusterAutoscaler::drain(ClusterState& state) {
     // A budget allows what it did in the input, less the pods that have become unavailable since.
     const std::int64_t down =
         std::min(workload.facts->running, workload.replicas) - workload.available;
-    if (pod.phase != Phase::kAvailable || can_evict(facts_.budgets.matching(*pod.source), down)) {
+    if (pod.phase != Phase::kAvailable || can_evict(rules_of(*pod.source).budgets, down)) {
       state.evict(index);
     }
   }
@@ -260,7 +287,7 @@ void ClusterAutoscaler::remove(ClusterState& state, schedule::NodeId node) {
   std::erase(unneeded_, node);
   statuses_[node] = {};
   delete_node(state, node);
-  if (!autoscaling_.flags.max_sizes.empty()) considered_.clear();
+  if (has_limits(facts_.snapshot, autoscaling_.flags)) considered_.clear();
 }
 
 }  // namespace tightfit::loop

@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "simulate/forecast/scale_down_forecast.hpp"
+
+#include <algorithm>
+
+#include "simulate/forecast/scenario.hpp"
+#include "simulate/loop/cluster_autoscaler.hpp"
+#include "simulate/loop/input_workloads.hpp"
+#include "threads/for_each_index.hpp"
+
+namespace tightfit {
+namespace {
+
+// One run. Not thread-safe.
+class Shrinking {
+ public:
+  Shrinking(const loop::LoadedCluster& cluster, const loop::NodeGroups& groups,
+            const Configuration& configuration, const NodeAutoscaling& autoscaling,
+            std::uint64_t seed)
+      : events_(cluster.state, configuration, seed),
+        state_(events_.state()),
+        is_gone_(state_.nodes().size()) {
+    state_.start({Scenario().pod_start, Scenario().pod_stop, seed});
+    autoscaler_.emplace(state_, configuration, groups, autoscaling, Period().boot);
+    events_.set_periodic(&*autoscaler_);
+    for (schedule::NodeId id = 0; id < is_gone_.size(); ++id) {
+      if (autoscaling.of(state_.scene().node(id)) == NodeAutoscaler::kKarpenter) {
+        autoscaler_->spare(id);
+      }
+    }
+  }
+
+  ScaleDownForecast run(double threshold) {
+    ScaleDownForecast result;
+    result.removed = come_to_rest();
+    result.stays.resize(state_.scene().cluster().pods().size());
+    for (const loop::LivePod& pod : state_.pods()) {
+      if (pod.node == schedule::kNoNode || state_.nodes()[pod.node].shape != nullptr) continue;
+      if (pod.in_input && pod.source->state == PodState::kBound) {
+        result.stays[pod.id] = true;
+      } else if (pod.is_active()) {
+        result.arrived.emplace_back(pod.source, pod.node);
+      }
+    }
+    result.kept_by.reserve(is_gone_.size());
+    for (schedule::NodeId id = 0; id < is_gone_.size(); ++id) {
+      result.kept_by.push_back(autoscaler_->kept_by(id));
+    }
+    if (threshold < kHigherThreshold) {
+      autoscaler_->set_threshold(kHigherThreshold);
+      result.at_higher_threshold = come_to_rest();
+    }
+    return result;
+  }
+
+ private:
+  // Returns the nodes of the input that go meanwhile, in that order.
+  std::vector<schedule::NodeId> come_to_rest() {
+    // A node that has to stay is tried again after five minutes, and drains may fail for ever.
+    constexpr loop::Millis kQuiet = 7 * loop::kMinute;
+    constexpr loop::Millis kMostInVain = loop::kHour;
+    std::vector<schedule::NodeId> removed;
+    loop::Millis active = state_.now();
+    loop::Millis progress = state_.now();
+    while (state_.now() < std::min(active + kQuiet, progress + kMostInVain)) {
+      events_.run_until(state_.now() + loop::kMinute);
+      if (autoscaler_->is_busy() || autoscaler_->has_unneeded()) active = state_.now();
+      for (schedule::NodeId id = 0; id < is_gone_.size(); ++id) {
+        const loop::LiveNode& node = state_.nodes()[id];
+        if (is_gone_[id] || (node.source != nullptr && node.shape == nullptr)) continue;
+        is_gone_[id] = true;
+        removed.push_back(id);
+        progress = state_.now();
+      }
+    }
+    return removed;
+  }
+
+  loop::EventLoop events_;
+  loop::ClusterState& state_;
+  std::vector<bool> is_gone_;  // by node of the input
+  std::optional<loop::ClusterAutoscaler> autoscaler_;
+};
+
+ScaleDownForecast median_run(const Scene& scene, const Configuration& configuration,
+                             const NodeAutoscaling& autoscaling) {
+  const Snapshot& snapshot = scene.snapshot();
+  const Prices none;
+  const loop::LoadedCluster cluster(scene, {}, none, snapshot.semantics);
+  const loop::NodeGroups groups(scene, none, {});
+  // Runs of a large cluster take long, and differ by a smaller share.
+  std::vector<ScaleDownForecast> runs(
+      std::clamp<std::size_t>(10'000 / (snapshot.pods.size() + 1), 1, 11));
+  for_each_index(runs.size(), 1, 0, [&](std::size_t number) {
+    runs[number] = Shrinking(cluster, groups, configuration, autoscaling, number + 1)
+                       .run(autoscaling.flags.threshold);
+  });
+  std::ranges::stable_sort(runs, {}, [](const ScaleDownForecast& run) {
+    return std::pair(run.removed.size(), run.at_higher_threshold.size());
+  });
+  const std::size_t fewest = runs.front().removed.size();
+  const std::size_t most = runs.back().removed.size();
+  ScaleDownForecast median = std::move(runs[(runs.size() - 1) / 2]);
+  median.fewest = fewest;
+  median.most = most;
+  return median;
+}
+
+}  // namespace
+
+ScaleDownAnswer forecast_scale_down(const Scene& scene, const Configuration& configuration,
+                                    const NodeAutoscaling& autoscaling) {
+  ScaleDownForecast forecast;
+  if (std::ranges::any_of(scene.snapshot().nodes, [&](const SnapshotNode& node) {
+        return autoscaling.of(node) == NodeAutoscaler::kClusterAutoscaler &&
+               !is_control_plane(node);
+      })) {
+    forecast = median_run(scene, configuration, autoscaling);
+  } else {
+    forecast.stays.assign(scene.cluster().pods().size(), true);
+  }
+  return explain_scale_down(scene.snapshot_cluster(), configuration.profiles.front(), autoscaling,
+                            forecast);
+}
+
+}  // namespace tightfit
