@@ -125,7 +125,7 @@ class AdditionSearch {
       }
       std::vector<loop::Demand> demand = loop::find_demand(state, configuration_, state.now());
       const std::vector<loop::Expansion> expansions =
-          loop::estimate_expansions(state, demand, {}, offers);
+          loop::estimate_expansions(state, demand, offers);
       if (expansions.empty()) break;
       for (const loop::Expansion& each : expansions) useful_.insert(each.shape->group);
       const auto& best = *std::ranges::max_element(expansions, {}, [&](const auto& each) {

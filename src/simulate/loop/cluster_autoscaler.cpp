@@ -12,10 +12,14 @@ namespace tightfit::loop {
 namespace {
 
 constexpr Millis kScanInterval = 10 * kSecond;
+// A loop that has asked for nodes is followed by the next one at once.
+constexpr Millis kAtOnce = 1;
 constexpr Millis kYoungestPod = 2 * kSecond;
 constexpr Millis kDelayAfterAdd = 10 * kMinute;
 constexpr std::int64_t kMostNodesAtOnce = 1000;
 constexpr std::int64_t kMostNodesInAll = 15'000;  // for groups without a maximum
+// Beyond so many Pending pods, packing them again in every loop would take too long.
+constexpr std::int64_t kMostRepacked = 2000;
 
 // The shares of cpu and of memory that would stay unused.
 double waste_of(const Expansion& expansion) {
@@ -23,7 +27,7 @@ double waste_of(const Expansion& expansion) {
     const double all = static_cast<double>(each) * static_cast<double>(expansion.nodes);
     return all > 0 ? 1 - static_cast<double>(requested) / all : 0;
   };
-  const schedule::Resources& has = expansion.shape->node.allocatable;
+  const Footprint has = capacity_of(expansion.shape->node);
   return unused(expansion.placed.milli_cpu, has.milli_cpu) +
          unused(expansion.placed.memory, has.memory);
 }
@@ -44,7 +48,13 @@ ClusterAutoscaler::ClusterAutoscaler(const ClusterState& state, const Configurat
       boot_(boot),
       last_scan_(state.now()),
       next_scan_(state.now() + kScanInterval),
-      statuses_(state.nodes().size()) {
+      statuses_(state.nodes().size()),
+      unready_(state.workloads().size()) {
+  for (const LivePod& pod : state.pods()) {
+    if (pod.in_input && pod.phase == Phase::kStarting && pod.source->state == PodState::kBound) {
+      ++unready_[pod.workload];
+    }
+  }
   for (schedule::NodeId id = 0; id < state.nodes().size(); ++id) {
     const LiveNode& node = state.nodes()[id];
     if (node.source != nullptr) count_node(groups.group_of(id, node), node.price, 1);
@@ -73,18 +83,30 @@ void ClusterAutoscaler::scan(ClusterState& state, schedule::Schedulers& schedule
   const Millis now = state.now();
   bill_ = bill(now);
   last_scan_ = now;
-  next_scan_ = now + kScanInterval;
   autoscaling_.now = taken_ + now / kSecond;
-  const bool has_joined = !booting_.empty() && booting_.front().first <= now;
-  for (; !booting_.empty() && booting_.front().first <= now; booting_.pop_front()) {
-    join_node(state, *booting_.front().second);
-  }
-  statuses_.resize(state.nodes().size());
-  if (has_joined) return;  // the scheduler goes first
+  if (join_nodes(state)) return;  // the scheduler goes first
+  next_scan_ = now + kScanInterval;
   scale_up(state);
   if (draining_) drain(state);
+  check_budgets(state);
   find_unneeded(state, schedulers);
   if (now >= paused_until_) scale_down(state);
+}
+
+// Nodes that come together share the Pending pods. One that comes alone is filled before the next
+// one is there, which leaves the last ones empty. Both happen, so a run has one or the other.
+bool ClusterAutoscaler::join_nodes(ClusterState& state) {
+  const Millis now = state.now();
+  const auto is_due = [&] { return !booting_.empty() && booting_.front().first <= now; };
+  if (!is_due()) return false;
+  const bool one_by_one = schedule::mix(0, state.seed()) / 2 % 2 == 0;
+  do {
+    join_node(state, *booting_.front().second);
+    booting_.pop_front();
+  } while (!one_by_one && is_due());
+  statuses_.resize(state.nodes().size());
+  next_scan_ = now + (is_due() ? kAtOnce : kScanInterval);
+  return true;
 }
 
 void ClusterAutoscaler::scale_up(ClusterState& state) {
@@ -118,24 +140,31 @@ void ClusterAutoscaler::scale_up(ClusterState& state) {
     if (most > 0) offers.push_back({&shape, most});
   }
   std::vector<Demand> hopeless = demand;
-  std::vector<Expansion> expansions = estimate_expansions(state, hopeless, booting, offers);
+  std::vector<Expansion> expansions = simulate_scale_up(state, hopeless, booting, offers);
   if (expansions.empty()) {
     const Millis joined = (booting_.empty() ? now : booting_.front().first) + kScanInterval;
-    for (const Demand& each : demand) considered_[each.pod] = {joined, each.count};
+    // The next loop may pack them worse, unless they are alike or share one node.
+    const bool may_differ = (demand.size() > hopeless.size() + 1 && booting.size() > 1) ||
+                            std::ranges::any_of(demand, depends_on_order);
+    if (booting.empty() || !may_differ || state.counts().waiting > kMostRepacked) {
+      for (const Demand& each : demand) considered_[each.pod] = {joined, each.count};
+    }
   }
   // The real one asks again in every scan, with the same result until a node goes.
   for (const Demand& each : hopeless) considered_[each.pod] = {now + kHour, INT64_MAX};
   if (expansions.empty()) return;
 
   // Among equals the real one chooses at random.
-  const auto first = static_cast<std::ptrdiff_t>(state.random() % expansions.size());
-  std::rotate(expansions.begin(), expansions.begin() + first, expansions.end());
+  shuffle_items(expansions, state);
   const Expansion& best = *std::ranges::min_element(expansions, {}, waste_of);
   for (std::int64_t i = 0; i < best.nodes; ++i) {
     booting_.emplace_back(now + boot_, best.shape);
     count_node(best.shape->group, best.shape->price.value_or(0), 1);
   }
   paused_until_ = std::max(paused_until_, now + kDelayAfterAdd);
+  next_scan_ = now + kAtOnce;
+  // Whatever this loop has placed, the next one may place otherwise.
+  std::erase_if(considered_, [](const auto& each) { return each.second.second != INT64_MAX; });
 }
 
 }  // namespace tightfit::loop

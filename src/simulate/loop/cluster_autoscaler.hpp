@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// A model of cluster-autoscaler with its default timers and the expander least-waste. It has not
-// been checked against the real one.
+// A model of cluster-autoscaler with its default timers and the expander least-waste. What the
+// real one leaves to the order of Go's maps is drawn from the run's random numbers.
 // Source: core of kubernetes-sigs/cluster-autoscaler at 33c3f97.
 #pragma once
 
@@ -71,6 +71,21 @@ class ClusterAutoscaler final : public PeriodicController {
     // The pod that fitted nowhere in the last trial, and until when it may stand for a trial.
     const schedule::Pod* stuck = nullptr;
     Millis stuck_until = 0;
+    std::vector<schedule::NodeId> hints;  // where its pods went in the last trial, in that order
+    std::uint64_t hinted_version = 0;     // of the node then
+    std::vector<PodIndex>
+        budgeted;  // its pods that have to move and have a budget, if it is eligible
+  };
+  // The disruptions that unneeded nodes would take.
+  using Charges = std::unordered_map<const schedule::DisruptionBudget*, std::int64_t>;
+  // What one simulation of removals has done so far.
+  struct Plan {
+    std::vector<schedule::NodeId> order;  // in which nodes take turns in getting pods
+    std::size_t turn = 0;
+    std::vector<bool> closed;  // by NodeId: it takes no pods
+    std::unordered_map<schedule::NodeId, std::vector<PodIndex>> received;
+    // The places of unneeded nodes' pods are taken on trust, if there is room.
+    bool trusts_hints = false;
   };
   struct Drain {
     schedule::NodeId node = schedule::kNoNode;
@@ -82,6 +97,7 @@ class ClusterAutoscaler final : public PeriodicController {
 
   // In cluster_autoscaler.cpp.
   void count_node(const std::string& group, Money price, int sign);
+  bool join_nodes(ClusterState& state);
   void scale_up(ClusterState& state);
 
   // In node_removal.cpp.
@@ -91,8 +107,18 @@ class ClusterAutoscaler final : public PeriodicController {
   bool can_shrink(const std::string& group) const;
   bool is_still_stuck(const ClusterState& state, schedule::Schedulers& schedulers,
                       schedule::NodeId node);
-  std::vector<bool> begin_trial(ClusterState& state) const;
-  bool try_moves(ClusterState& state, schedule::NodeId node, const std::vector<bool>& closed);
+  Plan begin_trial(ClusterState& state) const;
+  bool try_moves(ClusterState& state, schedule::NodeId node, const std::vector<PodIndex>& leaving,
+                 Plan& plan);
+  std::int64_t unavailable(const ClusterState& state, WorkloadIndex workload) const;
+  bool fits_budgets(const ClusterState& state, const std::vector<PodIndex>& pods,
+                    const Charges& charges);
+  void charge(const ClusterState& state, const std::vector<PodIndex>& pods, Charges& charges);
+  bool is_risky(const ClusterState& state, schedule::NodeId node);
+  void give_up(ClusterState& state, schedule::NodeId node);
+  void check_budgets(ClusterState& state);
+  std::vector<schedule::NodeId> find_candidates(ClusterState& state,
+                                                schedule::Schedulers& schedulers);
   void find_unneeded(ClusterState& state, schedule::Schedulers& schedulers);
   void set_unneeded(ClusterState& state, schedule::NodeId node, bool unneeded);
   void scale_down(ClusterState& state);
@@ -121,7 +147,7 @@ class ClusterAutoscaler final : public PeriodicController {
   std::optional<Drain> draining_;
   Millis next_search_ = 0;
   Millis paused_until_ = 0;
-  std::size_t rotation_ = 0;
+  std::vector<std::int64_t> unready_;  // by workload: pods that its budget lacked in the input
 };
 
 }  // namespace tightfit::loop

@@ -86,9 +86,9 @@ std::vector<ExceededLimit> limits_in_the_way(ClusterState& state, const NodeGrou
     (limits.room_for(shape) > 0 ? open : full).push_back({&shape, kMostEstimated});
   }
   if (full.empty()) return {};
-  estimate_expansions(state, demand, {}, open);
+  estimate_expansions(state, demand, open);
   // The zones of a group are alternatives: the one that takes most pods stands for it.
-  std::vector<Expansion> needed = estimate_expansions(state, demand, {}, full);
+  std::vector<Expansion> needed = estimate_expansions(state, demand, full);
   std::ranges::stable_sort(needed, {}, [](const Expansion& each) {
     return std::pair(std::string_view(each.shape->group), -each.placed.pods);
   });

@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // How cluster-autoscaler finds and removes unneeded nodes.
 #include <algorithm>
+#include <iterator>
+#include <utility>
 
 #include "cluster/replacement.hpp"
 #include "disruption/autoscaler/removal.hpp"
 #include "simulate/loop/cluster_autoscaler.hpp"
 #include "simulate/loop/controllers.hpp"
 #include "simulate/loop/group_limits.hpp"
+#include "simulate/loop/scale_up.hpp"
 
 namespace tightfit::loop {
 namespace {
@@ -81,6 +84,10 @@ bool ClusterAutoscaler::is_eligible(const ClusterState& state, schedule::NodeId 
     if (rules.expires) status.recheck = state.now() + kRecheckTimeout;
     if (rules.blocks) status.is_eligible = false;
   }
+  if (!status.is_eligible) return false;
+  status.budgeted = leaving_pods(state, id);
+  std::erase_if(status.budgeted,
+                [&](PodIndex pod) { return rules_of(*state.pod(pod).source).budgets.empty(); });
   return status.is_eligible;
 }
 
@@ -105,48 +112,134 @@ bool ClusterAutoscaler::is_still_stuck(const ClusterState& state, schedule::Sche
   return decision.feasible_nodes == 0 || (decision.feasible_nodes == 1 && decision.node == node);
 }
 
-// Takes the expendable pods away. Returns, by node, whether it takes no pods.
-// REQUIRES: an open Trial.
-std::vector<bool> ClusterAutoscaler::begin_trial(ClusterState& state) const {
+// Takes the expendable pods away. REQUIRES: an open Trial.
+ClusterAutoscaler::Plan ClusterAutoscaler::begin_trial(ClusterState& state) const {
   for (std::size_t i = 0; has_expendable_pods_ && i < state.pods().size(); ++i) {
     const LivePod& pod = state.pods()[i];
     if (pod.node != schedule::kNoNode && autoscaling_.flags.ignores(*pod.spec)) {
       state.cluster().remove_pod(pod.id);
     }
   }
-  std::vector<bool> closed;
-  for (const LiveNode& node : state.nodes()) {
-    closed.push_back(node.source == nullptr || is_out_of_service(*node.source));
+  Plan plan;
+  plan.closed.resize(state.nodes().size());
+  for (schedule::NodeId id = 0; id < state.nodes().size(); ++id) {
+    const LiveNode& node = state.nodes()[id];
+    plan.closed[id] = node.source == nullptr || is_out_of_service(*node.source) ||
+                      (draining_ && draining_->node == id);
+    if (!plan.closed[id]) plan.order.push_back(id);
   }
-  return closed;
+  shuffle_items(plan.order, state);
+  return plan;
 }
 
 // REQUIRES: an open Trial, which keeps the moves if all pods find a place.
 bool ClusterAutoscaler::try_moves(ClusterState& state, schedule::NodeId node,
-                                  const std::vector<bool>& closed) {
+                                  const std::vector<PodIndex>& leaving, Plan& plan) {
   std::vector<const schedule::Pod*> pods;
-  for (const PodIndex index : leaving_pods(state, node)) {
+  pods.reserve(leaving.size());
+  for (const PodIndex index : leaving) {
     const LivePod& pod = state.pod(index);
     // The spec of a pod that was bound here may be older than its volumes.
     const bool has_run = pod.in_input && pod.source->state == PodState::kBound;
     pods.push_back(has_run ? pod.source : &state.spec_of(pod.workload, pod.revision, pod.ordinal));
   }
-  const auto in_turn = [&](const schedule::Pod& /*pod*/, PodFitter& fitter) {
-    for (std::size_t tried = 0; tried < closed.size(); ++tried) {
-      const auto to = static_cast<schedule::NodeId>(++rotation_ % closed.size());
-      if (to != node && !closed[to] && fitter.fits(to)) return to;
+  NodeStatus& status = statuses_[node];
+  const std::uint64_t version = state.nodes()[node].version;
+  const bool trusts =
+      plan.trusts_hints && status.unneeded_since && status.hinted_version == version;
+  const std::vector<schedule::NodeId> hints = std::exchange(status.hints, {});
+  status.hinted_version = version;
+  const auto choose = [&](const schedule::Pod& pod, PodFitter& fitter) {
+    const auto is_open = [&](schedule::NodeId to) { return to != node && !plan.closed[to]; };
+    if (status.hints.size() < hints.size()) {
+      const schedule::NodeId to = hints[status.hints.size()];
+      if (is_open(to) && (trusts ? has_room(state.cluster().room(to), pod) : fitter.fits(to))) {
+        return status.hints.emplace_back(to);
+      }
+    }
+    for (std::size_t tried = 0; tried < plan.order.size(); ++tried) {
+      if (++plan.turn == plan.order.size()) plan.turn = 0;
+      const schedule::NodeId to = plan.order[plan.turn];
+      if (is_open(to) && fitter.fits(to)) return status.hints.emplace_back(to);
     }
     return schedule::kNoNode;
   };
-  NodeStatus& status = statuses_[node];
   status.stuck = nullptr;
-  status.stuck_until = state.now() + kHour;
   const auto stuck = [&](const schedule::Pod& pod) {
     status.stuck = &pod;
+    status.stuck_until = state.now() + kHour;
     status.kept_by = "NoPlaceToMovePods";
   };
-  return simulate_removal(state.cluster(), node, std::move(pods), {configuration_, in_turn, stuck})
-      .has_value();
+  const auto moves = simulate_removal(state.cluster(), node, pods, {configuration_, choose, stuck});
+  if (!moves) return false;
+  for (const PodMove& move : *moves) {
+    const auto place = std::ranges::find(pods, move.pod);
+    plan.received[state.cluster().pods()[move.id].node].push_back(leaving[place - pods.begin()]);
+    *place = nullptr;  // replicas share their spec
+  }
+  return true;
+}
+
+// A budget allows what it did in the input, less the pods that have become unavailable since.
+std::int64_t ClusterAutoscaler::unavailable(const ClusterState& state, WorkloadIndex index) const {
+  const LiveWorkload& workload = state.workload(index);
+  return std::min(workload.facts->running, workload.replicas) - workload.available -
+         unready_[index];
+}
+
+// One disruption is enough for a node, however many of the budget's pods it has.
+bool ClusterAutoscaler::fits_budgets(const ClusterState& state, const std::vector<PodIndex>& pods,
+                                     const Charges& charges) {
+  return std::ranges::all_of(pods, [&](PodIndex index) {
+    const LivePod& pod = state.pod(index);
+    const auto allows = [&](const schedule::DisruptionBudget* budget) {
+      const auto used = charges.find(budget);
+      return can_evict(
+          {budget}, unavailable(state, pod.workload) + (used != charges.end() ? used->second : 0));
+    };
+    return std::ranges::all_of(rules_of(*pod.source).budgets, allows) ||
+           !cluster_autoscaler::heeds_budgets(*pod.source);
+  });
+}
+
+void ClusterAutoscaler::charge(const ClusterState& state, const std::vector<PodIndex>& pods,
+                               Charges& charges) {
+  for (const PodIndex index : pods) {
+    for (const auto* budget : rules_of(*state.pod(index).source).budgets) ++charges[budget];
+  }
+}
+
+// Whether its drain would have to wait for replacements. REQUIRES: is_eligible().
+bool ClusterAutoscaler::is_risky(const ClusterState& state, schedule::NodeId node) {
+  Charges charges;
+  charge(state, statuses_[node].budgeted, charges);
+  return std::ranges::any_of(
+      charges, [](const auto& each) { return each.second > each.first->disruptions_allowed; });
+}
+
+void ClusterAutoscaler::give_up(ClusterState& state, schedule::NodeId node) {
+  set_unneeded(state, node, false);
+  statuses_[node].next_trial = state.now() + kRecheckTimeout;
+}
+
+// Every loop charges the unneeded nodes to the budgets in another order. One that comes too late
+// once, or while a drain has the budget, begins its ten minutes anew.
+void ClusterAutoscaler::check_budgets(ClusterState& state) {
+  std::vector<schedule::NodeId> order;
+  for (const schedule::NodeId node : unneeded_) {
+    if (is_eligible(state, node) && !statuses_[node].budgeted.empty()) order.push_back(node);
+  }
+  shuffle_items(order, state);
+  Charges charges;
+  for (const schedule::NodeId node : order) {
+    NodeStatus& status = statuses_[node];
+    if (fits_budgets(state, status.budgeted, charges)) {
+      charge(state, status.budgeted, charges);
+    } else {
+      status.kept_by = "NotEnoughPdb";
+      give_up(state, node);
+    }
+  }
 }
 
 void ClusterAutoscaler::set_unneeded(ClusterState& state, schedule::NodeId node, bool unneeded) {
@@ -164,63 +257,96 @@ void ClusterAutoscaler::set_unneeded(ClusterState& state, schedule::NodeId node,
   }
 }
 
-void ClusterAutoscaler::find_unneeded(ClusterState& state, schedule::Schedulers& schedulers) {
+// Returns the nodes that may have become unneeded, in any order, and drops those that are no more.
+std::vector<schedule::NodeId> ClusterAutoscaler::find_candidates(ClusterState& state,
+                                                                 schedule::Schedulers& schedulers) {
   const Millis now = state.now();
-  if (now < next_search_) return;
-  next_search_ = now + kSearchInterval;
   std::vector<schedule::NodeId> fresh;
-  std::size_t with_pods = std::ranges::count_if(
-      unneeded_, [&](schedule::NodeId node) { return state.nodes()[node].tenants > 0; });
   for (schedule::NodeId node = 0; node < state.nodes().size(); ++node) {
-    const LiveNode& live = state.nodes()[node];
-    if (draining_ && draining_->node == node) continue;
-    NodeStatus& status = statuses_[node];
-    if (!is_eligible(state, node) || !can_shrink(groups_.group_of(node, live))) {
+    const NodeStatus& status = statuses_[node];
+    if ((!status.unneeded_since && now < status.next_trial) ||
+        (draining_ && draining_->node == node))
+      continue;
+    if (!is_eligible(state, node) || !can_shrink(groups_.group_of(node, state.nodes()[node]))) {
       set_unneeded(state, node, false);
-    } else if (!status.unneeded_since && now >= status.next_trial) {
-      if (live.tenants > 0 && with_pods >= kMostUnneededWithPods) continue;
-      if (live.tenants > 0 && is_still_stuck(state, schedulers, node)) {
-        status.next_trial = now + kRecheckTimeout;
-        continue;
-      }
-      with_pods += live.tenants > 0 ? 1 : 0;
+    } else if (!status.unneeded_since) {
       fresh.push_back(node);
     }
   }
+  shuffle_items(fresh, state);
+  const auto has_pods = [&](schedule::NodeId node) { return state.nodes()[node].tenants > 0; };
+  std::size_t with_pods = std::ranges::count_if(unneeded_, has_pods);
+  Charges charges;
+  for (const schedule::NodeId node : unneeded_) charge(state, statuses_[node].budgeted, charges);
+  std::vector<schedule::NodeId> candidates;
+  for (const schedule::NodeId node : fresh) {
+    if (!has_pods(node)) {
+      candidates.push_back(node);
+    } else if (with_pods >= kMostUnneededWithPods) {
+      continue;
+    } else if (!fits_budgets(state, statuses_[node].budgeted, charges)) {
+      statuses_[node].kept_by = "NotEnoughPdb";
+      give_up(state, node);
+    } else if (is_still_stuck(state, schedulers, node)) {
+      give_up(state, node);
+    } else {
+      ++with_pods;
+      candidates.push_back(node);
+    }
+  }
+  return candidates;
+}
+
+void ClusterAutoscaler::find_unneeded(ClusterState& state, schedule::Schedulers& schedulers) {
+  if (state.now() < next_search_) return;
+  next_search_ = state.now() + kSearchInterval;
+  const std::vector<schedule::NodeId> fresh = find_candidates(state, schedulers);
   if (fresh.empty()) return;
 
-  // Moves add up: empty nodes first, then those that are unneeded already.
+  // Moves and disruptions add up: empty nodes first, then those that are unneeded already.
   std::vector<schedule::NodeId> order = unneeded_;
   order.insert(order.end(), fresh.begin(), fresh.end());
   std::ranges::stable_partition(order, [&](auto node) { return state.nodes()[node].tenants == 0; });
   std::vector<bool> goes(state.nodes().size());
   {
-    schedule::Cluster& cluster = state.cluster();
-    const schedule::Trial trial(cluster);
-    std::vector<bool> closed = begin_trial(state);
-    std::vector<std::size_t> own_pods;
-    own_pods.reserve(order.size());
-    for (const schedule::NodeId node : order) own_pods.push_back(cluster.node(node).pods.size());
-    for (const schedule::NodeId node : unneeded_) closed[node] = true;
-    for (std::size_t i = 0; i < order.size(); ++i) {
-      const schedule::NodeId node = order[i];
-      const bool is_target = cluster.node(node).pods.size() > own_pods[i];
-      goes[node] = !is_target && try_moves(state, node, closed);
-      closed[node] = goes[node] || is_out_of_service(*state.nodes()[node].source);
-      if (!goes[node] && !is_target) statuses_[node].next_trial = now + kRecheckTimeout;
+    const schedule::Trial trial(state.cluster());
+    Plan plan = begin_trial(state);
+    plan.trusts_hints = true;
+    for (const schedule::NodeId node : unneeded_) plan.closed[node] = true;
+    Charges charges;
+    for (const schedule::NodeId node : order) {
+      std::vector<PodIndex> pods = plan.received[node];
+      std::ranges::copy(leaving_pods(state, node), std::back_inserter(pods));
+      // check_budgets() has seen the others.
+      if (!statuses_[node].unneeded_since && !fits_budgets(state, pods, charges)) {
+        statuses_[node].kept_by = "NotEnoughPdb";
+      } else {
+        goes[node] = try_moves(state, node, pods, plan);
+      }
+      if (goes[node]) charge(state, pods, charges);
+      plan.closed[node] = goes[node] || is_out_of_service(*state.nodes()[node].source);
     }
   }
-  for (const schedule::NodeId node : order) set_unneeded(state, node, goes[node]);
+  for (const schedule::NodeId node : order) {
+    goes[node] ? set_unneeded(state, node, true) : give_up(state, node);
+  }
 }
 
 void ClusterAutoscaler::scale_down(ClusterState& state) {
+  std::vector<schedule::NodeId> due;
+  for (const schedule::NodeId node : unneeded_) {
+    const Millis wait =
+        state.nodes()[node].source->not_ready ? kUnneededTimeIfUnready : kUnneededTime;
+    if (state.now() >= *statuses_[node].unneeded_since + wait && is_eligible(state, node)) {
+      due.push_back(node);
+    }
+  }
+  shuffle_items(due, state);
+  std::ranges::stable_partition(due, [&](auto node) { return !is_risky(state, node); });
   int deletions = 0;
-  for (const schedule::NodeId node : std::vector(unneeded_)) {
+  for (const schedule::NodeId node : due) {
     const LiveNode& live = state.nodes()[node];
-    const Millis due = *statuses_[node].unneeded_since +
-                       (live.source->not_ready ? kUnneededTimeIfUnready : kUnneededTime);
-    if (state.now() < due || deletions == kDeletionsAtOnce) continue;
-    if (!is_eligible(state, node) || !can_shrink(groups_.group_of(node, live))) continue;
+    if (deletions == kDeletionsAtOnce || !can_shrink(groups_.group_of(node, live))) continue;
     if (leaving_pods(state, node).empty()) {
       remove(state, node);
       ++deletions;
@@ -229,13 +355,14 @@ void ClusterAutoscaler::scale_down(ClusterState& state) {
     if (draining_) continue;
     const bool fits = [&] {
       const schedule::Trial trial(state.cluster());
-      return try_moves(state, node, begin_trial(state));
+      Plan plan = begin_trial(state);
+      return try_moves(state, node, leaving_pods(state, node), plan);
     }();
-    set_unneeded(state, node, false);
     if (!fits) {
-      statuses_[node].next_trial = state.now() + kRecheckTimeout;
+      give_up(state, node);
       continue;
     }
+    set_unneeded(state, node, false);
     state.set_taint(node, schedule::Taint{"ToBeDeletedByClusterAutoscaler", "",
                                           schedule::TaintEffect::kNoSchedule});
     draining_ = {node, groups_.group_of(node, live), state.now() + kMostEvictionTime};
@@ -256,11 +383,8 @@ void ClusterAutoscaler::drain(ClusterState& state) {
   };
   for (const PodIndex index : to_evict()) {
     const LivePod& pod = state.pod(index);
-    const LiveWorkload& workload = state.workload(pod.workload);
-    // A budget allows what it did in the input, less the pods that have become unavailable since.
-    const std::int64_t down =
-        std::min(workload.facts->running, workload.replicas) - workload.available;
-    if (pod.phase != Phase::kAvailable || can_evict(rules_of(*pod.source).budgets, down)) {
+    if (pod.phase != Phase::kAvailable ||
+        can_evict(rules_of(*pod.source).budgets, unavailable(state, pod.workload))) {
       state.evict(index);
     }
   }
@@ -276,7 +400,8 @@ void ClusterAutoscaler::drain(ClusterState& state) {
   } else if (state.now() >= draining_->deadline) {
     draining_.reset();
     state.set_taint(node, std::nullopt);
-    statuses_[node].next_trial = state.now() + kRecheckTimeout;
+    statuses_[node].kept_by = "NotEnoughPdb";
+    give_up(state, node);
     paused_until_ = std::max(paused_until_, state.now() + kDelayAfterFailure);
   }
 }

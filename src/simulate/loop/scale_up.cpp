@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <map>
+#include <optional>
 #include <set>
 
 #include "cluster/node_fit.hpp"
@@ -12,6 +13,24 @@
 
 namespace tightfit::loop {
 namespace {
+
+using schedule::kNoNode;
+using schedule::NodeId;
+
+// Returns any of the `open` nodes that takes the pod, or kNoNode. Drops those that never will.
+NodeId draw_node(ClusterState& state, const Demand& demand, PodFitter& fitter,
+                 std::vector<NodeId>& open) {
+  const bool may_reopen = depends_on_order(demand);
+  for (std::size_t left = open.size(); left > 0; --left) {
+    std::swap(open[left - 1], open[state.random() % left]);
+    const NodeId node = open[left - 1];
+    if (fitter.fits(node)) return node;
+    if (may_reopen && has_room(state.cluster().room(node), *demand.pod)) continue;
+    open[left - 1] = open.back();
+    open.pop_back();
+  }
+  return kNoNode;
+}
 
 // Nodes that exist only within a trial of the cluster.
 class TrialNodes {
@@ -35,9 +54,10 @@ class TrialNodes {
     nodes_.push_back(node);
   }
 
-  // Puts the pods on the first nodes that take them, and adds nodes of `shape` up to `most` in all.
-  // Returns how many pods found one.
-  std::int64_t fill(const Demand& demand, const NodeShape* shape, std::int64_t most) {
+  // Puts the pods on the nodes that take them, the first ones or any, and then on new nodes of
+  // `shape`, up to `most` in all. Returns how many pods found one.
+  std::int64_t fill(const Demand& demand, const NodeShape& shape, std::int64_t most,
+                    bool at_random) {
     PodFitter fitter(state_.cluster(), *demand.profile, *demand.pod);
     // New nodes make the filters count all pods again, so twice as many come each time. Only
     // topology spread can tell whether an empty node is there early.
@@ -45,12 +65,22 @@ class TrialNodes {
     const std::size_t before = nodes_.size();
     std::int64_t batch = 1;
     std::int64_t placed = 0;
+    std::size_t at = 0;
+    if (at_random && !nodes_.empty()) {
+      for (std::vector<NodeId> open = nodes_; placed < demand.count; ++placed) {
+        const NodeId node = draw_node(state_, demand, fitter, open);
+        if (node == kNoNode) break;
+        fitter.put(node);
+        if (node == nodes_.back()) used_ = nodes_.size();
+      }
+      at = nodes_.size() - 1;
+    }
     // If an empty node does not take the pod, another one will not either.
-    for (std::size_t at = 0; placed < demand.count && (shape == nullptr || at <= used_);) {
+    while (placed < demand.count && at <= used_) {
       if (at == nodes_.size()) {
-        if (shape == nullptr || std::ssize(nodes_) >= most) break;
+        if (std::ssize(nodes_) >= most) break;
         batch = std::min({batch, most - std::ssize(nodes_), demand.count - placed});
-        for (std::int64_t i = 0; i < batch; ++i) add(*shape);
+        for (std::int64_t i = 0; i < batch; ++i) add(shape);
         batch *= growth;
         fitter.forget();
       }
@@ -66,6 +96,7 @@ class TrialNodes {
     return placed;
   }
 
+  const std::vector<NodeId>& nodes() const { return nodes_; }
   std::int64_t used() const { return static_cast<std::int64_t>(used_); }
 
  private:
@@ -85,7 +116,7 @@ class TrialNodes {
 };
 
 Expansion estimate(ClusterState& state, std::vector<Demand> demand, const Expansion& offer,
-                   std::set<const schedule::Pod*>& helped) {
+                   bool at_random, std::set<const schedule::Pod*>& helped) {
   const SnapshotNode& node = offer.shape->node;
   const schedule::Resources& has = node.allocatable;
   const schedule::NodeRoom whole{{has.milli_cpu, has.memory, has.ephemeral_storage},
@@ -94,6 +125,7 @@ Expansion estimate(ClusterState& state, std::vector<Demand> demand, const Expans
   const auto share = [](std::int64_t part, std::int64_t all) {
     return all > 0 ? static_cast<double>(part) / static_cast<double>(all) : 0;
   };
+  if (at_random) shuffle_items(demand, state);
   std::ranges::stable_sort(demand, std::greater<>(), [&](const Demand& each) {
     const schedule::Resources& request = each.pod->filter_request;
     return share(request.milli_cpu, has.milli_cpu) + share(request.memory, has.memory);
@@ -101,7 +133,7 @@ Expansion estimate(ClusterState& state, std::vector<Demand> demand, const Expans
   Expansion expansion{offer.shape};
   TrialNodes nodes(state, "");
   for (const Demand& each : demand) {
-    const std::int64_t placed = nodes.fill(each, offer.shape, offer.nodes);
+    const std::int64_t placed = nodes.fill(each, *offer.shape, offer.nodes, at_random);
     if (placed > 0) helped.insert(each.pod);
     const auto add = [placed](std::int64_t& sum, std::int64_t amount) {
       sum = schedule::saturated(sum + Int128{amount} * placed);
@@ -114,7 +146,64 @@ Expansion estimate(ClusterState& state, std::vector<Demand> demand, const Expans
   return expansion;
 }
 
+std::vector<Expansion> estimate_all(ClusterState& state, std::vector<Demand>& demand,
+                                    const std::vector<Expansion>& offers, bool at_random,
+                                    std::set<const schedule::Pod*> helped) {
+  std::vector<Expansion> expansions;
+  if (demand.empty()) return expansions;
+  for (const Expansion& offer : offers) {
+    const Expansion expansion = estimate(state, demand, offer, at_random, helped);
+    if (expansion.nodes > 0) expansions.push_back(expansion);
+  }
+  std::erase_if(demand, [&](const Demand& each) { return helped.contains(each.pod); });
+  return expansions;
+}
+
+// Puts the pods on the `booting` nodes, by priority and else in any order, and lowers their counts.
+// Returns the kinds of which some pod got a place. REQUIRES: an open Trial.
+std::set<const schedule::Pod*> place_on_booting(ClusterState& state, std::vector<Demand>& demand,
+                                                const std::vector<NodeId>& booting) {
+  std::set<const schedule::Pod*> helped;
+  if (booting.empty()) return helped;
+  std::vector<std::size_t> pods;                                  // their places in the demand
+  std::vector<std::vector<NodeId>> open(demand.size(), booting);  // nodes that may take them
+  for (std::size_t kind = 0; kind < demand.size(); ++kind) {
+    pods.insert(pods.end(), demand[kind].count, kind);
+    if (!depends_on_order(demand[kind])) continue;
+    // The scheduler has refused today's nodes, but pods on booting ones may change that.
+    for (NodeId id = 0; id < state.nodes().size(); ++id) {
+      const SnapshotNode* const node = state.nodes()[id].source;
+      if (node != nullptr && !is_out_of_service(*node)) open[kind].push_back(id);
+    }
+  }
+  shuffle_items(pods, state);
+  std::ranges::stable_sort(pods, std::greater<>(),
+                           [&](std::size_t kind) { return demand[kind].pod->priority; });
+  std::optional<PodFitter> fitter;
+  std::size_t fitted = demand.size();
+  for (const std::size_t kind : pods) {
+    if (open[kind].empty()) continue;
+    Demand& each = demand[kind];
+    if (std::exchange(fitted, kind) != kind)
+      fitter.emplace(state.cluster(), *each.profile, *each.pod);
+    const NodeId node = draw_node(state, each, *fitter, open[kind]);
+    if (node == kNoNode) {
+      open[kind].clear();  // its replicas are not tried
+      continue;
+    }
+    fitter->put(node);
+    --each.count;
+    helped.insert(each.pod);
+  }
+  return helped;
+}
+
 }  // namespace
+
+bool depends_on_order(const Demand& demand) {
+  return has_hard_spread(*demand.profile, *demand.pod) ||
+         !demand.pod->pod_affinity.required.empty();
+}
 
 std::vector<Demand> find_demand(const ClusterState& state, const Configuration& configuration,
                                 Millis latest) {
@@ -138,25 +227,18 @@ std::vector<Demand> find_demand(const ClusterState& state, const Configuration& 
 }
 
 std::vector<Expansion> estimate_expansions(ClusterState& state, std::vector<Demand>& demand,
-                                           const std::vector<const NodeShape*>& booting,
                                            const std::vector<Expansion>& offers) {
-  std::vector<Expansion> expansions;
-  if (demand.empty()) return expansions;
-  std::set<const schedule::Pod*> helped;
+  return estimate_all(state, demand, offers, /*at_random=*/false, {});
+}
+
+std::vector<Expansion> simulate_scale_up(ClusterState& state, std::vector<Demand>& demand,
+                                         const std::vector<const NodeShape*>& booting,
+                                         const std::vector<Expansion>& offers) {
   TrialNodes upcoming(state, " booting");
   for (const NodeShape* shape : booting) upcoming.add(*shape);
-  for (Demand& each : demand) {
-    const std::int64_t placed = upcoming.fill(each, nullptr, 0);
-    if (placed > 0) helped.insert(each.pod);
-    each.count -= placed;
-  }
+  std::set<const schedule::Pod*> helped = place_on_booting(state, demand, upcoming.nodes());
   std::erase_if(demand, [](const Demand& each) { return each.count == 0; });
-  for (const Expansion& offer : offers) {
-    const Expansion expansion = estimate(state, demand, offer, helped);
-    if (expansion.nodes > 0) expansions.push_back(expansion);
-  }
-  std::erase_if(demand, [&](const Demand& each) { return helped.contains(each.pod); });
-  return expansions;
+  return estimate_all(state, demand, offers, /*at_random=*/true, std::move(helped));
 }
 
 }  // namespace tightfit::loop
