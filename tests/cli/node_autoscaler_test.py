@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""Why a node stays. The expected answers were read from the sources that the classes name, not run against them."""
+"""Why a node stays. The expected answers were read from the sources that the classes name; recordings_test.py has those of real runs."""
 import json
 import unittest
 
@@ -10,6 +10,8 @@ CA = "cluster-autoscaler.kubernetes.io/"
 SAFE = CA + "safe-to-evict"
 KEEP = "karpenter.sh/do-not-disrupt"
 POOL = {"karpenter.sh/nodepool": "general", "karpenter.sh/initialized": "true"}
+ZONE = "topology.kubernetes.io/zone"
+PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution"
 EARLY = "2026-12-01T10:00:00Z"
 SCRATCH = [{"name": "tmp", "emptyDir": {}}, {"name": "logs", "hostPath": {"path": "/var/log"}}]
 
@@ -27,8 +29,12 @@ def autoscaler(version, *args):
     return pod("scaler-1", "b", containers=[{"name": "c", "image": f"autoscaling/cluster-autoscaler:v{version}", "args": args}])
 
 
-def pool(**disruption):
-    return thing("karpenter.sh/v1", "NodePool", "general", spec={"disruption": disruption})
+def pool(spec=None, **disruption):
+    return thing("karpenter.sh/v1", "NodePool", "general", spec={"disruption": disruption, **(spec or {})})
+
+
+def created(item, **fields):
+    return meta(item, uid=item["metadata"]["name"], creationTimestamp=EARLY, **fields)
 
 
 class Rules(unittest.TestCase):
@@ -48,11 +54,14 @@ class Rules(unittest.TestCase):
 class ClusterAutoscaler137At33c3f97(Rules):
     """kubernetes-sigs/cluster-autoscaler at 33c3f97, which is built for Kubernetes 1.37."""
 
-    def test_threshold_includes_its_value_after_1_34(self):
+    def test_threshold_includes_its_value_from_1_33_4_and_1_34_3(self):
         self.check("", web(cpu="2"))
         self.check("NotUnderutilized", web(cpu="2001m"))
         self.check("NotUnderutilized", web(more={"memory": "9Gi"}))
-        self.check("NotUnderutilized", web(cpu="2"), autoscaler("1.34.1"))
+        for version in "1.33.3", "1.34.2":
+            self.check("NotUnderutilized", web(cpu="2"), autoscaler(version))
+        for version in "1.33.4", "1.34.3", "1.35.0":
+            self.check("", web(cpu="2"), autoscaler(version))
 
     def test_ignored_pods_make_the_node_smaller(self):
         for owner, flag in ("DaemonSet", "ignore-daemonsets-utilization"), ("Node", "ignore-mirror-pods-utilization"):
@@ -64,6 +73,49 @@ class ClusterAutoscaler137At33c3f97(Rules):
         own = node("a", has={"nvidia.com/gpu": "1"})
         self.check("", web(cpu="4"), own=own)
         self.check("NotUnderutilized NoPlaceToMovePods", web(more={"nvidia.com/gpu": "1"}), own=own)
+
+    def test_gpus_of_other_vendors(self):
+        for resource in "amd.com/gpu", "habana.ai/gaudi", "gpu.intel.com/xe", "microsoft.com/directx":
+            self.check("", web(cpu="4"), own=node("a", has={resource: "1"}))
+        self.check("NotUnderutilized", web(cpu="3"), autoscaler("1.34.2"), own=node("a", has={"amd.com/gpu": "1"}))
+
+    def test_only_the_fullest_pool_of_devices_counts_from_1_35(self):
+        def devices(driver, count):
+            return thing("resource.k8s.io/v1", "ResourceSlice", driver, spec={
+                "driver": driver, "nodeName": "a", "pool": {"name": "a", "generation": 1, "resourceSliceCount": 1},
+                "devices": [{"name": f"d{number}"} for number in range(count)]})
+
+        results = [{"request": "gpu", "driver": "gpu.example", "pool": "a", "device": f"d{number}"} for number in range(3)]
+        claim = thing("resource.k8s.io/v1", "ResourceClaim", "gpus", status={"allocation": {"devices": {"results": results}}},
+                      spec={"devices": {"requests": [{"name": "gpu", "exactly": {"deviceClassName": "any", "count": 3}}]}})
+        have = devices("gpu.example", 4), devices("nic.example", 8), thing("resource.k8s.io/v1", "DeviceClass", "any", spec={})
+        user = pod("train-1", "a", "DaemonSet", resourceClaims=[{"name": "gpus", "resourceClaimName": "gpus"}])
+        self.assertEqual(self.check("NotUnderutilized", user, claim, *have)["utilization"]["value"], 0.75)
+        self.check("", web(cpu="3"), *have)
+        self.check("NotUnderutilized", web(cpu="3"), *have, autoscaler("1.34.5"))
+
+    def test_a_terminating_pod_needs_a_place(self):
+        self.check("NoPlaceToMovePods", meta(web(), deletionTimestamp="2026-12-01T12:00:00Z"), pod("db-1", "b", cpu="4"))
+
+    def test_all_blockers_of_a_pod_are_named(self):
+        self.check("NotReplicated NotSafeToEvictAnnotation LocalStorageRequested NotEnoughPdb",
+                   web({SAFE: "false"}, owner="Database", volumes=SCRATCH), budget(0))
+
+    def test_a_job_or_daemon_set_is_missed_only_among_others(self):
+        for kind in "Job", "DaemonSet":
+            other = created(workload("other", kind=kind))
+            owner = [{"apiVersion": "batch/v1", "kind": "CronJob", "name": "nightly", "controller": True}]
+            self.check("ControllerNotFound", web(owner=kind), other)
+            self.check("", web(owner=kind), other, created(workload("web-5c8d7", kind=kind), ownerReferences=owner))
+            self.check("", web(owner=kind), workload("manifest", kind=kind))
+
+    def test_other_nodes_use_up_budgets_and_room(self):
+        def competition(*items):
+            return [each["rule"] for each in self.check("", web(), node("c"), *items)["competition"]]
+
+        self.assertEqual(competition(web(name="web-2", on="c"), budget(1)), ["NotEnoughPdb"])
+        self.assertEqual(competition(web(name="web-2", on="c"), pod("db-1", "b", cpu="2001m"), budget(2)), ["NoPlaceToMovePods"])
+        self.assertEqual(competition(pod("db-1", "b", cpu="3"), budget(1)), [])
 
     def test_rules_of_the_node(self):
         self.check("ScaleDownDisabledAnnotation", web(), own=meta(node("a"), annotations={CA + "scale-down-disabled": "true"}))
@@ -166,6 +218,56 @@ class KarpenterV1At2266468(Rules):
         self.check("", web(), pool(budgets=[{"nodes": "0", "reasons": ["Drifted"]}]))
         self.assertFalse(self.check("", web(), budget(1), pool(budgets=[{"nodes": "0", "schedule": "@daily"}]))["certain"])
 
+    def test_an_empty_list_of_budgets_is_no_limit(self):
+        self.check("", web(), pool(budgets=[]), node("c", POOL, ready="False"))
+
+    def test_its_pool_must_exist(self):
+        self.check("NodePoolNotFound", web(), meta(pool(), name="other"))
+
+    def test_a_node_with_pods_needs_the_labels_of_its_price(self):
+        whole = {**POOL, "node.kubernetes.io/instance-type": "m5.large", "karpenter.sh/capacity-type": "spot", ZONE: "a"}
+        own = node("a", {key: value for key, value in whole.items() if key != ZONE})
+        self.check("MissingLabel", web(), pool(), node("c", whole), own=own)
+        self.check("", pool(), node("c", whole), own=own)
+
+    def test_a_pod_with_a_claim_is_not_moved(self):
+        user = web(resourceClaims=[{"name": "gpu", "resourceClaimName": "gpu"}])
+        self.check("ResourceClaim", user, pool())
+        self.check("", user, pool(), flag="ignore-dra-requests=false")
+
+    def test_pods_that_cost_nothing_leave_a_node_empty(self):
+        rest = pod("db-1", "b", cpu="4"), pool(consolidationPolicy="WhenEmpty")
+        self.check("", web({"controller.kubernetes.io/pod-deletion-cost": str(-2**27)}), *rest)
+        self.check("", web(priority=-2**25), *rest)
+        self.check("ConsolidationPolicy NoPlaceToMovePods", web(priority=1 - 2**25), *rest)
+
+    def test_a_node_within_consolidate_after_takes_no_pods(self):
+        self.check("NoPlaceToMovePods", web(since=EARLY), pod("db-1", "b"), pool(consolidateAfter="1h"))
+        self.check("", web(since=EARLY), pod("db-1", "b", since=EARLY), pool(consolidateAfter="1h"))
+
+    def test_a_soft_taint_is_hard_unless_a_pool_has_one(self):
+        taints = [{"key": "old", "effect": "PreferNoSchedule"}]
+        rest = pod("db-1", "b", cpu="4"), node("c", POOL, taints=taints)
+        self.check("NoPlaceToMovePods", web(), pool(), *rest)
+        self.check("", web(tolerations=[{"key": "old", "operator": "Exists"}]), pool(), *rest)
+        self.check("", web(), pool({"template": {"spec": {"taints": taints}}}), *rest)
+
+    def test_a_preference_holds_while_a_new_node_meets_it(self):
+        term = {"topologyKey": "kubernetes.io/hostname", "labelSelector": {"matchLabels": {"app": "web"}}}
+        apart = {"affinity": {"podAntiAffinity": {PREFERRED: [{"weight": 1, "podAffinityTerm": term}]}}}
+        spread = {"topologySpreadConstraints": [{**term, "maxSkew": 1, "whenUnsatisfiable": "ScheduleAnyway"}]}
+        for wish in apart, spread:
+            items = web(**wish), web(name="web-2", on="b", **wish), pool()
+            self.check("Preference", *items)
+            self.check("", *items, node("c", POOL))
+            self.check("", *items, flag="preference-policy=Ignore")
+            found = document([node("a", POOL), node("b", POOL), *items], "drain")["nodeAutoscaling"]
+            self.assertEqual((found["removable"]["nodes"], found["workloads"][0]["workload"]), ([], "team/deployment/web"))
+        fast = {"weight": 1, "preference": {"matchExpressions": [{"key": "fast", "operator": "Exists"}]}}
+        choosy = web(affinity={"nodeAffinity": {PREFERRED: [fast]}})
+        self.check("Preference", choosy, pool(), own=node("a", {**POOL, "fast": "true"}))
+        self.assertIn("another kind", " ".join(self.check("", choosy, pool())["caveats"]))
+
     def test_a_node_whose_pods_fit_nowhere_may_be_replaced(self):
         self.assertIn("cheaper", self.check("NoPlaceToMovePods", web(), pod("db-1", "b", cpu="4"), pool())["caveats"][0])
 
@@ -193,7 +295,7 @@ class Commands(unittest.TestCase):
             self.assertIn("not sure: no node autoscaler", run(items, "explain", "no/a", "-o", form).stderr)
 
     def test_bad_flags_are_refused(self):
-        for flag in "threshold=1", "scale-down-utilization-threshold=70", "scale-down-utilization-threshold=nan", "nodes=1", "nodes=1:2:x":
+        for flag in "threshold=1", "scale-down-utilization-threshold=70", "scale-down-utilization-threshold=nan", "nodes=1", "nodes=1:2:x", "preference-policy=x":
             self.assertEqual(run([node("a"), web()], "explain", "node/a", "--autoscaler-flag", flag).returncode, 2, flag)
 
     def test_a_namespace_may_be_called_node(self):
