@@ -83,9 +83,6 @@ class ExplainCommand final : public Command {
     const std::string node = named_node(pods_);
     if (node.empty()) {
       if (names.size() > 1) return Failure{ExitCode::kUsage, {"only one pod can be explained"}};
-      if (autoscaler_.given()) {
-        return Failure{ExitCode::kUsage, {"--autoscaler and --autoscaler-flag need node/NAME"}};
-      }
       input_.ask_about(Scope::kPlacement, pods_);
     }
     ASSIGN_OR_RETURN(query, input_.query(config_.file == "-"));
@@ -104,6 +101,7 @@ class ExplainCommand final : public Command {
     ASSIGN_OR_RETURN(pod,
                      choose_pod(*input.snapshot, input.query, names.empty() ? "" : names.front()));
     const SnapshotPod& chosen = *pod;
+    ASSIGN_OR_RETURN(autoscaling, autoscaler_.find(snapshot, invocation.semantics));
     ASSIGN_OR_RETURN(configuration, pod_configuration(config_, *input.config, snapshot));
     const std::optional<std::size_t> own = profile_of(*configuration, chosen);
     const schedule::Profile* const profile = &configuration->profiles[own.value_or(0)];
@@ -132,6 +130,10 @@ class ExplainCommand final : public Command {
     if (own && !answer.placement.kubelet && !is_static(chosen)) {
       add_caveats(out.caveats, scheduler_caveats(snapshot, {&chosen}, *configuration),
                   answer.placement.placed() ? kAnyEffect : 0);
+    }
+    if (own && !answer.placement.placed() && !answer.creation && !answer.victims) {
+      add_limits(loop::limits_in_the_way(snapshot, autoscaling.flags, *profile, chosen), style,
+                 out);
     }
     return out;
   }

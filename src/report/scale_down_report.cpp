@@ -296,6 +296,7 @@ Json scale_down_json(const ScaleDownAnswer& answer, const Prices& prices) {
     json["autoscalers"].push_back(lower_case(autoscaler_name(autoscaler)));
   }
   json["removable"] = node_list_json(answer.removable, prices);
+  json["removed"] = {{"lowest", answer.fewest}, {"highest", answer.most}};
   json["blocked"] = node_list_json(answer.blocked, prices);
   json["workloads"] = Json::array();
   for (const BlockingWorkload& workload : answer.workloads) {
@@ -344,7 +345,10 @@ void add_limits(const std::vector<loop::ExceededLimit>& limits, const OutputStyl
   if (!style.is_text()) return;
   std::string text = "No new node comes for it.";
   for (const loop::ExceededLimit& limit : limits) text.append(" ").append(limit_text(limit));
-  out.blocks.insert(out.blocks.begin() + 1, Paragraph{std::move(text)});
+  const auto is_paragraph = [](const Block& block) {
+    return std::holds_alternative<Paragraph>(block);
+  };
+  out.blocks.insert(std::ranges::find_if_not(out.blocks, is_paragraph), Paragraph{std::move(text)});
 }
 
 }  // namespace tightfit

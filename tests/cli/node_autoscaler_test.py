@@ -272,6 +272,36 @@ class KarpenterV1At2266468(Rules):
         self.assertIn("cheaper", self.check("NoPlaceToMovePods", web(), pod("db-1", "b", cpu="4"), pool())["caveats"][0])
 
 
+class Limits(unittest.TestCase):
+    """A full node, and a Pending pod that another one of its group would take."""
+
+    def check(self, sentence, labels, *more):
+        items = [node("a", labels), pod("db-1", "a", cpu="3"), pod("web-1", cpu="3"), *more]
+        self.assertIn("No new node comes for it. " + sentence, said(items, "explain", "web-1"))
+        self.assertEqual([each["message"] for each in document(items, "explain", "web-1")["exceededLimits"]], [sentence])
+        for words, waiting in (["--add-nodes", "auto"], 0), (["--duration", "1h", "--rollout-interval", "0"], 1):
+            self.assertIn(sentence, said(items, "simulate", *words))
+            outcome = document(items, "simulate", *words)["outcome"]
+            self.assertEqual((outcome["highest"]["podsWaiting"], len(outcome["exceededLimits"])), (waiting, 1))
+            self.assertEqual(outcome["nodesByGroup"]["general"], 2 - waiting)
+
+    def test_the_maximum_of_a_group(self):
+        own = node("b", {"node-role.kubernetes.io/control-plane": ""}, {"cpu": "1"})
+        self.check("Node group general would need 2 nodes, but its maximum is 1: raise it.", {"agentpool": "general"},
+                   own, autoscaler("1.37.0", "--nodes=0:1:general"))
+
+    def test_the_limits_of_a_pool(self):
+        self.check("NodePool general would need cpu 8, but its limit is 7: raise spec.limits.cpu.", POOL,
+                   pool({"limits": {"cpu": 7, "memory": "32Gi"}}))
+
+    def test_a_limit_is_no_reason_if_another_group_helps_or_none_would(self):
+        items = [node("a", {"agentpool": "general"}), pod("db-1", "a", cpu="3")]
+        other = node("b", {"agentpool": "other"}), pod("db-2", "b", cpu="3")
+        for more, is_reason in ([pod("web-1", cpu="3")], True), ([pod("web-1", cpu="3"), *other], False), ([pod("web-1", cpu="5")], False):
+            answer = document([*items, *more], "explain", "web-1", "--autoscaler-flag", "nodes=0:1:general")
+            self.assertEqual("exceededLimits" in answer, is_reason)
+
+
 class Commands(unittest.TestCase):
     def test_drain_counts_nodes_and_money(self):
         items = [node("big", has={"cpu": "64", "memory": "64Gi"}), pod("db-1", "big", cpu="48"), *map(node, "abcd"),

@@ -142,10 +142,9 @@ bool is_free(const SnapshotPod* pod) {
 
 // It compares prices, for which it has to know what the node is.
 void check_labels(const ScaleDownFacts& facts, const SnapshotNode& node, RuleFindings& found) {
-  const bool is_whole = !value_at(node.labels, "karpenter.sh/registered").empty();
   for (const std::string_view key : {std::string_view("node.kubernetes.io/instance-type"),
                                      std::string_view("karpenter.sh/capacity-type"), kZoneLabel}) {
-    if (!value_at(node.labels, key).empty() || !(is_whole || facts.shows_label(key))) continue;
+    if (!value_at(node.labels, key).empty() || !facts.shows_label(key)) continue;
     found.blockers.push_back({"MissingLabel", nullptr,
                               fmt::format("it has no label {}, and so no price", key),
                               "Restore the label from its NodeClaim."});

@@ -54,6 +54,7 @@ class NodeRemoval {
     std::vector<std::pair<const SnapshotPod*, const SnapshotNode*>> done;
     const SnapshotPod* stuck = nullptr;  // fits nowhere: nothing has changed then
     std::string why;
+    const char* remedy = "Make room elsewhere, or relax the pod's requests or constraints.";
     bool by_preference = false;  // it would fit but for its preferences
   };
 
@@ -284,6 +285,8 @@ class NodeRemoval {
       if (const NodeId to = fullest(from, fitter, nullptr); to != schedule::kNoNode) {
         moves.why = fmt::format("fits only where Karpenter moves no pod: {} {}",
                                 source_.node(to).name, karpenter_refusal(to, pod));
+        moves.remedy = findings_[to].is_settling ? "Wait, or shorten consolidateAfter."
+                                                 : "Remove the taint, or let the pod tolerate it.";
       }
       return plain;
     }
@@ -430,10 +433,9 @@ NodeAnswer explain_node_removal(const SnapshotCluster& cluster, const schedule::
            "Karpenter may replace the node by a cheaper one, which is not simulated",
            kMayBeBetter});
     }
-    const char* const remedy =
-        moves.stuck->terminating
-            ? "Wait: the pod is being deleted, and counts until it is gone."
-            : "Make room elsewhere, or relax the pod's requests or constraints.";
+    const char* const remedy = moves.stuck->terminating
+                                   ? "Wait: the pod is being deleted, and counts until it is gone."
+                                   : moves.remedy;
     blockers.push_back(moves.by_preference ? preference_blocker(*moves.stuck)
                                            : Blocker{kNoPlaceRule, moves.stuck, moves.why, remedy});
   }

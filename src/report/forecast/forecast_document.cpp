@@ -4,6 +4,7 @@
 #include "base/time.hpp"
 #include "report/forecast/forecast_report.hpp"
 #include "report/forecast/loss_words.hpp"
+#include "report/scale_down_report.hpp"
 
 namespace tightfit {
 namespace {
@@ -85,6 +86,8 @@ Json outcome_json(const ForecastView& view, std::size_t configuration) {
     item["zone"] = text_or_null(shape->zone);
     item["nodes"] = nodes;
   }
+  json["nodesByGroup"] = result.details.group_sizes;
+  json["exceededLimits"] = limits_json(result.details.limits);
   const bool has_loss = forecaster.scenario().loss.kind != NodeLoss::Kind::kNone;
   json["loss"] = has_loss ? loss_json(result.details.loss) : Json();
   json["waiting"] = Json::array();

@@ -110,12 +110,13 @@ std::vector<Chart> forecast_charts(const ForecastView& view) {
 
 Answer forecast_text(const ForecastView& view, const StudyView& study) {
   Answer out;
-  std::string paragraph = forecast_caveat(view.forecaster);
+  std::string paragraph;
   for (const ForecastSentence& sentence : forecast_summary(view)) {
     paragraph += (paragraph.empty() ? "" : " ") + sentence.text;
     if (view.count() > 1) out.say(std::exchange(paragraph, ""));
   }
   out.say(paragraph);
+  out.say(forecast_caveat(view.forecaster));
   if (view.forecaster.scenario().period) {
     out.put("\n");
     out.add(Figure{{forecast_charts(view).front()}, kForecastChartRows});

@@ -10,6 +10,7 @@
 #include "report/explain_words.hpp"
 #include "report/forecast/loss_words.hpp"
 #include "report/forecast/recommendation_words.hpp"
+#include "report/scale_down_report.hpp"
 #include "simulate/forecast/node_addition.hpp"
 
 namespace tightfit {
@@ -61,6 +62,7 @@ class Story {
     if (scenario_.loss.kind != NodeLoss::Kind::kNone) tell_loss();
     if (scenario_.period) tell_period();
     tell_pods();
+    for (const loop::ExceededLimit& limit : details_.limits) say(limit_text(limit), true);
     for (std::string& text : delay_texts(details_.loss)) say(std::move(text), true);
     return std::move(sentences_);
   }
@@ -426,7 +428,8 @@ std::string_view update_verdict(const ForecastView& view, std::size_t configurat
 
 std::string forecast_caveat(const Forecaster& forecaster) {
   return forecaster.scenario().period
-             ? "This is a model of cluster-autoscaler, not checked against the real one."
+             ? "This is a model of cluster-autoscaler with its default timers and expander, in "
+               "which a group can grow in each of its zones and every node starts."
              : "";
 }
 

@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -14,6 +15,7 @@
 #include "simulate/forecast/scenario.hpp"
 #include "simulate/forecast/updates.hpp"
 #include "simulate/gate.hpp"
+#include "simulate/loop/group_limits.hpp"
 #include "simulate/loop/node_groups.hpp"
 #include "simulate/shard.hpp"
 
@@ -94,6 +96,9 @@ struct RunDetails : Outcomes {
       unattached;                          // why its pods do not start, by title
   std::vector<MissingNode> missing_nodes;  // only if additions are to be found
   bool has_pending = false;                // a pod waits for the scheduler, and not for admission
+  // Those that the added nodes exceed, and in a period those for which pods stay Pending.
+  std::vector<loop::ExceededLimit> limits;
+  std::map<std::string, std::int64_t> group_sizes;  // in the end
   LossResult loss;
   std::vector<Sample> samples;  // of the period, or else of the restarts
 };

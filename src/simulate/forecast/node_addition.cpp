@@ -226,6 +226,25 @@ void spread_nodes(const loop::ClusterState& state, const loop::NodeGroups& group
   }
 }
 
+std::vector<loop::ExceededLimit> find_exceeded_limits(loop::EventLoop& events,
+                                                      const Forecaster& forecaster,
+                                                      const NodeAdditions& additions) {
+  const std::optional<Period>& period = forecaster.scenario().period;
+  if (!period && additions.empty()) return {};
+  loop::ClusterState& state = events.state();
+  const ClusterAutoscalerFlags flags =
+      period ? period->autoscaling.flags
+             : find_node_autoscaling(state.scene().snapshot(), state.semantics(), {}, {}).flags;
+  std::vector<const loop::NodeShape*> shapes;
+  shapes.reserve(additions.size());
+  for (const NodeAddition& each : additions) shapes.push_back(each.shape);
+  auto exceeded = loop::GroupLimits(state, forecaster.groups(), flags, {}).exceeded(shapes);
+  if (!period || !exceeded.empty()) return exceeded;
+  std::vector<loop::Demand> demand = loop::find_demand(state, events.configuration(), state.now());
+  std::erase_if(demand, [&](const loop::Demand& each) { return flags.ignores(*each.pod); });
+  return loop::limits_in_the_way(state, forecaster.groups(), flags, std::move(demand));
+}
+
 bool has_all_prices(const loop::NodeGroups& groups) {
   return std::ranges::all_of(groups.shapes(),
                              [](const loop::NodeShape& shape) { return shape.price.has_value(); });

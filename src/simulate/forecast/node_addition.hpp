@@ -17,6 +17,12 @@ void spread_nodes(const loop::ClusterState& state, const loop::NodeGroups& group
 std::string find_added_nodes(const std::vector<std::string>& words, const loop::ClusterState& state,
                              const loop::NodeGroups& groups, Scenario& scenario);
 
+// At the end of a run: the limits of groups that its additions exceed, or else those for which the
+// autoscaler of a period adds no node for its Pending pods.
+std::vector<loop::ExceededLimit> find_exceeded_limits(loop::EventLoop& events,
+                                                      const Forecaster& forecaster,
+                                                      const NodeAdditions& additions);
+
 // Whether additions are weighed by price. If a group has none, it is by cpu and memory.
 bool has_all_prices(const loop::NodeGroups& groups);
 

@@ -5,6 +5,7 @@
 #include <map>
 
 #include "cluster/workloads.hpp"
+#include "simulate/forecast/node_addition.hpp"
 #include "simulate/loop/live_measures.hpp"
 
 namespace tightfit {
@@ -233,6 +234,13 @@ RunDetails ScenarioRun::details() {
   details.has_pending = !state.pending().empty();
   if (forecaster_.scenario().finds_additions) {
     details.missing_nodes = find_missing_nodes(state, forecaster_.groups());
+  }
+  details.limits = find_exceeded_limits(events_, forecaster_, additions_);
+  for (schedule::NodeId id = 0; id < state.nodes().size(); ++id) {
+    const loop::LiveNode& node = state.nodes()[id];
+    if (node.source == nullptr) continue;
+    const std::string& group = forecaster_.groups().group_of(id, node);
+    if (!group.empty()) ++details.group_sizes[group];
   }
   list_pods(events_, details);
   details.fill = loop::live_fill(state);

@@ -42,14 +42,14 @@ GroupLimits::GroupLimits(const ClusterState& state, const NodeGroups& groups,
   if (limits_.empty()) return;
   for (schedule::NodeId id = 0; id < state.nodes().size(); ++id) {
     const LiveNode& node = state.nodes()[id];
-    if (node.source != nullptr) count(groups.group_of(id, node), *node.source, 1);
+    if (node.source != nullptr) count(groups.group_of(id, node), *node.source);
   }
-  for (const NodeShape* shape : coming) count(shape->group, shape->node, 1);
+  for (const NodeShape* shape : coming) count(shape->group, shape->node);
 }
 
-void GroupLimits::count(const std::string& group, const SnapshotNode& node, std::int64_t nodes) {
+void GroupLimits::count(const std::string& group, const SnapshotNode& node) {
   for (ExceededLimit& limit : limits_) {
-    limit.needed = schedule::saturated(limit.needed + Int128{use_of(limit, group, node)} * nodes);
+    limit.needed = schedule::saturated(limit.needed + Int128{use_of(limit, group, node)});
   }
 }
 
@@ -63,15 +63,16 @@ std::int64_t GroupLimits::room_for(const NodeShape& shape) const {
   return room;
 }
 
-std::vector<ExceededLimit> GroupLimits::exceeded_by(const std::vector<Expansion>& added) const {
-  GroupLimits then = *this;
-  for (const Expansion& each : added) then.count(each.shape->group, each.shape->node, each.nodes);
-  std::vector<ExceededLimit> exceeded;
-  for (std::size_t i = 0; i < limits_.size(); ++i) {
-    const ExceededLimit& limit = then.limits_[i];
-    if (limit.needed > std::max(limit.limit, limits_[i].needed)) exceeded.push_back(limit);
+std::vector<ExceededLimit> GroupLimits::exceeded(
+    const std::vector<const NodeShape*>& shapes) const {
+  std::vector<ExceededLimit> found;
+  for (const ExceededLimit& limit : limits_) {
+    const auto counts = [&](const NodeShape* shape) {
+      return use_of(limit, shape->group, shape->node) > 0;
+    };
+    if (limit.needed > limit.limit && std::ranges::any_of(shapes, counts)) found.push_back(limit);
   }
-  return exceeded;
+  return found;
 }
 
 std::vector<ExceededLimit> limits_in_the_way(ClusterState& state, const NodeGroups& groups,
@@ -95,7 +96,9 @@ std::vector<ExceededLimit> limits_in_the_way(ClusterState& state, const NodeGrou
   const auto repeats =
       std::ranges::unique(needed, {}, [](const Expansion& each) { return each.shape->group; });
   needed.erase(repeats.begin(), repeats.end());
-  return limits.exceeded_by(needed);
+  std::vector<const NodeShape*> coming;
+  for (const Expansion& each : needed) coming.insert(coming.end(), each.nodes, each.shape);
+  return GroupLimits(state, groups, flags, coming).exceeded(coming);
 }
 
 std::vector<ExceededLimit> limits_in_the_way(const Snapshot& snapshot,
@@ -103,7 +106,7 @@ std::vector<ExceededLimit> limits_in_the_way(const Snapshot& snapshot,
                                              const schedule::Profile& profile,
                                              const SnapshotPod& pod) {
   if (!has_limits(snapshot, flags) || pod.state == PodState::kBound || belongs_to_node(pod) ||
-      pod.gated || flags.ignores(pod)) {
+      pod.gated || pod.devices != 0 || names_its_node(pod) || flags.ignores(pod)) {
     return {};
   }
   const Scene scene(snapshot, {});

@@ -31,11 +31,11 @@ class GroupLimits {
 
   // How many nodes of the shape may be added; INT64_MAX if nothing limits them.
   std::int64_t room_for(const NodeShape& shape) const;
-  // The limits that these further nodes exceed together.
-  std::vector<ExceededLimit> exceeded_by(const std::vector<Expansion>& added) const;
+  // The limits that are exceeded, of those that count nodes of these shapes.
+  std::vector<ExceededLimit> exceeded(const std::vector<const NodeShape*>& shapes) const;
 
  private:
-  void count(const std::string& group, const SnapshotNode& node, std::int64_t nodes);
+  void count(const std::string& group, const SnapshotNode& node);
 
   std::vector<ExceededLimit> limits_;  // each with what is in use
 };

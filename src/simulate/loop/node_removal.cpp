@@ -27,6 +27,7 @@ constexpr std::size_t kMostUnneededWithPods = 30;
 
 }  // namespace
 
+// REQUIRES: no Trial has moved a pod.
 std::vector<PodIndex> ClusterAutoscaler::leaving_pods(const ClusterState& state,
                                                       schedule::NodeId node) const {
   std::vector<PodIndex> pods;
@@ -307,6 +308,8 @@ void ClusterAutoscaler::find_unneeded(ClusterState& state, schedule::Schedulers&
   std::vector<schedule::NodeId> order = unneeded_;
   order.insert(order.end(), fresh.begin(), fresh.end());
   std::ranges::stable_partition(order, [&](auto node) { return state.nodes()[node].tenants == 0; });
+  std::unordered_map<schedule::NodeId, std::vector<PodIndex>> own;
+  for (const schedule::NodeId node : order) own[node] = leaving_pods(state, node);
   std::vector<bool> goes(state.nodes().size());
   {
     const schedule::Trial trial(state.cluster());
@@ -316,12 +319,16 @@ void ClusterAutoscaler::find_unneeded(ClusterState& state, schedule::Schedulers&
     Charges charges;
     for (const schedule::NodeId node : order) {
       std::vector<PodIndex> pods = plan.received[node];
-      std::ranges::copy(leaving_pods(state, node), std::back_inserter(pods));
+      std::ranges::copy(own[node], std::back_inserter(pods));
       // check_budgets() has seen the others.
       if (!statuses_[node].unneeded_since && !fits_budgets(state, pods, charges)) {
         statuses_[node].kept_by = "NotEnoughPdb";
       } else {
         goes[node] = try_moves(state, node, pods, plan);
+      }
+      if (pods.size() > own[node].size()) {  // what the trial has found is not of this node alone
+        statuses_[node].stuck = nullptr;
+        statuses_[node].hints.clear();
       }
       if (goes[node]) charge(state, pods, charges);
       plan.closed[node] = goes[node] || is_out_of_service(*state.nodes()[node].source);
