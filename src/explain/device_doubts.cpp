@@ -36,7 +36,7 @@ bool may_come_from_class(const Snapshot& snapshot, const std::string& resource) 
 bool are_counts_known(const Snapshot& snapshot, const schedule::Profile& profile) {
   const schedule::Devices* const devices = snapshot.surroundings.devices.get();
   if (profile.device_classes.empty()) return true;
-  if (devices == nullptr) return !snapshot.lacks_devices;
+  if (devices == nullptr || snapshot.lacks_devices) return !snapshot.lacks_devices;
   return std::all_of(profile.device_classes.begin(), profile.device_classes.end(),
                      [&](const schedule::DeviceClassResource& listed) {
                        const schedule::DeviceClass* const found = devices->find_class(listed.name);
@@ -51,7 +51,7 @@ void add_device_doubts(const Snapshot& snapshot, const Placement& placement,
                        std::vector<Doubt>& doubts) {
   const schedule::Profile& profile = *placement.profile;
   const schedule::Devices* const devices = snapshot.surroundings.devices.get();
-  if (devices == nullptr && profile.semantics >= Semantics::k136) {
+  if ((devices == nullptr || snapshot.lacks_devices) && profile.semantics >= Semantics::k136) {
     for (const schedule::ScalarAmount& scalar : placement.asked.filter_request.scalars) {
       if (!may_come_from_class(snapshot, scalar.name)) continue;
       doubts.push_back({DoubtKind::kDevices, scalar.name + " by a DeviceClass", false, true});

@@ -51,7 +51,7 @@ class Recordings(unittest.TestCase):
         self.check_alone("case-*", 19, 3)
 
     def test_clusters_at_rest(self):
-        self.check_alone("rest-*", 0, 0)
+        self.check_alone("rest-*", 349, 0)
 
     def test_still_clusters_alone_and_together(self):
         kept, named = [], []

@@ -150,7 +150,7 @@ std::optional<NodeUtilization> device_utilization(const schedule::DeviceUse& use
       const schedule::Device& device = use.objects()->devices[id];
       if (!device.counts) continue;
       ++count.all;
-      if (use.users()[device.first] > 0) ++count.used;
+      if (use.tally().users[device.first] > 0) ++count.used;
     }
   }
   std::optional<NodeUtilization> fullest;

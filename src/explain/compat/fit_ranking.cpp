@@ -6,6 +6,7 @@
 
 #include "explain/request_explanation.hpp"
 #include "kube/objects/pod_request.hpp"
+#include "schedule/device_model.hpp"
 
 namespace tightfit {
 
@@ -23,7 +24,8 @@ std::string search_limit(const FitTrials& trials, const schedule::Profile& profi
   if (!profile.fit_rules.empty() || std::any_of(specs.begin(), specs.end(), is_own)) {
     return "the strategies, patterns and rules of TightFitArgs";
   }
-  if (trials.cluster().devices().objects() != nullptr) return "clusters with DRA devices";
+  const schedule::Devices* const devices = trials.cluster().devices().objects();
+  if (devices != nullptr && !devices->classes.empty()) return "clusters with DRA devices";
   if (!profile.scarce_node_labels.empty()) return "scarceNodeLabels";
   const Pod& pod = trials.pod();
   if (std::max({specs.size(), trials.unchanged().filtered.size(),

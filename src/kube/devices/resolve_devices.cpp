@@ -354,7 +354,11 @@ void resolve_devices(DeviceObjects objects, Semantics semantics, Snapshot& snaps
                   [](const UnreadableObject& object) { return is_device_kind(object.kind); });
   snapshot.lacks_device_classes = snapshot.lacks_devices && objects.classes.empty() &&
                                   (has_extended_claims || !objects.slices.empty());
-  if (snapshot.lacks_devices) return;
+  // Without claims and classes no pod gets a device, and the slices still tell a node autoscaler
+  // how it measures their nodes.
+  const bool only_slices =
+      !has_claims && objects.classes.empty() && !is_too_large(objects, snapshot);
+  if (snapshot.lacks_devices && !only_slices) return;
   const auto devices = std::make_shared<schedule::Devices>();
   devices->semantics = semantics;
   ClaimResolver(objects, snapshot, *devices).resolve();
