@@ -9,7 +9,7 @@ import tempfile
 
 HERE = pathlib.Path(__file__).resolve().parent
 sys.path.insert(0, str(HERE.parent / "tests/cli"))
-import recordings
+import recordings  # type: ignore[import-not-found]
 
 
 def main() -> None:
