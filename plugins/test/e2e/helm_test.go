@@ -26,7 +26,9 @@ func TestChartOfHelmCreateRollsOutAsForecast(t *testing.T) {
 	for i := range replicas {
 		must(t, createNode(t.Context(), node(fmt.Sprint("node-", i), quantities("cpu", "4", "memory", "16Gi"))))
 	}
-	lists := []string{"/api/v1/nodes", "/api/v1/pods", "/api/v1/services", "/apis/apps/v1/deployments", "/apis/apps/v1/replicasets"}
+	const own = "/namespaces/" + space
+	lists := []string{"/api/v1/nodes", "/api/v1" + own + "/pods", "/api/v1" + own + "/services",
+		"/apis/apps/v1" + own + "/deployments", "/apis/apps/v1" + own + "/replicasets"}
 	awaitImage := func(image string) {
 		eventually(t, "the rollout of "+image, func(ctx context.Context) (bool, error) {
 			pods, err := client.CoreV1().Pods(space).List(ctx, metav1.ListOptions{})
