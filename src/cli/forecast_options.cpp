@@ -38,10 +38,15 @@ Result<Snapshot, Failure> ForecastOptions::read_groups(Semantics semantics) cons
   if (group_files_.empty()) return Snapshot();
   Snapshot manifests;
   ObjectReader reader(semantics, manifests);
-  reader.keep_digest();
   reader.read_manifests(group_files_, false);
   reader.finish();
   RETURN_IF_FAILED(unreadable(manifests.errors));
+  // No API server will ever see these manifests, and refuse them in our place.
+  std::vector<Finding> misspelt;
+  for (const ManifestError& each : manifests.record.manifest_errors) {
+    if (each.misread) misspelt.push_back(with_object(each.finding));
+  }
+  RETURN_IF_FAILED(unreadable(misspelt));
   log_manifest_errors(manifests.record);
   for (const UnreadableObject& each : manifests.unreadable) {
     RETURN_IF_FAILED(unreadable(each.findings));

@@ -21,7 +21,7 @@ struct ScenarioKey {
   std::string text{};
   std::size_t values = 0;         // of a run
   bool pays_empty_nodes = false;  // monthlyPrice counts them, as not all stored parts do
-  std::uint64_t node_groups = 0;  // InputRecord::digest of their manifests
+  std::uint64_t node_groups = 0;  // a digest of their manifests
 };
 
 // The finished runs of a comparison, with a text that identifies the comparison.

@@ -156,7 +156,7 @@ class Mistakes(Case):
     def test_node_group(self):
         group = node("big", taints=[{"key": "k", "effect": "NO_SCHEDULE"}])
         for each in group, meta(copy.deepcopy(group), uid="u"):
-            answer = self.apply([web()], "--node-group", "g", "--add-nodes", "big=1", g=text(each))
+            answer = self.apply([web()], "--node-group", "g", "--add-nodes", "big=1", *GATE, status=3, g=text(each))
             self.assertIn('"NO_SCHEDULE"; did you mean NoSchedule?', answer)
 
     def test_few_bytes(self):
@@ -266,6 +266,8 @@ class Parts(unittest.TestCase):
             self.assertEqual(merged(CLUSTER, part=stored).stdout, whole.stdout)
             refused = [merged(tainted), merged(CLUSTER, "-n", "team"), merged(CLUSTER, new=text(unnamed(workload("cart", affinity=ALONE)))),
                        merged(CLUSTER, prices="node,price per hour\na,2\nb,1\n")]
+            if more:
+                refused.append(merged(CLUSTER, group=text(node("big", {"disk": "ssd"}))))
             for done in refused:
                 self.assertEqual((done.returncode, "another comparison" in done.stderr), (3, True), done)
 

@@ -50,6 +50,30 @@ void add_period(Digest& digest, const Period& period) {
   }
 }
 
+// Of the groups that manifests define. The snapshot's digest covers the others.
+std::uint64_t groups_digest(const loop::NodeGroups& groups) {
+  Digest digest;
+  for (const loop::NodeShape& shape : groups.shapes()) {
+    if (shape.like != schedule::kNoNode) continue;
+    const SnapshotNode& node = shape.node;
+    for (const schedule::Labels* labels : {&node.labels, &node.annotations}) {
+      digest.add(labels->size());
+      for (const auto& [key, value] : *labels) digest.add(key, value);
+    }
+    for (const auto& [key, value, effect] : node.taints) {
+      digest.add(key, value, static_cast<int>(effect));
+    }
+    for (const auto& [name, amount] : node.allocatable.scalars) digest.add(name, amount);
+    for (const auto& [names, size] : node.images) {
+      digest.add(fmt::format("{}", fmt::join(names, ",")), size);
+    }
+    for (const std::string& feature : node.declared_features) digest.add(feature);
+    digest.add(node.allocatable.ephemeral_storage, node.allowed_pods, node.unschedulable,
+               node.capacity_milli_cpu, node.capacity_memory);
+  }
+  return digest.value();
+}
+
 }  // namespace
 
 ScenarioKey scenario_key(const Forecaster& forecaster) {
@@ -72,7 +96,8 @@ ScenarioKey scenario_key(const Forecaster& forecaster) {
   for (const loop::LivePod& pod : state.pods()) digest.add(pod.workload, pod.node);
   if (scenario.period) add_period(digest, *scenario.period);
   return {fmt::format(", scenario {}", digest.value()), forecaster.value_count(),
-          scenario.pays_empty_nodes() && !forecaster.measurer().prices().empty()};
+          scenario.pays_empty_nodes() && !forecaster.measurer().prices().empty(),
+          groups_digest(forecaster.groups())};
 }
 
 }  // namespace tightfit
