@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"path"
-	"path/filepath"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -28,6 +27,16 @@ import (
 	hpametrics "k8s.io/kubernetes/pkg/controller/podautoscaler/metrics"
 
 	"tightfit.dev/plugins/internal/controlplane/controllers"
+)
+
+const (
+	soundConfiguration = `apiVersion: kubescheduler.config.k8s.io/v1
+kind: KubeSchedulerConfiguration
+clientConnection: {kubeconfig: /etc/kubernetes/scheduler.conf}
+profiles: [%s]
+`
+	packingProfile = `{plugins: {score: {enabled: [{name: NodeResourcesFit, weight: 5}]}},
+  pluginConfig: [{name: NodeResourcesFit, args: {scoringStrategy: {type: MostAllocated}}}]}`
 )
 
 // steadyUsage stands in for metrics-server: each pod uses 400m, which is the default target of 80 % of 500m.
@@ -123,8 +132,9 @@ func TestHealthyClusterHasNoFinding(t *testing.T) {
 	dump := dumpFlags(t)
 	useKubectl(t)
 	commands := [][]string{{"hpa", "lint", "--strict"}, append([]string{"hpa", "lint", "--strict"}, dump...)}
-	for _, config := range []string{"least-allocated.yaml", "most-allocated.yaml", "requested-to-capacity-ratio.yaml"} {
-		commands = append(commands, append([]string{"validate", "--strict", filepath.Join(root, "configs/scheduler", config)}, dump...))
+	for _, profile := range []string{"{schedulerName: default-scheduler}", packingProfile} {
+		config := writeFile(t, "scheduler.yaml", fmt.Sprintf(soundConfiguration, profile))
+		commands = append(commands, append([]string{"validate", "--strict", config}, dump...))
 	}
 	for _, words := range commands {
 		if found := output(t, commandLine(t), words...); found != "" {
