@@ -9,9 +9,6 @@
 #include "schedule/plugins/plugins.hpp"
 
 namespace tightfit {
-namespace {
-
-// A new node of the zone reaches a zonal disk, even if the zone has only one node today.
 bool is_zonal_affinity(const std::vector<schedule::NodeSelectorTerm>& terms) {
   for (const schedule::NodeSelectorTerm& term : terms) {
     if (!term.match_fields.empty()) return false;
@@ -21,8 +18,6 @@ bool is_zonal_affinity(const std::vector<schedule::NodeSelectorTerm>& terms) {
   }
   return true;
 }
-
-}  // namespace
 
 std::map<schedule::NodeId, std::string> idle_local_claims(const Scene& scene) {
   std::set<std::pair<std::string_view, std::string_view>> used;

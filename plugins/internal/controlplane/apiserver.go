@@ -136,6 +136,9 @@ func apiServerFlags(dir, etcdSocket string, wanted Options) []string {
 	if !wanted.Priorities {
 		flags = append(flags, "--disable-admission-plugins=Priority")
 	}
+	if wanted.ExtendedResourceToleration {
+		flags = append(flags, "--enable-admission-plugins=ExtendedResourceToleration")
+	}
 	if wanted.EmulatedVersion != "" {
 		flags = append(flags, "--emulated-version="+wanted.EmulatedVersion)
 	}

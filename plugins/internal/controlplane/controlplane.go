@@ -41,6 +41,8 @@ type Options struct {
 	// Priorities turns the admission plugin Priority on: pods get their priority from their PriorityClass, and
 	// must not set another one.
 	Priorities bool
+	// ExtendedResourceToleration turns that admission plugin on, as EKS and GKE do.
+	ExtendedResourceToleration bool
 	// EmulatedVersion, such as "1.34", makes the API server behave as that older minor. It changes the feature
 	// gates of the whole process for good, so such a control plane needs a process of its own.
 	EmulatedVersion string

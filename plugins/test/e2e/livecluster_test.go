@@ -20,8 +20,13 @@ import (
 // need not clean up. Until the test ends, plane, client and kubeconfig are those of this cluster.
 func liveCluster(t *testing.T, kubelet controllers.Options) {
 	t.Helper()
+	liveClusterWith(t, controlplane.Options{Priorities: true}, kubelet)
+}
+
+func liveClusterWith(t *testing.T, options controlplane.Options, kubelet controllers.Options) {
+	t.Helper()
 	// It stops in a cleanup, after the schedulers that the test starts later.
-	own, err := controlplane.Start(context.WithoutCancel(t.Context()), controlplane.Options{Priorities: true})
+	own, err := controlplane.Start(context.WithoutCancel(t.Context()), options)
 	must(t, err)
 	t.Cleanup(func() { must(t, own.Stop()) })
 	file := filepath.Join(t.TempDir(), "kubeconfig")

@@ -49,6 +49,14 @@ struct SoleHosts {
   std::map<std::string_view, std::int64_t> zones;
 };
 
+// A pod that is Pending in the input gets a node at once if it fits, but serves nobody yet.
+std::int64_t serving_pods(const loop::ClusterState& state, const loop::LiveWorkload& workload) {
+  return std::ranges::count_if(workload.pods, [&](loop::PodIndex index) {
+    const loop::LivePod& pod = state.pod(index);
+    return pod.is_running() && (!pod.in_input || pod.source->state == PodState::kBound);
+  });
+}
+
 LossResult delete_nodes(loop::EventLoop& events, const ControlPlane& control_plane,
                         const std::vector<NodeId>& nodes) {
   loop::ClusterState& state = events.state();
@@ -60,13 +68,15 @@ LossResult delete_nodes(loop::EventLoop& events, const ControlPlane& control_pla
   }
   std::vector<HitWorkload> all;
   for (const loop::LiveWorkload& workload : state.workloads()) {
-    all.push_back({.title = "", .before = workload.running});
+    all.push_back({.title = "", .before = serving_pods(state, workload)});
   }
   for (const NodeId node : nodes) {
     result.nodes.emplace_back(state.cluster().node_name(node));
     loop::delete_node(state, node);
   }
-  for (std::size_t i = 0; i < all.size(); ++i) all[i].survivors = state.workloads()[i].running;
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    all[i].survivors = serving_pods(state, state.workloads()[i]);
+  }
   events.settle();
   for (std::size_t i = 0; i < all.size(); ++i) {
     const loop::LiveWorkload& workload = state.workloads()[i];

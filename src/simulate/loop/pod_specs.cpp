@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "cluster/local_volumes.hpp"
 #include "cluster/rollout.hpp"
 
 namespace tightfit::loop {
@@ -80,6 +81,29 @@ schedule::Pod make_spec(const Snapshot& snapshot, const LiveWorkload& workload,
       set_replica_set(pod, hash);
     } else {
       relabel(pod, kRevisionHash, hash);
+    }
+  }
+  return pod;
+}
+
+std::optional<schedule::Pod> with_own_volumes(const schedule::Pod& spec, const SnapshotPod& source,
+                                              const schedule::Volumes& volumes,
+                                              std::string_view node, std::string_view zone) {
+  std::optional<schedule::Pod> pod;
+  for (const schedule::PodClaim& each : source.claims) {
+    const auto* const claim =
+        each.ephemeral ? volumes.claim(source.namespace_name, each.name) : nullptr;
+    const auto* const volume = claim != nullptr ? volumes.volume(claim->volume_name) : nullptr;
+    if (volume == nullptr || !volume->node_affinity) continue;
+    const auto& terms = *volume->node_affinity;
+    const auto names_one_zone = [](const schedule::SelectorRequirement& rule) {
+      return rule.key.ends_with("zone") && rule.values.size() == 1;
+    };
+    if (!is_zonal_affinity(terms)) {
+      pin_to_node(pod ? *pod : pod.emplace(spec), std::string(node));
+    } else if (!zone.empty() && terms.size() == 1 &&
+               std::ranges::any_of(terms.front().match_expressions, names_one_zone)) {
+      require_zone(pod ? *pod : pod.emplace(spec), std::string(zone));
     }
   }
   return pod;

@@ -3,6 +3,8 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
+#include <string_view>
 
 #include "cluster/replacement.hpp"
 #include "simulate/loop/live_objects.hpp"
@@ -18,5 +20,11 @@ const SnapshotPod& source_of(const LiveWorkload& workload, std::uint32_t revisio
 schedule::Pod make_spec(const Snapshot& snapshot, const LiveWorkload& workload,
                         std::uint32_t revision, std::int64_t ordinal,
                         const schedule::Volumes& volumes);
+
+// Returns the spec of a new pod once it runs on the node, if that differs: its ephemeral volumes
+// hold it to this node or zone, as those of `source` do.
+std::optional<schedule::Pod> with_own_volumes(const schedule::Pod& spec, const SnapshotPod& source,
+                                              const schedule::Volumes& volumes,
+                                              std::string_view node, std::string_view zone);
 
 }  // namespace tightfit::loop
