@@ -76,8 +76,7 @@ class SimulateCommand final : public Command {
     study_.scene.over_time = study_.forecast.given();
     ASSIGN_OR_RETURN(scene, study_.scene.read(invocation, config_.file == "-", study_.from_empty));
     check_requests(*scene, study_.scene.manifests, invocation);
-    ASSIGN_OR_RETURN(configuration,
-                     load_configuration(config_.file, config_.profile, invocation.semantics));
+    ASSIGN_OR_RETURN(configuration, load_configuration(config_, invocation.semantics));
     if (!study_.is_forecast()) RETURN_IF_FAILED(check_placement(*scene, invocation.style.format));
     return study_.answer(Measurer(*scene, prices), {configuration}, invocation);
   }

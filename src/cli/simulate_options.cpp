@@ -8,6 +8,7 @@
 #include "base/text.hpp"
 #include "cli/cluster_input.hpp"
 #include "cli/log.hpp"
+#include "cli/scheduler_choice.hpp"
 #include "cli/text_file.hpp"
 #include "cli/time_format_option.hpp"
 #include "kube/source/input_gaps.hpp"
@@ -167,23 +168,15 @@ Result<Prices, Failure> PriceOptions::load() const {
   return prices;
 }
 
+Result<Configuration, Failure> load_configuration(const ConfigOptions& options,
+                                                  Semantics semantics) {
+  ASSIGN_OR_RETURN(config, options.load(semantics));
+  return configuration_of(options, config);
+}
+
 Result<Configuration, Failure> load_configuration(const std::string& file,
                                                   const std::string& profile, Semantics semantics) {
-  ConfigOptions options;
-  options.file = file;
-  options.profile = profile;
-  ASSIGN_OR_RETURN(config, options.load(semantics));
-  Configuration configuration;
-  configuration.name = visible_text(file);
-  configuration.fingerprint = config.fingerprint;
-  configuration.takes_all = config.bare_args || !profile.empty();
-  if (!configuration.takes_all) {
-    configuration.profiles = std::move(config.profiles);
-    return configuration;
-  }
-  ASSIGN_OR_RETURN(chosen, options.only_profile(config));
-  configuration.profiles = {*chosen};
-  return configuration;
+  return load_configuration({file, profile}, semantics);
 }
 
 void adopt_pods(const Scene& scene, Configuration& configuration) {

@@ -46,8 +46,10 @@ struct PriceOptions {
   Result<Prices, Failure> load() const;
 };
 
-// The configuration of a file ("": kube-scheduler's defaults), to place the pods of the scene.
-// `profile`: the scheduler name of --profile, or "".
+// The configuration of -c and --profile. Call adopt_pods() before it places pods.
+Result<Configuration, Failure> load_configuration(const ConfigOptions& options,
+                                                  Semantics semantics);
+// The same for one file ("": kube-scheduler's defaults).
 Result<Configuration, Failure> load_configuration(const std::string& file,
                                                   const std::string& profile, Semantics semantics);
 

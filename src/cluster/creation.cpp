@@ -252,6 +252,11 @@ std::optional<CreationRefusal> class_refusal(const Snapshot& snapshot, const Sna
                            fmt::format("PriorityClass {} does not exist", priority),
                            "Create it, or correct priorityClassName."};
   }
+  if (pod.contradiction == "runtimeClassName") {
+    return CreationRefusal{"RuntimeClass", pod.runtime_class,
+                           fmt::format("RuntimeClass {} does not exist", pod.runtime_class),
+                           "Create it, or correct runtimeClassName."};
+  }
   if (!pod.contradiction.empty()) {
     const bool of_runtime = pod.contradiction == "overhead";
     const std::string kind = of_runtime ? "RuntimeClass" : "PriorityClass";
@@ -261,12 +266,7 @@ std::optional<CreationRefusal> class_refusal(const Snapshot& snapshot, const Sna
         fmt::format("Remove {}, or name a {} that has it.", pod.contradiction, kind)};
   }
   const auto runtime = snapshot.runtime_selectors.find(pod.runtime_class);
-  if (runtime == snapshot.runtime_selectors.end()) {
-    if (pod.runtime_class.empty() || !snapshot.present.all) return std::nullopt;
-    return CreationRefusal{"RuntimeClass", pod.runtime_class,
-                           fmt::format("RuntimeClass {} does not exist", pod.runtime_class),
-                           "Create it, or correct runtimeClassName."};
-  }
+  if (runtime == snapshot.runtime_selectors.end()) return std::nullopt;
   for (const auto& [key, value] : runtime->second) {
     const auto own = std::ranges::find(pod.node_selector, key, &schedule::Label::key);
     if (own == pod.node_selector.end() || own->value == value) continue;

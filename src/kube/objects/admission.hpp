@@ -52,7 +52,7 @@ class Admission {
   // `created`: the pod comes from an API server, so only its priority may be missing.
   // `has_all`: the input lists all classes.
   void admit(const AdmissionFields& fields, bool created, Semantics semantics, SnapshotPod& pod,
-             bool has_all = false) const;
+             bool has_all) const;
 
  private:
   std::string contradiction(const AdmissionFields& fields, bool has_all,

@@ -13,6 +13,7 @@
 #include "document/scalar_parsers.hpp"
 #include "kube/objects/autoscaler_names.hpp"
 #include "kube/objects/cluster_release.hpp"
+#include "kube/objects/pod_security.hpp"
 #include "kube/redact/device_redaction.hpp"
 #include "kube/redact/pseudonyms.hpp"
 #include "kube/redact/well_known.hpp"
@@ -51,6 +52,15 @@ bool is_setting(std::string_view text) {
 
 bool is_amount(std::string_view text) {
   return std::holds_alternative<Quantity>(parse_quantity(trimmed(text, " "), Semantics::k138));
+}
+
+// Whether the Pod Security Standards know the value of this member of `field` by name.
+bool is_security_word(std::string_view field, std::string_view key, const Json& member) {
+  if (!member.is_string()) return false;
+  const auto& text = member.get_ref<const std::string&>();
+  if (key == kEnforceVersionLabel) return is_security_version(text);
+  if (field == "sysctls") return sysctl_traits(text) != security::kUnsafeSysctl;
+  return field == "seLinuxOptions" && selinux_traits(text) != security::kSeLinux;
 }
 
 // Replaces each part of the text between `separators`. `replace` also gets the result so far.
@@ -95,7 +105,9 @@ class Redactor {
       // Some of these fields are maps in one kind and have members of their own in another.
       const bool in_map = !listed && member.is_primitive() &&
                           !(member.is_null() && is_among(key, {"matchLabels", "matchExpressions"}));
-      if (in_map && has_amounts(field)) {
+      if (is_security_word(field, key, member)) {
+        result[key] = member;
+      } else if (in_map && has_amounts(field)) {
         result[resource(key)] = value(member, field, false);
       } else if (in_map && (has_labels(field) || field == "disruptedPods")) {
         result[names_.label(key)] = value(member, field, false);
@@ -122,6 +134,7 @@ class Redactor {
         (takes_setting(field) && is_setting(text))) {
       return text;
     }
+    if (field == "add" && (capability_traits(text) & security::kRareCapability) == 0) return text;
     if (has_labels(field)) return names_.label(text);
     if (is_among(field, {"image", "names", "reference"})) return image(text);
     if (is_among(field, {"command", "args"})) return autoscaler_argument(text);

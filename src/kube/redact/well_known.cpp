@@ -79,6 +79,9 @@ bool is_well_known(std::string_view text) {
     microsoft.com/directx alibabacloud.com/gpu-milli gpu.nvidia.com mig.nvidia.com gpu.amd.com
     gpu.intel.com tpu.google.com
 
+    pod-security.kubernetes.io/enforce pod-security.kubernetes.io/enforce-version privileged
+    baseline restricted linux windows ALL RuntimeDefault Localhost Unconfined Unmasked FailedCreate
+
     on-completion ToBeDeletedByClusterAutoscaler DeletionCandidateOfClusterAutoscaler WhenEmpty
     WhenEmptyOrUnderutilized WhenUnderutilized Empty Underutilized Drifted karpenter.sh/nodepool
     karpenter.sh/initialized karpenter.sh/registered karpenter.sh/disrupted

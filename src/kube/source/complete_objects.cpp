@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "kube/objects/creation_doubts.hpp"
 #include "kube/objects/pod.hpp"
 #include "kube/objects/pod_request.hpp"
 #include "kube/source/object_reader.hpp"
@@ -204,6 +205,10 @@ void ObjectReader::add_pod(ReadObject object, bool listed) {
   SnapshotPod& pod = snapshot_.pods.emplace_back(std::move(object.pod));
   pod.is_new = !created;
   pod.runtime_class = object.admission.runtime_class;
+  // Snapshots of earlier releases, and dumps that were cut down, do not show what a pod rules out.
+  if ((created || object.created) && (pod.security & security::kTrimmed) != 0) {
+    pod.security &= ~security::kOmissions;
+  }
   const bool complete = object.admission.has_priority || object.admission.priority_class.empty();
   if (created && complete) {
     stored_pods_.push_back(&pod);
@@ -247,7 +252,7 @@ void ObjectReader::complete_pods() {
     SnapshotPod& pod = *added.pod;
     // A Deployment of another API group may control its pods itself.
     if (pod.workload_kind == "Deployment" && !pod.controller) find_replica_set(added);
-    admission_.admit(added.fields, added.created, semantics_, pod);
+    admission_.admit(added.fields, added.created, semantics_, pod, snapshot_.present.all);
     if (!added.created) {
       // These claims are created after their pod.
       leave_out_claims(pod, [](const schedule::PodClaim& claim) { return claim.ephemeral; });
@@ -261,6 +266,14 @@ void ObjectReader::complete_pods() {
   }
   new_pods_.clear();
   mark_pinned_pods(snapshot_);
+  for (SnapshotPod& pod : snapshot_.pods) {
+    if (snapshot_.present.all && !pod.runtime_class.empty() &&
+        !snapshot_.runtime_selectors.contains(pod.runtime_class)) {
+      pod.contradiction = "runtimeClassName";
+    }
+  }
+  assume_security_defaults(snapshot_);
+  add_creation_doubts(snapshot_);
 }
 
 }  // namespace tightfit

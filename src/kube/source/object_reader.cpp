@@ -110,6 +110,7 @@ void ObjectReader::finish(bool complete) {
                                     !snapshot_.surroundings.storage.csi_nodes.empty());
   if (has_all) present.limit_ranges = present.runtime_classes = present.disruption_budgets = true;
   match_manifests();
+  present.all = has_all;
   complete_pods();
   complete_storage(has_all);
   // A cluster may have none, and older versions of that command did not list them.
@@ -375,6 +376,8 @@ bool ObjectReader::add(ReadObject object, TextPosition position, bool listed) {
     put_in_namespace(namespace_, object);
   }
   if (!object.kind) {
+    const std::string& account = object.pod.service_account;
+    if (!account.empty()) snapshot_.service_accounts.insert(account);
     skip(object.other_kind, position);
     return true;
   }
@@ -385,6 +388,7 @@ bool ObjectReader::add(ReadObject object, TextPosition position, bool listed) {
       break;
     case ObjectKind::kNamespace:
       snapshot_.present.namespaces = true;
+      add_namespace_rules(object.name_space, object.pod.terminating, snapshot_);
       snapshot_.surroundings.namespaces.push_back(std::move(object.name_space));
       break;
     case ObjectKind::kService:
@@ -512,6 +516,10 @@ void ObjectReader::add_controller(const ReadObject& object) {
     present.replication_controllers = true;
   } else {
     return;
+  }
+  if (object.created) {
+    snapshot_.pod_controllers.push_back({pod.namespace_name, pod.workload_kind, pod.name,
+                                         pod.security, object.admission.fails_to_create});
   }
   snapshot_.surroundings.controllers.push_back(
       {pod.namespace_name, *pod.controller, object.workload.selector});
