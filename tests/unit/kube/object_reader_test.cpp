@@ -212,7 +212,7 @@ TEST(ObjectReader, CountsWhatItSkips) {
       "{kind: StatefulSet, apiVersion: apps/v1, metadata: {name: x, ownerReferences: "
       "[{kind: Prometheus, controller: true}]}, spec: {template: {}}}\n");
   EXPECT_EQ(lines(snapshot.errors), "");
-  EXPECT_TRUE(snapshot.pods.empty());
+  EXPECT_EQ(snapshot.pods.size(), 1U);  // an operator does not stand for its workload
   EXPECT_EQ(lines(snapshot.warnings),
             "in:1:5: skipped 3 objects of kind \"Node\" of \"longhorn.io/v1beta2\", "
             "\"Secret\"");
@@ -251,6 +251,7 @@ TEST(ObjectReader, TellsWhereAndWhat) {
       {"{\"kind\":\"Pod\",\"metadata\":{\"name\":\"a\"},\"spec\":{\"volumes\":[{},{\"x\":[{\"y\":1,"
        "\n"
        "\"y\":1}]}]}}",
+       "in:1:62: Pod a: spec.volumes[1].x: unknown field\n"
        "in:2:5: spec.volumes[1].x[0].y: the key is set twice"},
       {"kind: Pod\nmetadata:\n  name: a\nspec:\n  priority: high\n",
        "in:5:13: spec.priority: expected an integer of 32 bits, got string \"high\""},
