@@ -76,8 +76,7 @@ class DrainCommand final : public Command {
     inputs.input.inputs.managed_fields = true;
     ASSIGN_OR_RETURN(read, inputs.read(invocation, config_.file == "-", false));
     const Scene& scene = *read;
-    ASSIGN_OR_RETURN(configuration,
-                     load_configuration(config_.file, config_.profile, invocation.semantics));
+    ASSIGN_OR_RETURN(configuration, load_configuration(config_, invocation.semantics));
     std::vector<schedule::NodeId> nodes;
     for (const std::string& named : nodes_) {
       const std::string name = named.substr(named.rfind('/') + 1);  // "node/worker-3", too

@@ -169,6 +169,15 @@ class Agreement(unittest.TestCase):
         items = cluster(1) + [pod("web-1", "a", cpu="500m"), pod("filler-1", "b", cpu="500m", priority=-11)]
         self.assertEqual(keepers(items), {DRAIN, LOSE})
 
+    def test_an_ephemeral_volume_holds_the_autoscaler_after_a_rollout_too(self):
+        nodes = [node("a", {ZONE: "one"}), node("b", {ZONE: "two"})]
+        for key, value, left in (HOST, "a", 2), (ZONE, "one", 2), (ZONE, "one two", 1):
+            pods = [*with_volume("temp", key, value, ephemeral=True), tiny("picky", "b", nodeSelector={HOST: "b"})]
+            pods[0]["spec"]["affinity"] = {"nodeAffinity": {"preferredDuringSchedulingIgnoredDuringExecution": [
+                {"weight": 100, "preference": {"matchExpressions": [{"key": HOST, "operator": "In", "values": ["a"]}]}}]}}
+            outcome = ask(nodes + pods, "simulate", "--rollouts=1", "--duration=1h", "--rollout-interval=0", "--orders=3")["outcome"]
+            self.assertEqual((outcome["lowest"]["nodes"], outcome["highest"]["nodes"]), (left, left), value)
+
     def test_commands_give_a_workload_one_name(self):
         owners = [{"apiVersion": "batch/v1", "kind": "Job", "name": "report-29000000", "controller": True}]
         items = cluster(1) + [meta(tiny("report", notes={CA + "safe-to-evict": "false"}), ownerReferences=owners)]

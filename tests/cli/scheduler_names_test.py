@@ -101,7 +101,7 @@ class Unserved(unittest.TestCase):
 class SeveralFiles(unittest.TestCase):
     def test_each_adds_its_profiles(self):
         items = [*cluster("one", "two"), node("spare"), pod("first-1", schedulerName="one"), pod("second-1", schedulerName="two")]
-        for words in ("explain", "first-1"), ("score",), ("simulate",):
+        for words in ("explain", "first-1"), ("score",), ("simulate",), ("drain", "n0", "n1"):
             self.assertEqual(caveats(items, *words, "-c", "one", "-c", "two", one=packing("one"), two=packing("two")), [], words)
             self.assertEqual(len(caveats(items, *words, "-c", "two", two=packing("two"))), 1, words)
 

@@ -2,6 +2,7 @@
 // How cluster-autoscaler finds and removes unneeded nodes.
 #include <algorithm>
 #include <iterator>
+#include <list>
 #include <utility>
 
 #include "cluster/replacement.hpp"
@@ -9,6 +10,7 @@
 #include "simulate/loop/cluster_autoscaler.hpp"
 #include "simulate/loop/controllers.hpp"
 #include "simulate/loop/group_limits.hpp"
+#include "simulate/loop/pod_specs.hpp"
 #include "simulate/loop/scale_up.hpp"
 
 namespace tightfit::loop {
@@ -138,11 +140,18 @@ bool ClusterAutoscaler::try_moves(ClusterState& state, schedule::NodeId node,
                                   const std::vector<PodIndex>& leaving, Plan& plan) {
   std::vector<const schedule::Pod*> pods;
   pods.reserve(leaving.size());
+  std::list<schedule::Pod> with_volumes;
   for (const PodIndex index : leaving) {
     const LivePod& pod = state.pod(index);
     // The spec of a pod that was bound here may be older than its volumes.
     const bool has_run = pod.in_input && pod.source->state == PodState::kBound;
     pods.push_back(has_run ? pod.source : &state.spec_of(pod.workload, pod.revision, pod.ordinal));
+    if (has_run || pod.source->claims.empty()) continue;
+    if (auto held = with_own_volumes(*pods.back(), *pod.source, state.cluster().volumes(),
+                                     state.cluster().node_name(pod.node),
+                                     zone_name(*state.nodes()[pod.node].source))) {
+      pods.back() = &with_volumes.emplace_back(std::move(*held));
+    }
   }
   NodeStatus& status = statuses_[node];
   const std::uint64_t version = state.nodes()[node].version;
@@ -167,7 +176,8 @@ bool ClusterAutoscaler::try_moves(ClusterState& state, schedule::NodeId node,
   };
   status.stuck = nullptr;
   const auto stuck = [&](const schedule::Pod& pod) {
-    status.stuck = &pod;
+    const auto is_it = [&](const schedule::Pod& each) { return &each == &pod; };
+    status.stuck = std::ranges::any_of(with_volumes, is_it) ? nullptr : &pod;  // those end here
     status.stuck_until = state.now() + kHour;
     status.kept_by = "NoPlaceToMovePods";
   };
