@@ -132,11 +132,12 @@ SnapshotInputs InputOptions::effective() const {
   return chosen;
 }
 
-Result<Snapshot, Failure> InputOptions::read(Invocation& invocation) const {
+Result<Snapshot, Failure> InputOptions::read(Invocation& invocation, const Reader& reader) const {
   SnapshotInputs chosen = effective();
   chosen.own_release = !invocation.semantics_chosen;
   Snapshot snapshot = [&] {
     ProgressLine line("reading", true, chosen.files.empty() ? kSilentKubectl : "");
+    if (reader) return reader(chosen, invocation.semantics, line.counter());
     const auto read_all = needs_digest ? read_digested_snapshot : read_snapshot;
     return read_all(chosen, invocation.semantics, line.counter());
   }();

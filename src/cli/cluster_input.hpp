@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <functional>
 #include <optional>
 #include <string>
 #include <utility>
@@ -53,7 +54,9 @@ struct InputOptions {
   std::optional<Failure> check(bool taken = false) const;
   // Nodes and pods; warnings go to stderr. It may change invocation.semantics (see accept_input),
   // so load configurations afterwards.
-  Result<Snapshot, Failure> read(Invocation& invocation) const;
+  // `reader`: in place of read_snapshot().
+  using Reader = std::function<Snapshot(const SnapshotInputs&, Semantics, Progress*)>;
+  Result<Snapshot, Failure> read(Invocation& invocation, const Reader& reader = {}) const;
   // Includes check().
   Result<PodQuery, Failure> query(bool taken = false) const;
 };

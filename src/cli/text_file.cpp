@@ -187,4 +187,16 @@ std::string replace_file(const std::string& path, const std::string& text) {
   return ok ? "" : failed();
 }
 
+std::string write_file(const std::string& path, const std::string& text) {
+  struct stat before {};
+  if (lstat(path.c_str(), &before) == 0) return replace_file(path, text);
+  const mode_t mask = umask(0);
+  umask(mask);
+  const SignalsHeld held;
+  NewFile file(path);
+  const bool ok = file.get() >= 0 && write_all(file.get(), text) &&
+                  fchmod(file.get(), 0666 & ~mask) == 0 && file.replace(path.c_str());
+  return ok ? "" : "cannot write " + path + ": " + reason();
+}
+
 }  // namespace tightfit::cli

@@ -29,6 +29,9 @@ bool is_open_file(const std::string& path);
 // why it failed, or "".
 std::string replace_file(const std::string& path, const std::string& text);
 
+// The same, but creates the file if there is none.
+std::string write_file(const std::string& path, const std::string& text);
+
 // "FILE:LINE:COLUMN: ", the beginning of messages about a position in a file.
 inline std::string file_place(const std::string& name, TextPosition position) {
   return name + ':' + std::to_string(position.line) + ':' + std::to_string(position.column) + ": ";

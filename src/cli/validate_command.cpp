@@ -9,7 +9,7 @@
 #include "cli/command.hpp"
 #include "cli/log.hpp"
 #include "cli/named_config.hpp"
-#include "cli/simulate_options.hpp"
+#include "cli/suggest_options.hpp"
 #include "cli/text_file.hpp"
 #include "config/embedded_config.hpp"
 #include "kube/source/byte_source.hpp"
@@ -17,7 +17,6 @@
 #include "lint/migrate.hpp"
 #include "report/lint_report.hpp"
 #include "report/policy_migration.hpp"
-#include "report/suggestion_report.hpp"
 
 namespace tightfit::cli {
 
@@ -126,36 +125,22 @@ class ValidateCommand final : public Command {
       return Failure{ExitCode::kUsage, {"--suggest takes a cluster (-f) and no configuration"}};
     }
     RETURN_IF_FAILED(cluster_.check());
-    Target target;
-    if (!target_.empty()) {
-      target = *parse_target(target_);
-      invocation.semantics = target.semantics;
-      invocation.semantics_chosen = true;
-    }
+    SuggestOptions search;
+    search.target = target_;
+    search.keeps_threshold = true;
+    search.choose_release(invocation);
     cluster_.ask_about(Scope::kPlacement);
     ASSIGN_OR_RETURN(snapshot, keep_until_exit(cluster_.read(invocation)));
     if (snapshot.nodes.empty()) return no_nodes(cluster_.inputs);
-    target.semantics = invocation.semantics;
-    SceneOptions options;
-    options.from_empty = true;
-    options.preemption = true;
-    const Scene& scene = keep_until_exit(Scene(snapshot, options));
-    warn_of_lost_pods(scene.lost_pods());
-    Configuration defaults{
-        "", load_scheduler_config(default_candidate().text, target.semantics).profiles};
-    doubt_device_counts(snapshot, invocation);
+    ASSIGN_OR_RETURN(found, search.search(snapshot, {}, invocation));
+    const Scene& scene = found->input->placement.measurer().scene();
     if (scene.asked_count() > 0) {
-      adopt_pods(scene, defaults);
-      add_caveats(invocation.caveats, not_considered(scene, defaults));
+      add_caveats(invocation.caveats, not_considered(scene, found->options.today));
     }
-    const Measurer measurer(scene, {});
-    const auto made = suggest_configuration(measurer, defaults, target,
-                                            ProgressLine("placing pods", false).counter());
-    if (!made.ok()) return Failure{ExitCode::kUnreadable, {made.status()}};
-    if (scene.asked_count() > 0 && made.value().best == 0) {
+    if (writes_default(found->suggestion)) {
       log_note("no policy does better, so this is kube-scheduler's default");
     }
-    return suggestion_report(measurer, made.value());
+    return suggested_configuration(*found->input, found->suggestion);
   }
 
   // Reads the file, or the files of a folder that have a configuration.

@@ -11,6 +11,9 @@ namespace {
 // With fewer runs, equal results may be luck.
 constexpr std::size_t kEnoughRuns = 11;
 
+// A saving that must not be missed. Between nothing and this, neither verdict is a great mistake.
+constexpr double kLargeSaving = 0.05;
+
 // The 95th percentile of Student's t.
 double student_t(std::size_t degrees) {
   constexpr double kFirst[] = {6.314, 2.920, 2.353, 2.132, 2.015, 1.943, 1.895, 1.860, 1.833};
@@ -35,11 +38,10 @@ Estimate estimate_of(Values before, Values after, double whole, double least_spr
   return {mean, mean - margin, mean + margin};
 }
 
-// Between nothing and twice kWorthwhile, neither answer is a mistake that matters.
 Saving::Verdict verdict_on(const Estimate& share) {
   using enum Saving::Verdict;
   if (share.mean >= kWorthwhile) return share.low > 0 ? kSaves : kUnclear;
-  return share.high < 2 * kWorthwhile ? kNone : kUnclear;
+  return share.high < kLargeSaving ? kNone : kUnclear;
 }
 
 }  // namespace
@@ -84,8 +86,8 @@ Saving weigh_costs(Values before, Values after, std::size_t nodes) {
   const double one_node = 1 / static_cast<double>(std::max<std::size_t>(1, nodes));
   for (std::size_t look = next_look(0); look <= saving.runs; look = next_look(look)) {
     const Saving::Verdict then = verdict_on(first(look, look < kEnoughRuns ? one_node : 0));
-    const bool is_refuted = then == Saving::Verdict::kSaves ? saving.share.mean <= 0
-                                                            : saving.share.low >= 2 * kWorthwhile;
+    const bool is_refuted =
+        then == Saving::Verdict::kSaves ? saving.share.mean <= 0 : saving.share.low >= kLargeSaving;
     if (then == Saving::Verdict::kUnclear || is_refuted) continue;
     saving.verdict = then;
     saving.is_settled = true;

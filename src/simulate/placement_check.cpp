@@ -74,11 +74,11 @@ std::size_t PlacementCheck::orders() const {
   return pods <= 2'000 ? 11 : pods <= 10'000 ? 5 : 3;
 }
 
-std::int64_t PlacementCheck::allocated_devices(const SimulationRun& run) const {
+std::int64_t PlacementCheck::allocated_devices(const std::vector<schedule::NodeId>& nodes) const {
   if (device_.empty()) return 0;
   Int128 all = 0;
-  for (std::size_t i = 0; i < run.nodes.size(); ++i) {
-    if (run.nodes[i] == schedule::kNoNode) continue;
+  for (std::size_t i = 0; i < nodes.size(); ++i) {
+    if (nodes[i] == schedule::kNoNode) continue;
     const schedule::Pod& pod = *scene_.pods()[i].asked;
     all += amount_of(pod.filter_request, device_);
     for (const schedule::Amount& claimed : scene_.mix().devices().claimed(pod.devices)) {
@@ -98,7 +98,7 @@ std::vector<Placements> PlacementCheck::place(
   const auto run = [&](std::size_t place, std::size_t order) {
     Placements& own = all[place];
     own.runs[order] = run_simulation(scene_, configurations[place], order);
-    own.devices[order] = allocated_devices(own.runs[order]);
+    own.devices[order] = allocated_devices(own.runs[order].nodes);
     const std::vector<NodeFill> fill = measurer_.fill(own.runs[order].nodes);
     for (schedule::NodeId node = 0; node < fill.size(); ++node) {
       if (fill[node].used) own.costs[order] += capacity_cost(scene_.node(node).allocatable);
@@ -112,33 +112,34 @@ std::vector<Placements> PlacementCheck::place(
 
 void PlacementCheck::find_gains(const Placements& before, const Placements& after,
                                 PlacementVerdict& verdict) const {
-  const auto decrease = [](Values from, Values to) {
-    const Estimate less = estimate_difference(from, to, 1);
-    return less.low > 0 ? less.mean : 0;
-  };
   verdict.frees_capacity = mean_of(after.costs) < mean_of(before.costs);
-  const auto is_pending = [](const ScenePod& pod) { return pod.before == schedule::kNoNode; };
-  if (device_.empty() && std::ranges::none_of(scene_.pods(), is_pending)) return;
+  const std::vector<schedule::NodeId> now = nodes_now(scene_);
   const std::size_t waiting = measurer_.place(MeasureId::kPodsWaiting);
-  verdict.fewer_pending = decrease(before.measured.column(waiting), after.measured.column(waiting));
-  verdict.more_devices = decrease(after.devices, before.devices);
-  const std::vector<Measure>& measures = measurer_.measures();
-  for (std::size_t i = 0; i < measures.size(); ++i) {
-    if (measures[i].id != MeasureId::kStranded || measures[i].resource() != device_) continue;
-    const double share = decrease(before.measured.column(i), after.measured.column(i)) / 1000;
-    verdict.usable_devices = share >= kWorthwhile ? share : 0;
+  const std::vector<std::int64_t> earlier = before.measured.column(waiting);
+  const std::vector<std::int64_t> later = after.measured.column(waiting);
+  const auto pending = static_cast<double>(std::ranges::count(now, schedule::kNoNode));
+  // Without devices, to leave no more pods Pending than today is no reason for a change.
+  if (excess_of(later, earlier).is_significant && (!device_.empty() || mean_of(later) < pending)) {
+    verdict.pending = {pending, mean_of(earlier), mean_of(later)};
+  }
+  if (excess_of(before.devices, after.devices).is_significant) {
+    verdict.devices = {static_cast<double>(allocated_devices(now)), mean_of(before.devices),
+                       mean_of(after.devices)};
   }
 }
 
-PlacementVerdict PlacementCheck::judge(const Placements& before, const Placements& after) const {
+PlacementVerdict PlacementCheck::judge(const Placements& before, const Placements& after,
+                                       bool nodes_grow) const {
   PlacementVerdict verdict{.is_checked = true, .device = device_};
   find_gains(before, after, verdict);
   for (const MeasureId id : {MeasureId::kPodsWaiting, MeasureId::kPodsLost}) {
-    const std::vector<std::int64_t> earlier = before.measured.column(measurer_.place(id));
-    const std::vector<std::int64_t> later = after.measured.column(measurer_.place(id));
+    const std::size_t place = measurer_.place(id);
+    const std::vector<std::int64_t> earlier = before.measured.column(place);
+    const std::vector<std::int64_t> later = after.measured.column(place);
     const Excess excess = excess_of(earlier, later);
-    // The first order is the real one, which `compare` shows.
-    const bool loses = excess.is_real() || (earlier.front() == 0 && later.front() > 0);
+    // `compare` shows the first order, which is the real one, and its --fail-on judges medians.
+    const bool loses = excess.is_real() || (earlier.front() == 0 && later.front() > 0) ||
+                       after.measured.median(place) > before.measured.median(place);
     if (verdict.loses_pods || (!loses && !excess.exists())) continue;
     verdict.loses_pods = loses;
     verdict.loss = excess;
@@ -153,6 +154,9 @@ PlacementVerdict PlacementCheck::judge(const Placements& before, const Placement
       }
     }
   }
+  verdict.is_too_full = nodes_grow && device_.empty() && !verdict.crowding &&
+                        before.measured.median(measurer_.place(MeasureId::kPodsLost)) > 0;
+  if (verdict.is_too_full) verdict.loses_pods = false;
   return verdict;
 }
 

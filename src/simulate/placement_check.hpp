@@ -43,13 +43,20 @@ struct PlacementVerdict {
   std::optional<Crowding> crowding{};
 
   bool frees_capacity = false;
-  // Means, and 0 unless the gain is significant. Only where pods are Pending or nodes have devices.
-  double fewer_pending = 0;
-  double more_devices = 0;
-  double usable_devices = 0;  // the share of all devices that is no longer free but unusable
+  // Both configurations would need more nodes, and get them. So only crowding is a loss.
+  bool is_too_full = false;
+  // Means of the orders. Set only for a significant gain, where pods are Pending or nodes have
+  // devices.
+  struct Gain {
+    double today = 0;
+    double before = 0;
+    double after = 0;
+  };
+  std::optional<Gain> pending{};
+  std::optional<Gain> devices{};  // that are allocated
   std::string device{};
 
-  bool places_more() const { return fewer_pending > 0 || more_devices > 0 || usable_devices > 0; }
+  bool places_more() const { return pending || devices; }
 };
 
 // The snapshot must have nodes, and outlive this. Many threads can read it.
@@ -65,10 +72,11 @@ class PlacementCheck {
   std::size_t orders() const;
 
   std::vector<Placements> place(const std::vector<Configuration>& configurations) const;
-  PlacementVerdict judge(const Placements& before, const Placements& after) const;
+  // `nodes_grow`: a node autoscaler adds nodes for Pending pods.
+  PlacementVerdict judge(const Placements& before, const Placements& after, bool nodes_grow) const;
 
  private:
-  std::int64_t allocated_devices(const SimulationRun& run) const;
+  std::int64_t allocated_devices(const std::vector<schedule::NodeId>& nodes) const;
   void find_gains(const Placements& before, const Placements& after,
                   PlacementVerdict& verdict) const;
 

@@ -1,12 +1,16 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""validate --suggest, and what validate and compare say of nodes that pods require."""
+"""suggest, validate --suggest, and what validate and compare say of nodes that pods require."""
 import json
 import pathlib
 import random
 import re
+import shlex
+import subprocess
+import sys
 import unittest
 
+from input_fixture import InputCase, listed
 from small_cluster import document, main, node, pod, run, said, thing
 
 EXAMPLES = pathlib.Path(__file__).resolve().parents[2] / "configs/examples"
@@ -91,12 +95,179 @@ class Suggest(unittest.TestCase):
                                            ("tpu.example.com", None, "tpu.example.com/device")):
             items = dra_cluster(name, resource)
             text = self.check(items)
-            self.assertEqual(chosen(text), "pack-gpus-spread-cpu")
+            self.assertEqual(chosen(text), "pack-gpus")  # it frees a node
             self.assertIn(f'deviceClasses: - name: "{name}" resource: {counted_as}', " ".join(text.split()))
             self.assertEqual(text.count("deviceClasses"), 1)
             self.assertNotIn("resource-not-on-nodes", said(items, "validate", "config", config=text))
         self.assertIn("largestNode: 6\n", suggest(dra_cluster("gpu.nvidia.com")[2:] + [node("gpu")]))
         self.assertNotIn("tpu.example.com/device", suggest(dra_cluster("tpu.example.com"), "--target", "eks"))
+
+
+def zoned(name, has=None, **labels):
+    return node(name, {"topology.kubernetes.io/zone": "a", **labels}, has)
+
+
+# Each node is 60 % full, which is above the threshold, and five nodes would do.
+HALF_FULL = [*(zoned(f"n{i}") for i in range(8)), *(pod(f"app{i // 2}x{j}-{i}", f"n{i}", cpu="800m") for i in range(8) for j in range(3))]
+FULL = [zoned("a"), zoned("b"), pod("x-0", "a", cpu="3", owner="StatefulSet"), pod("y-0", "b", cpu="3", owner="StatefulSet")]
+
+
+def advice(answer):
+    return {step["kind"]: step["advice"] for step in answer["steps"]}
+
+
+def usage(name, cpu, memory="900Mi"):
+    return thing("metrics.k8s.io/v1beta1", "PodMetrics", name, timestamp="2026-12-01T12:00:00Z", window="30s",
+                 containers=[{"name": "main", "usage": {"cpu": cpu, "memory": memory}}])
+
+
+def autoscaler(name, percent):
+    metric = {"type": "Resource", "resource": {"name": "cpu", "target": {"type": "Utilization", "averageUtilization": percent}}}
+    return thing("autoscaling/v2", "HorizontalPodAutoscaler", name,
+                 spec={"scaleTargetRef": {"apiVersion": "apps/v1", "kind": "Deployment", "name": name}, "maxReplicas": 9, "metrics": [metric]})
+
+
+class Steps(unittest.TestCase):
+    def test_the_steps_add_up_to_the_verdict(self):
+        answer = document(HALF_FULL, "suggest", "--price", "1", "--currency", "USD")
+        taken = [step["saving"]["percent"] for step in answer["steps"] if step["advice"] == "do"]
+        saving = answer["saving"]
+        self.assertAlmostEqual(sum(taken), saving["percent"], delta=0.2)
+        self.assertTrue(10 < saving["lowPercent"] <= saving["percent"] <= saving["highPercent"] <= 37.5, saving)
+        self.assertAlmostEqual(float(saving["monthlyPrice"]), 8 * 7.3 * saving["percent"], delta=55)
+        self.assertRegex(answer["verdict"], r"ave about \d+% \(\d\d0+ USD a month\): ")
+
+    def test_change_nothing_is_an_answer(self):
+        answer = document(FULL, "suggest")
+        self.assertRegex(answer["verdict"], "^Change nothing")
+        self.assertEqual((set(advice(answer).values()), answer["files"], answer["next"], answer["risks"]), ({"skip"}, [], [], []))
+        self.assertIn("Keep default: pack-nodes frees no node (0 of 11 runs), not even if", said(FULL, "compare", "default", "pack-nodes", "--rollouts=3"))
+
+    def test_it_knows_what_is_in_place(self):
+        answer = document(HALF_FULL, "suggest", "--autoscaler-flag=scale-down-utilization-threshold=0.7")
+        self.assertEqual(advice(answer)["NodeAutoscaler"], "runs")
+        self.assertNotIn("Threshold", advice(answer))
+        self.assertRegex(said(HALF_FULL, "suggest", "--autoscaler=karpenter"), "^Not sure: the cluster has Karpenter.* Karpenter, as it is runs")
+        self.assertNotIn("Threshold", advice(document(HALF_FULL, "suggest", "--keep-threshold")))
+        self.assertEqual(document(HALF_FULL, "suggest", "--fixed-nodes")["configuration"], "pack-nodes")
+        self.assertIsNone(document(HALF_FULL, "suggest", "--fixed-nodes", "-c", "pack-nodes")["configuration"])
+
+    def test_without_prices_a_large_node_counts_for_more(self):
+        items = [zoned("small"), zoned("large", {"cpu": "12", "memory": "48Gi"}), pod("bare", "small", owner="")]
+        self.assertAlmostEqual(document(items, "suggest")["saving"]["percent"], 75, delta=1)
+        self.assertIn("today's capacity (a core counts as 7.5 GiB", said(items, "suggest"))
+
+    def test_for_gpus_the_gain_is_in_gpus_and_pods(self):
+        answer = document(MIXED, "suggest")
+        self.assertEqual((answer["configuration"], answer["needsPlugin"]), ("pack-gpus-spread-cpu", True))
+        self.assertRegex(answer["verdict"], r"allocated nvidia.com/gpu go from \d+ to 3\d \(today: 27\), and Pending pods from")
+        self.assertRegex(said(MIXED, "compare", "default", "pack-gpus-spread-cpu", "--rollouts=3"), "^Choose pack-gpus-spread-cpu: with all pods")
+
+    def test_risks_and_blockers_name_their_workloads(self):
+        pairs = [*(node(f"n{i}") for i in range(4)), *(pod(f"{app}-{i}", f"n{i}", cpu="500m") for i, app in enumerate(["web", "web", "api", "api"]))]
+        self.assertRegex(document(pairs, "suggest")["risks"][0], "All replicas of .* share one node .*team/deployment/web")
+        items = [zoned("a"), zoned("b"), zoned("c"), pod("x-0", "a", cpu="3", owner="StatefulSet"), pod("bare", "b", owner="", cpu="500m")]
+        answer = document(items, "suggest")
+        self.assertEqual(answer["blockingWorkloads"], [{"workload": "team/bare", "nodes": 1, "rule": "NotReplicated"}])
+        self.assertRegex(" ".join(answer["risks"]), "An eviction takes down 1 workload with one replica: team/statefulset/x")
+
+    def test_no_command_recommends_what_crowds_pods_out(self):
+        for flags in "--rollouts=3", "--duration=1d":
+            for form in "table", "html":
+                self.assertRegex(said(SSD, "compare", "default", "pack-nodes", flags, "-o", form),
+                                 "Keep default: pack-nodes crowds out shop/statefulset/search .* the 3 nodes with disk=ssd")
+        self.assertRegex(said(SSD, "suggest", "--fixed-nodes"), "Without addedAffinity it crowds out shop/statefulset/search")
+
+    def test_more_runs_narrow_the_range_and_keep_the_verdict(self):
+        widths = []
+        for orders in 11, 101:
+            found = re.match(r"Choose pack-nodes: it saves \d+% (?:\((\d+) to (\d+)%\) )?of the capacity",
+                             said(HALF_FULL, "compare", "default", "pack-nodes", "--rollouts=1", f"--orders={orders}"))
+            widths.append(int(found[2] or 0) - int(found[1] or 0))
+        self.assertLess(widths[1], widths[0])
+
+    def test_compare_agrees_on_seeded_clusters(self):
+        command = shlex.split("python3 bench/suggest.py build/release/bin/tightfit agreement")
+        done = subprocess.run([sys.executable, command[1], pathlib.Path(sys.argv[1], "tightfit").resolve(), command[3], "--clusters=5", "--orders", "11", "31"],
+                              cwd=EXAMPLES.parents[1], capture_output=True, text=True, check=False)
+        self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+
+    def test_the_page_opens_with_the_decision_and_keeps_text_as_text(self):
+        page = said(SSD, "suggest", "--fixed-nodes", "--cluster-name", "<b>prod", "--price=1", "--currency=<i>", "-o", "html")
+        marks = ["&lt;b&gt;prod: 12 nodes", "<h1>Save about", "<svg", "<h2>Next step", "<h2>Assumptions"]
+        self.assertRegex(page, ".*".join(map(re.escape, marks)))
+        self.assertNotRegex(page, "<b>|<i>")
+
+
+class Idle(unittest.TestCase):
+    PODS = (node("a"), node("b"), node("c"), pod("web-0", "a", cpu="3"), pod("web-1", "b", cpu="3"), pod("api-0", "c", cpu="3"))
+
+    def test_it_is_a_bound_outside_the_verdict(self):
+        items = [*self.PODS, usage("web-0", "100m"), usage("web-1", "200m"), usage("api-0", "1"), autoscaler("web", 50), autoscaler("api", 80)]
+        answer, without = document(items, "suggest"), document(list(self.PODS), "suggest")
+        self.assertEqual([(each["workload"], each["cpu"]["lowered"]["quantity"], each["memory"]["lowered"]["quantity"], each["autoscaler"], each["scalesOut"])
+                          for each in answer["idleRequests"]],
+                         [("team/deployment/web", "260m", "1Gi", "web", True), ("team/deployment/api", "1300m", "1Gi", "api", False)])
+        self.assertEqual([answer[name] for name in ("verdict", "saving", "files")], [without[name] for name in ("verdict", "saving", "files")])
+        self.assertEqual((answer["steps"][-1]["advice"], answer["steps"][-1]["saving"]["percent"]), ("check", 66.7))
+        done = run(items, "suggest")
+        self.assertNotIn("skipped", done.stderr)
+        self.assertIn("would scale out: cpu would be at 57% of a 50% target. Request 300m or more.", " ".join(done.stdout.split()))
+
+    def test_it_says_what_the_input_lacks(self):
+        answer = said([*self.PODS, usage("web-0", "100m")], "suggest")
+        self.assertIn("(1 of 3 pods have metrics)", answer)
+        self.assertIn("not in input", answer)
+        done = run([*self.PODS, usage("web-0", "much")], "suggest")
+        self.assertEqual((done.returncode, done.stdout), (3, ""))
+        self.assertRegex(done.stderr, r"cluster:1:\d+: .*usage")
+
+    def test_a_pod_that_is_placed_anew_counts_by_its_spec(self):
+        resized = [pod(f"x{name}-0", name, cpu="100m") for name in "ab"]
+        for each in resized:
+            each["status"]["containerStatuses"] = [{"name": "main", "allocatedResources": {"cpu": "3"}, "resources": {"requests": {"cpu": "3"}}}]
+        placed = document([node("a"), node("b"), *resized], "compare", "pack-nodes")["configurations"][0]["runs"][0]
+        self.assertEqual((placed["nodesUsed"], placed["requested"]["cpu"]), (1, 5))
+
+
+class Files(InputCase):
+    ASK = "suggest -f cluster.json --fixed-nodes"
+
+    def setUp(self):
+        super().setUp()
+        self.write("cluster.json", listed(HALF_FULL))
+
+    def test_each_is_accepted_by_its_reader(self):
+        for target, names in ("", ["scheduler.yaml", "values.yaml"]), ("upstream-1.34", ["scheduler.yaml"]), ("eks", ["eks.json"]), ("aks", ["aks.yaml"]):
+            flags = f" --target {target}" if target else ""
+            answer = json.loads(self.tightfit(f"{self.ASK}{flags} -o json --output-dir", f"to {target}/x").stdout)
+            self.assertEqual(sorted(each.name for each in (self.folder / answer["folder"]).iterdir()), names)
+            for name in names:
+                self.tightfit(f"validate{flags}", f"{answer['folder']}/{name}")
+            command = next(shlex.split(line) for line in answer["next"] if line.startswith("tightfit compare"))
+            self.assertIn(f"Choose {names[0]}", self.tightfit("", *command[1:]).stdout)
+        # tests/helm renders the chart with these.
+        for name in "values.yaml", "scheduler.yaml":
+            self.assertEqual((self.folder / "to /x" / name).read_text(), (EXAMPLES.parents[1] / "tests/helm/testdata/suggested" / name).read_text())
+        self.assertRegex(self.tightfit(f"{self.ASK} --target gke").stdout, r"(?s)Not sure: GKE.*optimize-utilization\n$")
+
+    def test_an_edited_file_is_not_lost(self):
+        self.tightfit(f"{self.ASK} --no-files")
+        self.assertEqual([each.name for each in self.folder.iterdir()], ["cluster.json"])
+        for _ in range(2):
+            self.assertRegex(self.tightfit(self.ASK).stdout, r"tightfit-suggestion/values.yaml \\\n.*\n$")
+        edited = self.write("tightfit-suggestion/values.yaml", "mine")
+        self.assertIn("tightfit-suggestion-2/values.yaml", self.tightfit(self.ASK).stdout)
+        self.assertEqual(edited.read_text(), "mine")
+        self.assertEqual(self.tightfit(f"{self.ASK} --output-dir cluster.json", status=3).stdout, "")
+
+    def test_a_live_cluster_is_asked_for_usage(self):
+        self.write("usage.json", listed([usage("app0x0-0", "10m")], "PodMetricsList"))
+        script = '#!/bin/sh\ncase "$*" in\n*metrics.k8s.io*) /bin/cat usage.json;;\n*nodes,pods*) /bin/cat cluster.json;;\n*) exit 1;;\nesac\n'
+        self.write("bin/kubectl", script).chmod(0o755)
+        self.assertIn("800m -> 20m", self.tightfit("suggest --fixed-nodes --assume-complete").stdout)
+        (self.folder / "usage.json").unlink()
+        self.assertIn("With PodMetrics", self.unwrapped("suggest --fixed-nodes --assume-complete"))
 
 
 class Cause(unittest.TestCase):

@@ -98,6 +98,8 @@ class ObjectReader : public ObjectSink {
   // Whether objects that do not belong in a snapshot go to read_other(). Otherwise they are skipped
   // with a warning.
   virtual bool reads_others() const { return false; }
+  // The same for one kind, as kind_for_message() has it.
+  virtual bool reads_kind(std::string_view /*kind*/) const { return reads_others(); }
   // Returns false to stop reading the input.
   virtual bool read_other(const TextObject& /*object*/) { return true; }
 
@@ -249,6 +251,11 @@ class ObjectReader : public ObjectSink {
 // As read_snapshot(), and with the digest of its record.
 Snapshot read_digested_snapshot(const SnapshotInputs& inputs, Semantics semantics,
                                 Progress* progress);
+
+// What read_snapshot() does, with a reader that fills `snapshot`. `more_live`: arguments of further
+// calls of kubectl for a live cluster, which may fail.
+void read_inputs(const SnapshotInputs& inputs, ObjectReader& reader, Snapshot& snapshot,
+                 Progress* progress, std::vector<std::vector<std::string>> more_live = {});
 
 // Objects reduced to the fields that are read here, each as a line of JSON.
 struct ObjectParts {

@@ -32,8 +32,8 @@ bool has_karpenter_nodes(const std::deque<SnapshotNode>& nodes) {
   });
 }
 
-Snapshot read_inputs(const SnapshotInputs& inputs, Semantics semantics, Progress* progress,
-                     bool digest) {
+Snapshot read_whole(const SnapshotInputs& inputs, Semantics semantics, Progress* progress,
+                    bool digest) {
   Snapshot snapshot;
   std::unique_ptr<ObjectReader> own;
   if (inputs.parts != nullptr) {
@@ -41,9 +41,16 @@ Snapshot read_inputs(const SnapshotInputs& inputs, Semantics semantics, Progress
   } else {
     own = std::make_unique<ObjectReader>(semantics, snapshot);
   }
-  ObjectReader& reader = *own;
+  if (digest) own->keep_digest();
+  read_inputs(inputs, *own, snapshot, progress);
+  return snapshot;
+}
+
+}  // namespace
+
+void read_inputs(const SnapshotInputs& inputs, ObjectReader& reader, Snapshot& snapshot,
+                 Progress* progress, std::vector<std::vector<std::string>> more_live) {
   reader.set_namespace(inputs.namespace_name);
-  if (digest) reader.keep_digest();
   if (inputs.own_release) reader.use_own_release();
   const bool live = inputs.files.empty();
   const bool complete = live && read_live_cluster(inputs, reader, snapshot, progress);
@@ -53,25 +60,26 @@ Snapshot read_inputs(const SnapshotInputs& inputs, Semantics semantics, Progress
   reader.read_files(inputs.files, inputs.recursive, progress);
   reader.read_manifests(inputs.manifests, inputs.recursive);
   if (live && snapshot.errors.empty()) read_live_devices(inputs, reader, snapshot, progress);
-  if (live && snapshot.errors.empty() && has_karpenter_nodes(snapshot.nodes)) {
+  if (live && has_karpenter_nodes(snapshot.nodes)) {
     // If this fails, the answers that need a NodePool say that it is missing.
-    read_kubectl(inputs, {"get", "nodepools.karpenter.sh", "--output=json"}, reader, progress);
+    more_live.push_back({"get", "nodepools.karpenter.sh", "--output=json"});
+  }
+  for (const std::vector<std::string>& words : more_live) {
+    if (!live || !snapshot.errors.empty()) break;
+    read_kubectl(inputs, words, reader, progress);
     snapshot.errors.clear();
   }
   reader.finish(complete);
   if (complete) snapshot.present = {true, true, true, true, true, true, true, true, true};
-  return snapshot;
 }
 
-}  // namespace
-
 Snapshot read_snapshot(const SnapshotInputs& inputs, Semantics semantics, Progress* progress) {
-  return read_inputs(inputs, semantics, progress, /*digest=*/false);
+  return read_whole(inputs, semantics, progress, /*digest=*/false);
 }
 
 Snapshot read_digested_snapshot(const SnapshotInputs& inputs, Semantics semantics,
                                 Progress* progress) {
-  return read_inputs(inputs, semantics, progress, /*digest=*/true);
+  return read_whole(inputs, semantics, progress, /*digest=*/true);
 }
 
 namespace {

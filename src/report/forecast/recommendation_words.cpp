@@ -39,9 +39,8 @@ std::vector<ForecastSentence> choice_sentences(const ForecastView& view, std::si
   const PlacementVerdict& placement = view.forecast.placements[chosen];
   std::vector<ForecastSentence> sentences = {
       {fmt::format("Choose {}: {}.", name,
-                   verdict.reason == Reason::kSaves
-                       ? "it saves " + saving_text(view, verdict)
-                       : "with all pods placed afresh, it " + gain_text(placement))}};
+                   verdict.reason == Reason::kSaves ? "it saves " + saving_text(view, verdict)
+                                                    : gain_text(placement))}};
   if (verdict.harm.exists()) {
     sentences.push_back({fmt::format("With {}, {}.", name, harm_text(verdict)), true});
   }
@@ -91,20 +90,21 @@ std::string harm_text(const Recommendation& verdict) {
 }
 
 std::string gain_text(const PlacementVerdict& placement) {
-  const auto rounded = [](double mean) { return std::max<std::int64_t>(1, std::llround(mean)); };
+  const auto figures = [](const PlacementVerdict::Gain& gain) {
+    const int digits = std::llround(gain.before) == std::llround(gain.after) ? 1 : 0;
+    return fmt::format("from {1:.{0}f} to {2:.{0}f} (today: {3:.0f})", digits, gain.before,
+                       gain.after, gain.today);
+  };
   std::vector<std::string> gains;
-  if (placement.more_devices > 0) {
+  if (placement.devices) {
     gains.push_back(
-        fmt::format("allocates {} more {}", rounded(placement.more_devices), placement.device));
-  } else if (placement.usable_devices > 0) {
-    gains.push_back(fmt::format("keeps {} more of all {} usable",
-                                percent_text(placement.usable_devices), placement.device));
+        fmt::format("allocated {} go {}", placement.device, figures(*placement.devices)));
   }
-  if (placement.fewer_pending > 0) {
+  if (placement.pending) {
     gains.push_back(
-        fmt::format("leaves {} Pending", counted(rounded(placement.fewer_pending), "fewer pod")));
+        fmt::format("Pending pods {}{}", gains.empty() ? "go " : "", figures(*placement.pending)));
   }
-  return fmt::format("{}", fmt::join(gains, " and "));
+  return fmt::format("with all pods placed afresh, {}", fmt::join(gains, ", and "));
 }
 
 std::string refusal_text(const Recommendation& verdict, const PlacementVerdict& placement,
@@ -119,7 +119,7 @@ std::string refusal_text(const Recommendation& verdict, const PlacementVerdict& 
   }
   if (saving.cheaper == 0) {
     return fmt::format("{} (0 of {}){}", frees_nodes ? "frees no node" : "saves nothing", runs,
-                       !placement.is_checked      ? ""
+                       !placement.is_checked || placement.is_too_full ? ""
                        : placement.frees_capacity ? ", though it would if all pods moved at once"
                                                   : ", not even if all pods are placed afresh");
   }
@@ -127,7 +127,10 @@ std::string refusal_text(const Recommendation& verdict, const PlacementVerdict& 
     return fmt::format("saves {}, which is not clear from {} (--orders)", estimate_text(share),
                        runs);
   }
-  return fmt::format("saves {}, which is too little to be worth a change", estimate_text(share));
+  return fmt::format("saves {}, which is {} worth a change", estimate_text(share),
+                     saving.share.low > 0 && whole_percent(share.mean) >= whole_percent(kWorthwhile)
+                         ? "hardly"
+                         : "not");
 }
 
 std::vector<ForecastSentence> recommendation_sentences(const ForecastView& view) {

@@ -23,7 +23,8 @@ std::string rough_money(double money, const std::string& currency = "");
 // "up to 2 more rollouts stall, in 3 of 11 runs". REQUIRES: the harm exists.
 std::string harm_text(const Recommendation& verdict);
 
-// "allocates 3 more nvidia.com/gpu and leaves 4 fewer pods Pending". REQUIRES: it places more.
+// "with all pods placed afresh, Pending pods go from 4 to 1 (today: 3)"
+// REQUIRES: it places more.
 std::string gain_text(const PlacementVerdict& placement);
 
 // Why a change that is not chosen is not; it follows the name of the change, without a full stop.

@@ -154,7 +154,8 @@ Rendered render(Answer answer, const OutputStyle& style) {
     out = page_html(answer, above, notes);
   } else if (style.format == OutputFormat::kSvg) {
     const Figure& figure = std::get<Figure>(answer.blocks.front());
-    out = svg_charts(figure.charts, figure.heading, above, notes);
+    out = figure.bars.empty() ? svg_charts(figure.charts, figure.heading, above, notes)
+                              : svg_bars(figure.bars, figure.heading, above, notes);
   } else {
     if (!for_people) above.clear();
     out = blocks_text(above, answer.blocks, style);

@@ -50,8 +50,9 @@ struct Lines {
 
 struct Figure {
   std::vector<Chart> charts;
-  std::size_t rows = 12;  // of each chart in a terminal
-  std::string heading{};  // in SVG
+  std::size_t rows = 12;    // of each chart in a terminal
+  std::string heading{};    // in SVG
+  std::vector<Bar> bars{};  // in place of charts; only for pages and SVG
 };
 
 // A part of a page that no other format has. Whoever makes it escapes its texts.

@@ -60,7 +60,21 @@ std::string svg_charts(const std::vector<Chart>& charts, const std::string& head
                        const std::vector<std::string>& warnings = {},
                        const std::vector<std::string>& notes = {});
 
-// The rest is for both drawings.
+// A horizontal bar on an axis from 0 to at least 1, below its name and its value.
+struct Bar {
+  std::string name;
+  std::string value;
+  double from = 0;
+  double to = 0;
+  ChartColor color = ChartColor::kBlue;
+};
+
+// As svg_charts(), and narrow enough for a phone.
+std::string svg_bars(const std::vector<Bar>& bars, const std::string& heading = "",
+                     const std::vector<std::string>& warnings = {},
+                     const std::vector<std::string>& notes = {});
+
+// The rest is for both drawings of charts.
 
 struct ChartTick {
   double at = 0;

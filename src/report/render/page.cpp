@@ -57,8 +57,12 @@ svg text { fill: var(--soft); font: 11px system-ui, sans-serif; }
 summary { cursor: pointer; margin: 2rem 0 .5rem; font-weight: 600; }
 #tip { position: fixed; pointer-events: none; padding: .25rem .6rem; border-radius: .3rem;
   background: var(--ink); color: var(--page); font-size: .85rem; }
+svg.bars { max-width: 36rem; margin-bottom: 1rem; }
+pre { max-width: 50rem; padding: .8rem 1rem; border: 1px solid var(--line); border-radius: .3rem;
+  font-size: .85rem; overflow-x: auto; }
 .why { min-width: 15rem; }
-@media (max-width: 40rem) { table { font-size: .85rem; } th, td { padding-right: .6rem; } }
+@media (max-width: 40rem) { body { padding: 1rem; } h1 { font-size: 1.25rem; }
+  table { font-size: .85rem; } th, td { padding-right: .6rem; } }
 @media print { body { max-width: none; padding: 0; } figure, tr { break-inside: avoid; } #tip { display: none; } }
 )";
 
@@ -135,6 +139,7 @@ class BlockHtml {
   }
   std::string operator()(const Table& table) const { return scrolled("scroll", table_html(table)); }
   std::string operator()(const Figure& figure) const {
+    if (!figure.bars.empty()) return svg_bars(figure.bars);
     return scrolled("scroll chart", svg_charts(figure.charts));
   }
   std::string operator()(const Markup& markup) const { return markup.html; }

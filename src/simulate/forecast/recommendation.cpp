@@ -82,7 +82,9 @@ std::vector<PlacementVerdict> check_placements(const Forecaster& forecaster,
   if (configurations.size() < 2 || !moves_all_pods(forecaster.scenario())) return verdicts;
   const PlacementCheck check(forecaster.measurer().scene().snapshot());
   const std::vector<Placements> placed = check.place(configurations);
-  for (std::size_t i = 1; i < placed.size(); ++i) verdicts[i] = check.judge(placed[0], placed[i]);
+  for (std::size_t i = 1; i < placed.size(); ++i) {
+    verdicts[i] = check.judge(placed[0], placed[i], forecaster.scenario().period.has_value());
+  }
   return verdicts;
 }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The configurations that `validate --suggest` chooses from.
+// The configurations that `suggest` chooses from.
 #pragma once
 
 #include <cstddef>

@@ -40,11 +40,13 @@ const std::vector<std::set<std::string>> kLayers = {
     {"hpa/input", "hpa/capi", "explain"},
     {"hpa/lint", "hpa/replay", "explain/compat", "disruption/drain", "disruption/autoscaler"},
     {"simulate"},
-    {"simulate/loop", "simulate/suggest"},
+    {"simulate/loop"},
     {"simulate/forecast"},
+    {"simulate/suggest"},
     {"report/render"},
     {"report"},
     {"report/forecast"},
+    {"report/suggest"},
     {"cli"},
 };
 

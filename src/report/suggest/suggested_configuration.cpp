@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "report/suggestion_report.hpp"
-
 #include <algorithm>
 
 #include "report/crowding_text.hpp"
 #include "report/explain_words.hpp"
+#include "report/suggest/suggest_report.hpp"
 
 namespace tightfit {
 namespace {
@@ -19,51 +18,64 @@ std::string sets_text(const std::vector<RequiredNodes>& sets) {
   return text;
 }
 
+// A policy for devices keeps them usable for pods that are yet to come, so it only has to be safe.
+std::size_t written_candidate(const Suggestion& suggestion) {
+  const TriedCandidate& lead = suggestion.tried[suggestion.lead];
+  return suggestion.by_nodes.device.empty() || lead.harms ? suggestion.best : suggestion.lead;
+}
+
 Table candidates_table(const Measurer& measurer, const Suggestion& suggestion) {
+  const TriedCandidate& written = suggestion.tried[written_candidate(suggestion)];
+  const bool is_default = &written == suggestion.tried.data();
   Table table({{"CANDIDATE"}, {"NODES USED", true}, {"PENDING", true}, {"LOST", true}, {"RESULT"}});
   for (const TriedCandidate& one : suggestion.tried) {
     const auto range = [&](MeasureId id) -> Cell {
       const std::size_t place = measurer.place(id);
-      const std::int64_t lowest = one.result.lowest(place);
-      const std::int64_t highest = one.result.highest(place);
+      const std::int64_t lowest = one.placed.lowest(place);
+      const std::int64_t highest = one.placed.highest(place);
       if (lowest == highest) return {std::to_string(lowest)};
-      return {fmt::format("{} ({}-{})", one.result.median(place), lowest, highest)};
+      return {fmt::format("{} ({}-{})", one.placed.median(place), lowest, highest)};
     };
-    using enum TriedCandidate::Verdict;
+    // The other policies tell nothing once one is taken.
+    if (!is_default && &one != suggestion.tried.data() &&
+        one.candidate.policy != written.candidate.policy) {
+      continue;
+    }
     table.add({{one.candidate.name()},
                range(MeasureId::kNodesUsed),
                range(MeasureId::kPodsWaiting),
                range(MeasureId::kPodsLost),
-               {&one == &suggestion.tried[suggestion.best] ? "suggested"
-                : one.verdict == kLosesPods                ? "loses pods"
-                : one.verdict == kNoGain                   ? "no gain"
-                                                           : "-"}});
+               {&one == &written                        ? "suggested"
+                : one.placement.loses_pods || one.harms ? "loses pods"
+                : is_default                            ? "no gain"
+                                                        : "-"}});
   }
   return table;
 }
 
 }  // namespace
 
-Answer suggestion_report(const Measurer& measurer, const Suggestion& suggestion) {
+Answer suggested_configuration(const SuggestionInput& input, const Suggestion& suggestion) {
+  const Measurer& measurer = input.placement.measurer();
   const Scene& scene = measurer.scene();
-  const TriedCandidate& chosen = suggestion.tried[suggestion.best];
+  const std::size_t written = written_candidate(suggestion);
+  const TriedCandidate& chosen = suggestion.tried[written];
   const bool is_simulated = scene.asked_count() > 0;
   Answer out{.file = chosen.candidate.text};
   if (!is_simulated) out.say("Not simulated: the input has no pods to place.");
-  out.say(is_simulated && suggestion.best == 0
+  out.say(is_simulated && written == 0
               ? "default: no policy does better on this cluster without losing pods"
               : chosen.candidate.name() + ": " + suggestion.by_nodes.reason);
   if (is_simulated) {
-    if (!suggestion.sets.empty()) out.put("\n");
-    out.say(sets_text(suggestion.sets));
+    if (!input.placement.sets().empty()) out.put("\n");
+    out.say(sets_text(input.placement.sets()));
     out.add_section(candidates_table(measurer, suggestion));
     out.put("\n");
     out.say(fmt::format(
         "Not a forecast: {} placed afresh in {} orders of arrival; medians and ranges. LOST pods "
-        "are "
-        "Pending ones that run now. A candidate loses pods if in any order it has more of either "
-        "than the default.",
-        counted(static_cast<std::int64_t>(scene.asked_count()), "pod"), chosen.result.runs.size()));
+        "are Pending ones that run now. A candidate loses pods if it has more of either than the "
+        "default. Its gain is that of a forecast: see tightfit suggest.",
+        counted(static_cast<std::int64_t>(scene.asked_count()), "pod"), chosen.placed.runs.size()));
   }
   if (suggestion.target == TargetKind::kEks) {
     out.put(
@@ -72,6 +84,10 @@ Answer suggestion_report(const Measurer& measurer, const Suggestion& suggestion)
         "    --kube-scheduler-config \"$(tail -n 1 THIS_FILE)\"\n");
   }
   return out;
+}
+
+bool writes_default(const Suggestion& suggestion) {
+  return !suggestion.steps.empty() && written_candidate(suggestion) == 0;
 }
 
 std::vector<ClusterFacts::NeededNodes> find_needed_nodes(const Snapshot& snapshot) {

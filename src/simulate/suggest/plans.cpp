@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "simulate/suggest/plans.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "simulate/forecast/scenario_run.hpp"
+
+namespace tightfit {
+
+Troubles::Troubles(const loop::ClusterState& state) {
+  for (loop::WorkloadIndex index = 0; index < state.workloads().size(); ++index) {
+    const loop::LiveWorkload& workload = state.workload(index);
+    if (workload.kind == loop::WorkloadKind::kDaemonSet) continue;
+    if (workload.rolling) stalled.insert(index);
+    if (loop::lost_pods(workload) > 0) short_of_pods.insert(index);
+    if (workload.running < 2) continue;
+    std::set<schedule::NodeId> nodes;
+    std::set<std::string_view> zones;
+    for (const loop::PodIndex each : workload.pods) {
+      const loop::LivePod& pod = state.pod(each);
+      if (!pod.is_running()) continue;
+      nodes.insert(pod.node);
+      zones.insert(zone_name(*state.nodes()[pod.node].source));
+    }
+    if (nodes.size() == 1) on_one_node.insert(index);
+    if (zones.size() == 1) in_one_zone.insert(index);
+  }
+}
+
+Plan& Plans::of(const Forecaster& forecaster, const Configuration& configuration) {
+  for (Plan& plan : plans_) {
+    if (plan.forecaster == &forecaster && plan.configuration == &configuration) return plan;
+  }
+  return plans_.emplace_back(Plan{&forecaster, &configuration});
+}
+
+void Plans::extend(const std::vector<Plan*>& plans, std::size_t runs) {
+  ComparisonOptions options{std::min(runs, most_runs_)};
+  std::vector<Plan*> short_ones;
+  for (Plan* const plan : plans) {
+    if (plan->runs() >= options.orders || std::ranges::count(short_ones, plan) > 0) continue;
+    short_ones.push_back(plan);
+    options.known.push_back(plan->made.runs);
+    plan->troubles.resize(options.orders);
+  }
+  const auto run = [&](std::size_t place, std::size_t number) {
+    Plan& plan = *short_ones[place];
+    if (number < plan.runs()) return plan.made.runs[number];
+    ScenarioRun one(*plan.forecaster, *plan.configuration, {}, number);
+    one.run();
+    plan.troubles[number] = Troubles(one.events().state());
+    // The total is a guess, since the runs decide how many more are needed.
+    if (progress_ != nullptr && ++progress_->done >= progress_->total) ++progress_->total;
+    return one.values();
+  };
+  std::vector<ComparedConfiguration> made =
+      run_study(std::vector<Configuration>(short_ones.size()), options, 0, run);
+  for (std::size_t i = 0; i < made.size(); ++i) short_ones[i]->made = std::move(made[i]);
+}
+
+Recommendation Plans::judge(Plan& before, Plan& after, const PlacementVerdict& placement) {
+  for (std::size_t runs = next_look(0);; runs = next_look(runs)) {
+    extend({&before, &after}, runs);
+    const Recommendation made = recommend(*before.forecaster, before.made, after.made, placement);
+    // A harm in one of few runs may turn out to be rare.
+    const bool is_open = made.harm.exists() && !made.harm.is_significant;
+    if (runs >= most_runs_ || (made.saving.is_settled && !is_open)) return made;
+  }
+}
+
+}  // namespace tightfit

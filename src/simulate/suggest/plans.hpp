@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+// The forecasts of a search. A plan's runs are made when a question needs them, and only once.
+#pragma once
+
+#include <cstddef>
+#include <deque>
+#include <set>
+#include <vector>
+
+#include "simulate/forecast/forecast.hpp"
+#include "simulate/forecast/recommendation.hpp"
+
+namespace tightfit {
+
+// The workloads that are in some trouble at one moment.
+struct Troubles {
+  explicit Troubles(const loop::ClusterState& state);
+  Troubles() = default;
+
+  using Workloads = std::set<loop::WorkloadIndex>;
+  Workloads on_one_node;  // with all of their several replicas
+  Workloads in_one_zone;  // the same
+  Workloads stalled;
+  Workloads short_of_pods;
+};
+
+// A scheduler configuration together with the settings of the node autoscaler.
+struct Plan {
+  const Forecaster* forecaster = nullptr;
+  const Configuration* configuration = nullptr;
+  ComparedConfiguration made{};
+  std::vector<Troubles> troubles{};  // by run, at its end
+
+  std::size_t runs() const { return made.runs.size(); }
+  std::vector<std::int64_t> costs() const { return made.column(*cost_place(*forecaster)); }
+  std::vector<std::int64_t> values(MeasureId id) const {
+    return made.column(*forecaster->find(id));
+  }
+};
+
+// Not thread-safe, but makes its runs on all processors.
+class Plans {
+ public:
+  // `progress` counts runs, and may be null.
+  Plans(std::size_t most_runs, Progress* progress) : most_runs_(most_runs), progress_(progress) {}
+
+  std::size_t most_runs() const { return most_runs_; }
+  // Both arguments must outlive this. The reference stays valid.
+  Plan& of(const Forecaster& forecaster, const Configuration& configuration);
+  // Gives each plan so many runs, or most_runs(). They are the runs that `compare` makes.
+  void extend(const std::vector<Plan*>& plans, std::size_t runs);
+  // Makes runs until the verdict is settled, or most_runs() are made.
+  Recommendation judge(Plan& before, Plan& after, const PlacementVerdict& placement = {});
+
+ private:
+  std::size_t most_runs_;
+  Progress* progress_;
+  std::deque<Plan> plans_;
+};
+
+}  // namespace tightfit
