@@ -108,11 +108,7 @@ IdleRequests find_idle_requests(const hpa::Cluster& cluster) {
     IdleWorkload workload{workload_title(name), std::ssize(pods), idle_amount(pods, kCpu),
                           idle_amount(pods, kMemory)};
     if (idle_cost(workload) == 0) continue;
-    auto scaled = autoscalers.find(name);
-    // The pods of an Argo Rollout look like those of a Deployment.
-    if (scaled == autoscalers.end() && name.kind == "Deployment") {
-      scaled = autoscalers.find({name.namespace_name, "Rollout", name.name});
-    }
+    const auto scaled = autoscalers.find(name);
     if (scaled != autoscalers.end()) {
       workload.autoscaler = scaled->second->name;
       workload.scale_out = find_scale_out(scaled->second->loaded.spec, pods, workload);

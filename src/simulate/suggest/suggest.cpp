@@ -11,6 +11,7 @@
 #include "cluster/protection.hpp"
 #include "cluster/scheduler_names.hpp"
 #include "config/embedded_config.hpp"
+#include "simulate/forecast/scale_down_forecast.hpp"
 #include "simulate/suggest/plans.hpp"
 
 namespace tightfit {
@@ -381,8 +382,7 @@ BlockedNodes find_blocked_nodes(const SuggestionInput& input, const SuggestionOp
   if (!suggestion.forecaster || !suggestion.forecaster->scenario().period) return {};
   NodeAutoscaling autoscaling = options.autoscaling;
   if (suggestion.takes(Step::Kind::kThreshold)) autoscaling.flags.threshold = kHigherThreshold;
-  ScaleDownAnswer answer = explain_scale_down(input.scene.snapshot_cluster(),
-                                              options.today.profiles.front(), autoscaling);
+  ScaleDownAnswer answer = forecast_scale_down(input.scene, options.today, autoscaling);
   BlockedNodes blocked{std::move(answer.workloads), answer.blocked.size(), 0};
   for (const SnapshotNode* node : answer.blocked) {
     blocked.share += static_cast<double>(monthly_cost(input.measurer.prices(), *node)) /
