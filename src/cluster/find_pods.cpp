@@ -15,9 +15,9 @@ namespace {
 
 constexpr std::size_t kMaxSuggestions = 5;
 
-constexpr std::array<std::string_view, 8> kKinds = {
-    "pod",        "deployment", "statefulset", "daemonset",
-    "replicaset", "job",        "cronjob",     "replicationcontroller"};
+constexpr std::array<std::string_view, 9> kKinds = {
+    "pod", "deployment", "statefulset",           "daemonset", "replicaset",
+    "job", "cronjob",    "replicationcontroller", "rollout"};
 
 }  // namespace
 

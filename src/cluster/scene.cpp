@@ -54,7 +54,7 @@ bool is_from_manifests(const SnapshotPod& pod, const std::vector<std::string>& m
 
 bool replaces_pods(const SnapshotPod& manifest, const SceneOptions& options) {
   const std::string& kind = manifest.workload_kind;
-  return (kind == "Deployment" || kind == "StatefulSet" || kind == "DaemonSet") &&
+  return (has_replica_sets(kind) || kind == "StatefulSet" || kind == "DaemonSet") &&
          !options.replicas && is_from_manifests(manifest, options.manifests);
 }
 

@@ -45,7 +45,7 @@ bool counts_own_template(const schedule::Pod& pod) {
   const auto counts = [](const std::optional<schedule::LabelSelector>& selector) {
     return selector &&
            std::any_of(selector->match_expressions.begin(), selector->match_expressions.end(),
-                       [](const auto& each) { return each.key == kTemplateHash; });
+                       [](const auto& each) { return is_hash_label(each.key); });
   };
   const auto any = [&](const auto& terms) {
     return std::any_of(terms.begin(), terms.end(),
@@ -61,7 +61,7 @@ std::string missing_controller(const Snapshot& snapshot, const Placement& placem
   const schedule::Pod& pod = placement.asked;
   if (!pod.controller || !pod.spread_constraints.empty()) return "";
   // The ReplicaSet of a new Deployment is not there yet, and will be what the Deployment says.
-  if (placement.pod->workload_kind == "Deployment" && !has_pods(snapshot, *placement.pod)) {
+  if (has_replica_sets(placement.pod->workload_kind) && !has_pods(snapshot, *placement.pod)) {
     return "";
   }
   const KindsPresent& present = snapshot.present;
@@ -280,7 +280,7 @@ std::vector<Doubt> find_doubts(const SnapshotCluster& cluster, const Placement& 
       doubts.push_back({DoubtKind::kMissingKind, kind + "s", spreads_hard(profile)});
     }
   }
-  if (!present.replica_sets && placement.pod->workload_kind == "Deployment" &&
+  if (!present.replica_sets && has_replica_sets(placement.pod->workload_kind) &&
       counts_own_template(placement.asked) && has_pods(cluster.snapshot(), *placement.pod)) {
     doubts.push_back({DoubtKind::kMissingKind, "ReplicaSets", true, true});
   }

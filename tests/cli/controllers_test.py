@@ -332,5 +332,59 @@ class NextRollout(unittest.TestCase):
         self.assertGreater(held, 3)
 
 
+class ArgoRollouts(unittest.TestCase):
+    ROUTED = {"trafficRouting": {"nginx": {"stableIngress": "web"}}, "steps": [{"setWeight": 25}, {"pause": {}}, {"setWeight": 50}, {"setWeight": 75}]}  # noqa: RUF012
+
+    def rollout(self, strategy, image="app:2"):
+        made = with_spec(workload("web", 6, "Rollout", cpu="1200m"), strategy=strategy) | {"apiVersion": "argoproj.io/v1alpha1"}
+        made["spec"]["template"]["spec"]["containers"][0]["image"] = image
+        return made
+
+    def cluster(self, nodes="abc"):
+        """Six pods run, and each node has room for three."""
+        labels = {"app": "web", "rollouts-pod-template-hash": "5c8d7"}
+        return [*map(node, nodes), *(meta(pod(f"web-{on}{number}", on, cpu="1200m"), labels=labels) for on in "abc" for number in "12")]
+
+    def forecast(self, strategy, nodes="abc"):
+        found = outcome(self.cluster(nodes), "--pods", "new", new=json.dumps(self.rollout(strategy)))["updates"][0]
+        self.assertEqual(found["workload"], "team/rollout/web")
+        return found
+
+    def test_the_stable_pods_stay_until_all_new_ones_are_available(self):
+        for strategy, settings in ({"canary": self.ROUTED}, "dynamicStableScale: true"), ({"blueGreen": {"activeService": "web"}}, None):
+            found = self.forecast(strategy)
+            self.assertEqual([found[key] for key in ("verdict", "updated", "settings")], ["Stalls", 3, settings])
+            self.assertIn("Make room for 12 pods", found["remedy"])
+            found = self.forecast(strategy, "abcd")
+            self.assertEqual([found[key] for key in ("verdict", "peakPods", "leastAvailable")], ["Finishes", 12, 6])
+
+    def test_with_dynamic_stable_scale_the_largest_step_decides(self):
+        self.assertEqual(self.forecast({"canary": self.ROUTED | {"dynamicStableScale": True}})["verdict"], "Finishes")
+        found = self.forecast({"canary": self.ROUTED | {"dynamicStableScale": True, "steps": [{"setWeight": 25}]}})
+        self.assertEqual((found["verdict"], found["updated"]), ("Stalls", 4))
+        self.assertIn("Make room for 11 pods", found["remedy"])
+
+    def test_without_traffic_routing_it_rolls_like_a_deployment(self):
+        for canary, least in ({}, 5), ({"maxSurge": 0, "maxUnavailable": "50%"}, 3):
+            found = self.forecast({"canary": canary})
+            self.assertEqual((found["verdict"], found["leastAvailable"]), ("Finishes", least))
+
+    def test_a_stored_one_counts_for_restarts_and_drains_also_in_a_snapshot(self):
+        for strategy, stalls in ({"canary": self.ROUTED}, 1), ({"blueGreen": {}}, 1), ({"canary": self.ROUTED | {"dynamicStableScale": True}}, 0):
+            own = stored(self.rollout(strategy, "app:1"))
+            for save in list, saved, lambda items: saved(items, "--redact"):
+                self.assertEqual(outcome(save([*self.cluster(), own]), "--rollouts=1")["highest"]["rolloutsStalled"], stalls)
+                self.assertEqual(len(listed(save([*self.cluster("abcde"), own]))), 2 - stalls)
+
+    def test_what_cannot_be_forecast_is_said(self):
+        def errors(manifest):
+            return run(self.cluster(), "simulate", "--pods", "new", new=json.dumps(manifest)).stderr
+        referring = with_spec(self.rollout({"blueGreen": {}}), workloadRef={"kind": "Deployment", "name": "web"})
+        del referring["spec"]["template"]
+        self.assertIn("Rollout web in new has no template", errors(referring))
+        self.assertIn("spec.strategy.canary.steps[0].setWeight: expected", errors(self.rollout({"canary": self.ROUTED | {"steps": [{"setWeight": "half"}]}})))
+        self.assertIn("spec.strategy.blueGreen: expected an object", errors(self.rollout({"blueGreen": True})))
+
+
 if __name__ == "__main__":
     main()

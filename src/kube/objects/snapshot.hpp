@@ -193,7 +193,6 @@ struct Snapshot {
   schedule::Surroundings surroundings;
   std::vector<DeviceClass> device_classes;
   // The cluster uses Dynamic Resource Allocation, but the input does not tell enough about it.
-  // Surroundings::devices is null then.
   bool lacks_devices = false;
   bool lacks_device_classes = false;  // and these may provide extended resources
   std::vector<LimitRange> limit_ranges;

@@ -31,7 +31,7 @@ bool is_well_known(std::string_view text) {
     Namespace Service LimitRange ResourceQuota PriorityClass RuntimeClass PodDisruptionBudget
     PersistentVolumeClaim PersistentVolume StorageClass CSINode CSIDriver CSIStorageCapacity
     VolumeAttachment DeviceClass ResourceSlice ResourceClaim ResourceClaimTemplate DeviceTaintRule
-    NodePool Container
+    NodePool Rollout Container
 
     true false True False TRUE FALSE Unknown In NotIn Exists DoesNotExist Gt Lt Equal NoSchedule
     PreferNoSchedule NoExecute DoNotSchedule ScheduleAnyway Honor Ignore Always Never OnFailure
@@ -50,6 +50,7 @@ bool is_well_known(std::string_view text) {
 
     kube-system system-cluster-critical system-node-critical default-scheduler tightfit-scheduler
     tightfit.dev/strategy metadata.name 0.0.0.0 127.0.0.1 pod-template-hash
+    rollouts-pod-template-hash
     controller-revision-hash CriticalAddonsOnly kubernetes.io/hostname kubernetes.io/os
     kubernetes.io/arch kubernetes.io/metadata.name kubernetes.io/config.mirror
     beta.kubernetes.io/os beta.kubernetes.io/arch beta.kubernetes.io/instance-type
@@ -113,7 +114,7 @@ bool is_well_known_volume_type(std::string_view name) {
 bool is_well_known_api_part(std::string_view group_or_version) {
   static const WordList kWords = word_list(R"(
     v1 v1alpha1 v1alpha2 v1alpha3 v1beta1 v1beta2 apps batch extensions policy node.k8s.io
-    resource.k8s.io scheduling.k8s.io storage.k8s.io karpenter.sh)");
+    resource.k8s.io scheduling.k8s.io storage.k8s.io karpenter.sh argoproj.io)");
   return kWords.contains(group_or_version);
 }
 

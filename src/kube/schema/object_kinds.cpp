@@ -22,6 +22,7 @@ constexpr Known kKnown[] = {
     {"Pod", "", ObjectKind::kPod},
     {"ReplicationController", "", ObjectKind::kReplicationController},
     {"Deployment", "apps", ObjectKind::kDeployment},
+    {"Rollout", "argoproj.io", ObjectKind::kRollout},
     {"ReplicaSet", "apps", ObjectKind::kReplicaSet},
     {"StatefulSet", "apps", ObjectKind::kStatefulSet},
     {"DaemonSet", "apps", ObjectKind::kDaemonSet},

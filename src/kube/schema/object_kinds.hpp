@@ -19,6 +19,7 @@ enum class ObjectKind : std::uint8_t {
   kPod,
   kList,
   kDeployment,
+  kRollout,  // of Argo
   kReplicaSet,
   kStatefulSet,
   kReplicationController,
@@ -98,7 +99,7 @@ struct ReadObject {
 // Puts an object that does not name its namespace there.
 void put_in_namespace(const std::string& name, ReadObject& object);
 
-// The value of kTemplateHash for pods of a template while their ReplicaSet is not known. Real
+// The value of hash_label() for pods of a template while their ReplicaSet is not known. Real
 // values never contain a 0.
 inline constexpr std::string_view kNewTemplate = "0";
 

@@ -455,6 +455,8 @@ class ObjectSchema {
           object.update.emplace(UpdateSchema(fields_).read(spec, spec_path, "strategy"));
       object.workload.surges = update.type != UpdateStrategy::Type::kRecreate &&
                                (!update.max_surge || update.max_surge->value != 0);
+    } else if (kind == ObjectKind::kRollout) {
+      object.update = UpdateSchema(fields_).read_rollout(spec, spec_path);
     } else if (kind == ObjectKind::kStatefulSet || kind == ObjectKind::kDaemonSet) {
       object.update = UpdateSchema(fields_).read(spec, spec_path, "updateStrategy");
     }
@@ -488,11 +490,13 @@ class ObjectSchema {
     return static_cast<std::int32_t>(*count);
   }
 
-  // The pods of a Deployment belong to a ReplicaSet, which ObjectReader has to find.
+  static bool has_hashed_pods(ObjectKind kind) { return has_replica_sets(kind_name(kind)); }
+
+  // The pods of a Deployment or Rollout belong to a ReplicaSet, which ObjectReader has to find.
   static std::optional<schedule::ControllerReference> controller_of_pods(ObjectKind kind,
                                                                          const ReadObject& object) {
     const SnapshotPod& pod = object.pod;
-    if (kind == ObjectKind::kDeployment || pod.workload_kind == "CronJob") return std::nullopt;
+    if (has_hashed_pods(kind) || pod.workload_kind == "CronJob") return std::nullopt;
     std::string version = "apps/v1";
     if (kind == ObjectKind::kReplicationController) version = "v1";
     if (kind == ObjectKind::kJob) version = "batch/v1";
@@ -508,12 +512,13 @@ class ObjectSchema {
         fields_.template members<2>(metadata, meta, {"labels", "annotations"});
     pod.labels = fields_.labels(labels, meta.child("labels"));
     read_pod_annotations(annotations, meta.child("annotations"), pod);
-    if (kind == ObjectKind::kDeployment) {
-      std::erase_if(pod.labels, [](const auto& label) { return label.key == kTemplateHash; });
+    if (has_hashed_pods(kind)) {
+      const std::string_view key = hash_label(pod.workload_kind);
+      std::erase_if(pod.labels, [&](const auto& label) { return label.key == key; });
       const auto place =
           std::find_if(pod.labels.begin(), pod.labels.end(),
-                       [](const schedule::Label& label) { return label.key > kTemplateHash; });
-      pod.labels.insert(place, {std::string(kTemplateHash), std::string(kNewTemplate)});
+                       [&](const schedule::Label& label) { return label.key > key; });
+      pod.labels.insert(place, {std::string(key), std::string(kNewTemplate)});
     }
     pods_.read_spec(spec, path.child("spec"), pod, object.admission);
     CreationSchema(fields_).read_spec(spec, pod);

@@ -22,12 +22,12 @@ void set_template_hash(const std::string& hash, SnapshotPod& pod) {
   const auto set = [&](std::optional<schedule::LabelSelector>& selector) {
     if (!selector) return;
     for (schedule::SelectorRequirement& each : selector->match_expressions) {
-      const bool own = each.key == kTemplateHash && each.values.size() == 1;
+      const bool own = is_hash_label(each.key) && each.values.size() == 1;
       if (own && each.values.front() == kNewTemplate) each.values.front() = hash;
     }
   };
   for (schedule::Label& label : pod.labels) {
-    if (label.key == kTemplateHash) label.value = hash;
+    if (is_hash_label(label.key) && label.value == kNewTemplate) label.value = hash;
   }
   for (auto& constraint : pod.spread_constraints) set(constraint.label_selector);
   for (schedule::PodAffinity* affinity : {&pod.pod_affinity, &pod.pod_anti_affinity}) {
@@ -215,13 +215,14 @@ void ObjectReader::add_pod(ReadObject object, bool listed) {
     return;
   }
   NewPod& added = new_pods_.emplace_back(NewPod{&pod, std::move(object.admission), created, {}});
-  if (object.kind == ObjectKind::kDeployment) added.selector = std::move(object.workload.selector);
+  if (has_replica_sets(pod.workload_kind)) added.selector = std::move(object.workload.selector);
 }
 
 void ObjectReader::find_replica_set(const NewPod& added) {
   SnapshotPod& pod = *added.pod;
   const ReplicaSet* current = nullptr;
-  for (const ReplicaSet& each : replica_sets_[{pod.namespace_name, pod.name}]) {
+  for (const ReplicaSet& each :
+       replica_sets_[object_title(pod.workload_kind, pod.namespace_name, pod.name)]) {
     if (current != nullptr && each.revision < current->revision) continue;
     SnapshotPod same = pod;
     set_template_hash(each.hash, same);
@@ -236,7 +237,8 @@ void ObjectReader::find_replica_set(const NewPod& added) {
   // Source: getNewReplicaSet of pkg/controller/deployment.
   pod.controller = {"apps/v1", "ReplicaSet", pod.name + "-" + std::string(kNewTemplate)};
   schedule::LabelSelector selector = added.selector.value_or(schedule::LabelSelector());
-  selector.match_labels.push_back({std::string(kTemplateHash), std::string(kNewTemplate)});
+  selector.match_labels.push_back(
+      {std::string(hash_label(pod.workload_kind)), std::string(kNewTemplate)});
   snapshot_.surroundings.controllers.push_back(
       {pod.namespace_name, *pod.controller, std::move(selector)});
 }
@@ -251,7 +253,7 @@ void ObjectReader::complete_pods() {
   for (const NewPod& added : new_pods_) {
     SnapshotPod& pod = *added.pod;
     // A Deployment of another API group may control its pods itself.
-    if (pod.workload_kind == "Deployment" && !pod.controller) find_replica_set(added);
+    if (has_replica_sets(pod.workload_kind) && !pod.controller) find_replica_set(added);
     admission_.admit(added.fields, added.created, semantics_, pod, snapshot_.present.all);
     if (!added.created) {
       // These claims are created after their pod.

@@ -43,7 +43,7 @@ bool is_export(const Value& value) {
 bool can_be_scaled(ObjectKind kind) {
   return kind == ObjectKind::kDeployment || kind == ObjectKind::kReplicaSet ||
          kind == ObjectKind::kStatefulSet || kind == ObjectKind::kReplicationController ||
-         kind == ObjectKind::kCustomWorkload;
+         kind == ObjectKind::kRollout || kind == ObjectKind::kCustomWorkload;
 }
 
 // Whether the text is a table of `kubectl get` or comes from `kubectl describe`. No field of the
@@ -469,6 +469,15 @@ void ObjectReader::add_workload(ReadObject object) {
     update.created = object.created;
     update.replicas = object.workload.replicas;
   }
+  // With workloadRef, another object has the template.
+  if (object.kind == ObjectKind::kRollout && !object.has_template && !reads_others()) {
+    if (!manifests_) return;
+    return add_gap(snapshot_.record,
+                   {GapReason::kSkippedWorkloads,
+                    "Rollout " + object.pod.name + " in " + object.pod.place.file +
+                        " has no template and was skipped",
+                    "put the template in place of its workloadRef"});
+  }
   // A snapshot of a live cluster has these without their templates.
   const bool only_update = live_ || (object.created && !object.has_template && !reads_others());
   if (only_update &&
@@ -499,15 +508,16 @@ void ObjectReader::add_controller(const ReadObject& object) {
   }
   if (object.kind == ObjectKind::kReplicaSet) {
     present.replica_sets = true;
-    if (object.owner && object.owner->kind == "Deployment") {
+    if (object.owner && has_replica_sets(object.owner->kind)) {
+      const std::string_view key = hash_label(object.owner->kind);
       const auto hash = std::find_if(pod.labels.begin(), pod.labels.end(),
-                                     [](const auto& label) { return label.key == kTemplateHash; });
+                                     [&](const auto& label) { return label.key == key; });
       // One without pods is as good as one that does not exist yet.
       const bool counts = object.workload.replicas.value_or(1) > 0 ||
                           object.workload.status_replicas.value_or(0) > 0;
       if (counts && hash != pod.labels.end()) {
-        replica_sets_[{pod.namespace_name, object.owner->name}].push_back(
-            {object.revision, hash->value, pod});
+        replica_sets_[object_title(object.owner->kind, pod.namespace_name, object.owner->name)]
+            .push_back({object.revision, hash->value, pod});
       }
     }
   } else if (object.kind == ObjectKind::kStatefulSet) {

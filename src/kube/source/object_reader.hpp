@@ -239,10 +239,7 @@ class ObjectReader : public ObjectSink {
   Admission admission_;
   std::vector<SnapshotPod*> stored_pods_;  // their requests wait until the release is known
   std::vector<NewPod> new_pods_;
-  std::map<std::pair<std::string, std::string>, std::vector<ReplicaSet>>
-      replica_sets_;  // by Deployment
-  std::vector<Applied> applied_;
-  std::vector<ReadObject> owned_;  // of the manifests
+  std::map<std::string, std::vector<ReplicaSet>> replica_sets_;  // by the title of their owner
   DeviceObjects devices_;
   std::vector<OpenClaim> open_claims_;
   std::string default_class_;  // the StorageClass for claims without one

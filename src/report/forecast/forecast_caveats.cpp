@@ -20,7 +20,7 @@ void doubt_changes(const Forecaster& forecaster, Caveats& caveats) {
   const Snapshot& snapshot = forecaster.measurer().scene().snapshot();
   for (const Change& change : forecaster.changes()) {
     const SnapshotPod& pod = *change.manifest.pod;
-    if (change.keeps_pods() || pod.workload_kind != "Deployment") continue;
+    if (change.keeps_pods() || !has_replica_sets(pod.workload_kind)) continue;
     for (const ResourceQuota& quota : snapshot.quotas) {
       const bool counts = std::any_of(quota.hard.begin(), quota.hard.end(), [](const auto& limit) {
         return limit.first == "count/replicasets.apps";
