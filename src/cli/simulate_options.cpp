@@ -179,23 +179,6 @@ Result<Configuration, Failure> load_configuration(const std::string& file,
   return load_configuration({file, profile}, semantics);
 }
 
-void adopt_pods(const Scene& scene, Configuration& configuration) {
-  if (configuration.takes_all) return;
-  const auto& pods = scene.snapshot().pods;
-  if (configuration.profiles.size() > 1) {
-    return note_idle_profiles(configuration.name, configuration.profiles, scene.snapshot());
-  }
-  configuration.takes_all = std::none_of(pods.begin(), pods.end(), [&](const SnapshotPod& pod) {
-    return !belongs_to_node(pod) && profile_of(configuration, pod).has_value();
-  });
-  if (configuration.takes_all && !pods.empty()) {
-    const std::string& name = configuration.name;
-    log_note((name.empty() ? "kube-scheduler's defaults" : name) +
-             ": no pod has the schedulerName " + configuration.profiles.front().scheduler_name +
-             "; its profile places all of them");
-  }
-}
-
 void warn_of_unpriced(const Scene& scene, const Prices& prices, Invocation& invocation) {
   std::size_t count = 0;
   std::string example;

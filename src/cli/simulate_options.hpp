@@ -53,9 +53,6 @@ Result<Configuration, Failure> load_configuration(const ConfigOptions& options,
 Result<Configuration, Failure> load_configuration(const std::string& file,
                                                   const std::string& profile, Semantics semantics);
 
-// If no pod uses the only profile, lets it place all pods, and logs this.
-void adopt_pods(const Scene& scene, Configuration& configuration);
-
 // Makes the answer begin with the nodes without a price, which count as free.
 void warn_of_unpriced(const Scene& scene, const Prices& prices, Invocation& invocation);
 
