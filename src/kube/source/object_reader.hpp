@@ -240,6 +240,8 @@ class ObjectReader : public ObjectSink {
   std::vector<SnapshotPod*> stored_pods_;  // their requests wait until the release is known
   std::vector<NewPod> new_pods_;
   std::map<std::string, std::vector<ReplicaSet>> replica_sets_;  // by the title of their owner
+  std::vector<Applied> applied_;
+  std::vector<ReadObject> owned_;  // of the manifests
   DeviceObjects devices_;
   std::vector<OpenClaim> open_claims_;
   std::string default_class_;  // the StorageClass for claims without one
