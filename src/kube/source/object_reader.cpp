@@ -161,7 +161,8 @@ std::optional<bool> ObjectReader::json_if_whole(std::string_view text, const Obj
   std::optional<ReadObject> object = dom_.read(text, place.kind, semantics_);
   // A list within a list, or without items.
   const bool is_list = object && object->kind == ObjectKind::kList;
-  const bool is_other = object && !object->kind && !object->refusal && reads_others();
+  const bool is_other =
+      object && !object->kind && !object->refusal && reads_kind(object->other_kind);
   if (!object || is_list || is_other) return std::nullopt;
   if (needs_values(*object, text, place.is_item)) return std::nullopt;
   return add(std::move(*object), place.position, place.is_item);
@@ -306,7 +307,7 @@ bool ObjectReader::read_value(const TextObject& object, bool listed) {
   if (!read.kind) check_skipped(value, read.other_kind);
   if (read.kind == ObjectKind::kList) return read_list(object);
   if (read.kind) look_at(object);
-  if (read.kind || read.refusal || !reads_others()) {
+  if (read.kind || read.refusal || !reads_kind(read.other_kind)) {
     return add(std::move(read), places->at(value.offset), listed);
   }
   ++objects_;
