@@ -156,6 +156,13 @@ class SuggestCommand final : public Command {
                                  view.options.target, view.input.scene.snapshot());
     if (writes_none_) return std::nullopt;
     view.folder = folder_.empty() ? unused_folder(view.files) : folder_;
+    for (const SuggestedFile& file : view.files) {
+      std::error_code missing;
+      if (std::filesystem::equivalent(search_.today, view.folder + "/" + file.name, missing)) {
+        return Failure{ExitCode::kUsage,
+                       {"--output-dir: would overwrite today's configuration " + search_.today}};
+      }
+    }
     const std::string problem = write_files(view.folder, view.files);
     if (problem.empty()) return std::nullopt;
     if (!folder_.empty()) return Failure{ExitCode::kUnreadable, {problem}};

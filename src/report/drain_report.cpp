@@ -269,7 +269,12 @@ std::string drain_headline(const Scene& scene, const DrainPlan& plan, const Pric
   if (drained == 0) return text;
   const Money saved = monthly_saving(scene, plan, prices);
   if (saved > 0) text += " It saves " + money_text(saved, prices.currency) + " a month.";
-  if (std::any_of(nodes.begin(), nodes.end(), [](const auto& one) { return !one.moved.empty(); })) {
+  const auto loses_pods = [](const DrainedNode& one) {
+    return std::ranges::count(one.warnings, HoldReason::kNotRecreated, &Hold::reason) > 0;
+  };
+  if (std::ranges::any_of(nodes, loses_pods)) {
+    text += " But not all of the evicted pods would come back.";
+  } else if (std::ranges::any_of(nodes, [](const auto& one) { return !one.moved.empty(); })) {
     text += fmt::format(" Every recreated pod found a node in all {} replays.", plan.replays);
   }
   if (plan.remaining.allocatable[0] <= 0) return text;

@@ -143,6 +143,13 @@ class Steps(unittest.TestCase):
         self.assertEqual((set(advice(answer).values()), answer["files"], answer["next"], answer["risks"]), ({"skip"}, [], [], []))
         self.assertIn("Keep default: pack-nodes frees no node (0 of 11 runs), not even if", said(FULL, "compare", "default", "pack-nodes", "--rollouts=3"))
 
+    def test_it_says_first_what_bends_the_figures(self):
+        self.assertIn("The cluster lacks nodes", document([*FULL, pod("z-0", cpu="3"), pod("z-1", cpu="3")], "suggest")["verdict"])
+        self.assertRegex(said(HALF_FULL, "suggest", "--autoscaler-flag=scale-down-enabled=false"), "^Not sure: cluster-autoscaler removes no node")
+        limits = thing("v1", "LimitRange", "small", spec={"limits": [{"type": "Container", "default": {"cpu": "200m"}}]})
+        self.assertRegex(said([*HALF_FULL, limits], "suggest"), "^Not sure: .*the room of pods that stop running")
+        self.assertIn("not all of the evicted pods would come back", said([*HALF_FULL, limits], "drain", "n0"))
+
     def test_it_knows_what_is_in_place(self):
         answer = document(HALF_FULL, "suggest", "--autoscaler-flag=scale-down-utilization-threshold=0.7")
         self.assertEqual(advice(answer)["NodeAutoscaler"], "runs")
@@ -260,6 +267,12 @@ class Files(InputCase):
         self.assertIn("tightfit-suggestion-2/values.yaml", self.tightfit(self.ASK).stdout)
         self.assertEqual(edited.read_text(), "mine")
         self.assertEqual(self.tightfit(f"{self.ASK} --output-dir cluster.json", status=3).stdout, "")
+
+    def test_todays_configuration_is_not_overwritten(self):
+        today = "apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\n"
+        self.write("mine/scheduler.yaml", today)
+        self.tightfit(f"{self.ASK} -c mine/scheduler.yaml --output-dir ./mine", status=2)
+        self.assertEqual((self.folder / "mine/scheduler.yaml").read_text(), today)
 
     def test_a_live_cluster_is_asked_for_usage(self):
         self.write("usage.json", listed([usage("app0x0-0", "10m")], "PodMetricsList"))

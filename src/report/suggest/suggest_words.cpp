@@ -100,6 +100,12 @@ std::string Writer::verdict() const {
   if (adds_removal() && !view_.period()) changes.emplace_back("remove the nodes that stay empty");
   if (changes.empty()) {
     const std::string text = "Change nothing: no setting is worth it.";
+    if (view_.period() && first.saving.mean <= -kWorthwhile) {
+      return text + " The cluster lacks nodes for its Pending pods or its rollouts.";
+    }
+    if (!suggestion_.has_autoscaler && first.verdict.saving.verdict == Saving::Verdict::kUnclear) {
+      return text + " The runs disagree about a node autoscaler; --orders makes more.";
+    }
     if (!first.verdict.is_chosen()) return text;
     return fmt::format("{} {} should save {} by itself.", text, autoscaler(), amount(first.saving));
   }
@@ -251,8 +257,9 @@ std::vector<StepLine> Writer::steps() const {
   for (const Step& step : suggestion_.steps) {
     // Nobody is surprised that restarts alone empty no node.
     if (step.kind == StepKind::kAutoscaler && !view_.period() &&
-        percent_text(step.saving.mean) == "0%")
+        percent_text(step.saving.mean) == "0%") {
       continue;
+    }
     StepLine line{
         .advice = step.is_taken ? "do" : "skip", .saving = step.saving, .nodes = step.nodes};
     if (view_.period()) line.evictions = step.evictions;
@@ -357,8 +364,9 @@ void Writer::add_scheduler_commands(std::vector<std::string>& lines) const {
   const auto add = [&](std::initializer_list<std::string> more) {
     lines.insert(lines.end(), more);
   };
-  if (view_.folder.empty() && !view_.is_gke)
+  if (view_.folder.empty() && !view_.is_gke) {
     add({"# Run this without --no-files to get the files."});
+  }
   add({suggestion_.best != 0 ? "# See the runs of both configurations side by side."
                              : "# Or, in place of the threshold, pack. This shows the runs.",
        compare_command()});
@@ -450,6 +458,19 @@ Caveats suggest_caveats(const SuggestView& view) {
   const NodeAutoscaling& autoscaling = view.options.autoscaling;
   if (suggestion.has_autoscaler && !view.options.has_karpenter()) {
     add_caveats(caveats, autoscaling.caveats);
+  }
+  if (!autoscaling.flags.scale_down_enabled) {
+    caveats.push_back({CaveatKind::kNodeAutoscaler,
+                       "cluster-autoscaler removes no node; --autoscaler-flag "
+                       "scale-down-enabled=true shows what it would save",
+                       kMayDiffer});
+  }
+  for (const Risk& risk : suggestion.risks) {
+    if (risk.kind != Risk::Kind::kShortOfPods || 2 * risk.runs <= suggestion.runs) continue;
+    caveats.push_back({CaveatKind::kAssumption,
+                       "the figures count on the room of pods that stop running: " +
+                           listed_names(risk.workloads, kNamedWorkloads),
+                       kMayDiffer});
   }
   const Configuration& today = view.options.today;
   for (const SnapshotPod& pod : view.input.scene.snapshot().pods) {

@@ -179,6 +179,8 @@ std::vector<std::vector<Candidate>> make_candidates(const PolicySuggestion& sugg
     for (const std::string& policy : {suggestion.policy, other}) {
       policies.push_back({policy, "", filled_in(policy, suggestion)});
     }
+    // It may do as well for GPUs, and needs no plugin.
+    if (!suggestion.device.empty()) policies.push_back(in_tree_packing(suggestion, target));
   } else {
     policies.push_back(in_tree_packing(suggestion, target));
   }
