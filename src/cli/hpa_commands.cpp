@@ -154,6 +154,7 @@ class HpaLintCommand final : public Command {
   }
 
   void define(CLI::App& app) override {
+    app_ = &app;
     inputs_.define(app);
     output_.define(app, {"name", "csv", "yaml", "table", "wide"});
     app.add_flag("--no-headers")->description("With -o csv, print no header");
@@ -164,16 +165,22 @@ class HpaLintCommand final : public Command {
     const auto findings = hpa::lint(cluster, inputs_.config(invocation.semantics), inputs_.basis());
     const auto files = linted_autoscalers(cluster, findings);
     const OutputStyle& style = invocation.style;
-    if (!style.is_document() && style.format != OutputFormat::kName &&
-        style.format != OutputFormat::kCsv) {
-      return output_.answer(files, style, autoscaler_linter());
-    }
-    Answer answer = autoscaler_findings(files, findings, style);
+    const bool is_own = style.is_document() || style.format == OutputFormat::kName ||
+                        style.format == OutputFormat::kCsv;
+    Answer answer = is_own ? autoscaler_findings(files, findings, style)
+                           : output_.answer(files, style, autoscaler_linter());
     answer.status = output_.exit_code(files);
+    // The reader has named the fields that the API server would drop.
+    const auto names_field = [](const Finding& each) { return !each.field.empty(); };
+    if (answer.status == ExitCode::kFine && has_flag(*app_, "--strict") &&
+        std::ranges::any_of(cluster.objects.warnings, names_field)) {
+      answer.status = ExitCode::kFindings;
+    }
     return answer;
   }
 
  private:
+  const CLI::App* app_ = nullptr;
   HpaInputs inputs_;
   LintOutput output_;
 };

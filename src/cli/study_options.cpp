@@ -139,6 +139,14 @@ class StudyAnswer {
     }
     for (const std::string& text : flags_.fail_on) {
       const Result<Condition> read = parse_condition(text, measures, names);
+      if (!read.ok() && text.starts_with("rolloutsStalled") && !flags_.scene.manifests.empty() &&
+          !find_measure(measures, MeasureId::kRolloutsStalled)) {
+        const std::string& doubt = scene_.snapshot().record.namespace_doubt;
+        return Failure{
+            ExitCode::kUsage,
+            {"--fail-on: no manifest updates a running workload, so nothing rolls out; " +
+             (doubt.empty() ? "podsWaiting counts the new pods without a node" : doubt)}};
+      }
       if (!read.ok()) return Failure{ExitCode::kUsage, {"--fail-on: " + read.status().message}};
       conditions_.push_back(read.value());
       const Measure& measure = measures[read.value().measure];

@@ -237,8 +237,11 @@ std::vector<Doubt> find_doubts(const SnapshotCluster& cluster, const Placement& 
   const schedule::Profile& profile = *placement.profile;
   for (const schedule::UnmodelledUse& use : placement.asked.unmodelled) {
     if (use.plugin == "DefaultPreemption") {  // a PriorityClass
-      if (placement.placed() || !profile.preemption.enabled) continue;
-      doubts.push_back({DoubtKind::kMissingObject, use.what, false, true});
+      // Where the input has others, it may well not exist, and then the pod is refused.
+      const bool refuses = placement.pod->is_new && !cluster.snapshot().priority_classes.empty();
+      const bool admits = !placement.placed() && profile.preemption.enabled;
+      if (refuses || admits)
+        doubts.push_back({DoubtKind::kMissingObject, use.what, refuses, admits});
       continue;
     }
     const auto plugin = schedule::parse_plugin(use.plugin);

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "explain/not_considered.hpp"
 
+#include <fmt/format.h>
+
 #include <set>
 
+#include "base/names.hpp"
 #include "explain/pod_answer.hpp"
 #include "explain/scheduler_caveats.hpp"
 #include "kube/objects/workload_name.hpp"
@@ -16,6 +19,27 @@ void add_shared(const std::string& what, const std::vector<Effects>& effects, Ca
       what + " of " + std::to_string(effects.size()) + (effects.size() == 1 ? " pod" : " pods");
   for (const Effects effect : effects) {
     add_caveats(caveats, {{CaveatKind::kNotSimulated, subject, effect}});
+  }
+}
+
+// With a key that no node has, anti-affinity keeps nothing apart, and the API server does not mind.
+void doubt_topology_keys(const Snapshot& snapshot, const SnapshotPod& pod, Caveats& caveats) {
+  for (const auto& term : pod.pod_anti_affinity.required) {
+    std::vector<std::string_view> keys;
+    for (const SnapshotNode& node : snapshot.nodes) {
+      keys.reserve(keys.size() + node.labels.size());
+      for (const auto& label : node.labels) keys.emplace_back(label.key);
+      if (std::ranges::count(keys, term.topology_key) > 0) break;
+      std::ranges::sort(keys);
+      keys.erase(std::ranges::unique(keys).begin(), keys.end());
+    }
+    const std::string_view meant = nearest_name(term.topology_key, keys);
+    if (meant.empty() || meant == term.topology_key) continue;
+    add_caveats(caveats, {{CaveatKind::kAssumption,
+                           fmt::format("no node has the label {} (did you mean {}?), so the "
+                                       "anti-affinity of {} has no effect",
+                                       term.topology_key, meant, pod.name),
+                           kMayBeWorse}});
   }
 }
 
@@ -44,6 +68,7 @@ Caveats not_considered(const SnapshotCluster& cluster, const std::vector<const S
     if (!is_new && source.unmodelled.empty() && source.claims.empty() && source.devices == 0) {
       continue;
     }
+    if (source.is_new) doubt_topology_keys(cluster.snapshot(), source, others);
     placement.pod = &source;
     placement.asked = source;
     placement.profile = &configuration.profiles[*profile];

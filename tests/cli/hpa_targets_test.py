@@ -75,6 +75,13 @@ class Targets(unittest.TestCase):
         self.assertEqual(got.returncode, 0, got.stderr)
         return json.loads(got.stdout)["autoscalers"][0]
 
+    def test_a_misspelt_field_fails_a_strict_lint(self):
+        for field, status in ("minReplicas", 0), ("minReplica", 1):
+            written = autoscaler()
+            written["spec"][field] = 2
+            self.assertEqual(run([written], "lint", "--strict").returncode, status)
+            self.assertEqual(run([written], "lint").returncode, 0)
+
     def test_keda(self):
         for keda, replicas, value, want in [
                 (scaled(), 0, 6, 1), (scaled(), 0, 5, 0), (scaled(), 2, 5, 0), (scaled(last="07:58:00"), 2, 5, 1),

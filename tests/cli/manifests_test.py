@@ -63,6 +63,18 @@ class HelmAndKustomize(Case):
         self.assertIn("update of team/deployment/web stalls", self.apply([listed], "--namespace", "team"))
         self.assertIn("needs --pods", run(CLUSTER, "compare", "default", "-n", "team").stderr)
 
+    def test_a_gate_on_rollouts_says_why_nothing_rolls_out(self):
+        gate = "--fail-on", "rolloutsStalled > 0"
+        self.assertIn("podsWaiting counts the new pods", self.apply([workload("cart")], *gate, status=2))
+        self.assertIn("pass -n team", self.apply([unnamed(web())], *gate, status=2))
+
+    def test_no_gate_passes_on_a_name_that_is_likely_misspelt(self):
+        key = "spec.template.spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution.0.topologyKey"
+        self.assertIn("did you mean kubernetes.io/hostname?", self.apply([changed(web(), key, "kubernetes.io/hostnme")], *GATE[:2], status=3))
+        high = thing("scheduling.k8s.io/v1", "PriorityClass", "high", "", value=1000)
+        self.assertIn("PriorityClass hihg", self.apply([workload("cart", priorityClassName="hihg")], *GATE[:2], status=3, items=[*CLUSTER, high]))
+        self.apply([workload("cart", priorityClassName="high")], *GATE[:2], items=[*CLUSTER, high])
+
     def test_no_gate_passes_on_a_guessed_namespace(self):
         self.assertRegex(self.apply([unnamed(web())]), "^Not sure: Deployment web names no namespace.* -n team")
         for command in ["simulate"], ["compare", "default"]:
