@@ -106,8 +106,9 @@ std::vector<Fix> find_fixes(SnapshotCluster& cluster, const Placement& placement
     Fix fix{changes_for_node(cluster.node(node), placement.asked,
                              all_obstacles(cluster, placement, node)),
             kind.nodes};
-    if (!fix.changes.empty() && std::ranges::count(fix.changes, "") == 0)
+    if (!fix.changes.empty() && std::ranges::count(fix.changes, "") == 0) {
       all.push_back(std::move(fix));
+    }
   }
   std::ranges::stable_sort(all, {}, [](const Fix& fix) {
     return std::pair(fix.changes.size(), -std::ssize(fix.nodes));

@@ -83,8 +83,9 @@ double scale_of_word(const std::string& word, std::string_view before, std::stri
     const bool counts = trimmed(after).starts_with('%') ||
                         (after.starts_with(' ') && !next.empty() && hours_of_word(next[0]) != 0);
     if (is_name || counts) return 1;
-    if (word == "000" || word == "1000")
+    if (word == "000" || word == "1000") {
       return divides || before.find("per 1") != before.npos ? 0 : 1000;
+    }
     const bool power =
         word.size() > 2 && word.find_first_not_of('0', 1) == word.npos && word[0] <= '1';
     return power || after.starts_with('^') ||

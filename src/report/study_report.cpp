@@ -67,8 +67,9 @@ void add_study(Json& document, const StudyView& study) {
     for (std::size_t i = 0; i < all.size(); ++i) {
       Json& item = document["configurations"].emplace_back();
       item["name"] = all[i].name;
-      for (const auto& run : all[i].runs)
+      for (const auto& run : all[i].runs) {
         item["runs"].push_back(measures_json(study.measures, run));
+      }
       add_spread(item, *study.outcomes[i]);
     }
     return;

@@ -262,8 +262,9 @@ RuleFindings check(const ScaleDownFacts& facts, const SnapshotNode& node, const 
   for (const SnapshotPod* pod : pods) {
     std::ranges::move(check_pod(facts, *pod), std::back_inserter(blockers));
   }
-  if (facts.autoscaling.minor_version >= kDeviceUtilization)
+  if (facts.autoscaling.minor_version >= kDeviceUtilization) {
     doubt_devices(facts, node, pods, found);
+  }
   if (!facts.autoscaling.is_assumed() && !flags.min_sizes.contains(node_group(node))) {
     found.doubts.emplace_back("the minimum sizes of node groups are not known");
   }

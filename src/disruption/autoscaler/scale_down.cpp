@@ -149,8 +149,9 @@ class NodeRemoval {
   // Removes the node as if no pod blocked, or returns the rule that keeps it. A preference that
   // keeps it becomes one of its blockers, so that it does not count the next time.
   std::string_view remove(NodeId node, double threshold) {
-    if (const std::string_view rule = rule_but_for_pods(node, threshold); !rule.empty())
+    if (const std::string_view rule = rule_but_for_pods(node, threshold); !rule.empty()) {
       return rule;
+    }
     const Moves moves = move_pods(node, /*explain=*/false);
     if (moves.stuck == nullptr) return "";
     if (!moves.by_preference) return kNoPlaceRule;

@@ -260,7 +260,8 @@ void DeviceShares::add_held(const ClaimObject::Result& result, schedule::DeviceI
       }
     }
     to.push_back({first, slot, amount});
-    if ((held_[slot] += amount) > devices_.slots[slot]) {
+    held_[slot] += amount;
+    if (held_[slot] > devices_.slots[slot]) {
       doubt("has more in use than its capacity");
     }
   }

@@ -230,8 +230,9 @@ class WorkloadCheck {
         const FieldPath at = list_path.index(i);
         for (const char* field : {"name", "image"}) {
           const Value* const container = containers->items[i];
-          if (text_below(container, {field}).empty())
+          if (text_below(container, {field}).empty()) {
             refuse(container, at.child(field), "required");
+          }
         }
       }
     }

@@ -66,8 +66,9 @@ Json outcome_json(const ForecastView& view, std::size_t configuration) {
   const ConfigurationForecast& result = view.forecast.configurations[configuration];
   const auto values = [&](auto statistic) {
     std::vector<std::int64_t> all(forecaster.measures().size());
-    for (std::size_t i = 0; i < all.size(); ++i)
+    for (std::size_t i = 0; i < all.size(); ++i) {
       all[i] = (view.compared(configuration).*statistic)(i);
+    }
     return measures_json(forecaster.measures(), all);
   };
   Json json;

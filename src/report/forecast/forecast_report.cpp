@@ -31,8 +31,9 @@ void add_forecast_measures(const ForecastView& view, const StudyView& study, Ans
   std::vector<std::size_t> places;
   for (std::size_t place = 0; place < study.measures.size(); ++place) {
     const Measure& measure = study.measures[place];
-    if (view.listing.style.format != OutputFormat::kWide && tells_little(view, measure, place))
+    if (view.listing.style.format != OutputFormat::kWide && tells_little(view, measure, place)) {
       continue;
+    }
     places.insert(measure.id == MeasureId::kNodes ? places.begin() : places.end(), place);
   }
   add_compared_measures(study, view.note(), out, std::move(places));

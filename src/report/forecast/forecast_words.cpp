@@ -218,8 +218,9 @@ class Story {
       const loop::LiveWorkload& workload =
           forecaster_.cluster().state.workload(update.manifest.workload);
       const std::int64_t replicas = update.manifest.replicas.value_or(workload.replicas);
-      if (workload.kind == loop::WorkloadKind::kDaemonSet || replicas >= workload.replicas)
+      if (workload.kind == loop::WorkloadKind::kDaemonSet || replicas >= workload.replicas) {
         continue;
+      }
       lowered.push_back(
           fmt::format("{} from {} to {}", workload.facts->title, workload.replicas, replicas));
     }

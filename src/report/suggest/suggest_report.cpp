@@ -244,8 +244,9 @@ Answer suggest_document(const SuggestView& view, const SuggestWords& words) {
         {{"workload", each.name}, {"nodes", each.nodes.size()}, {"rule", each.example.rule}});
   }
   json["idleRequests"] = Json::array();
-  for (const IdleWorkload& each : view.idle.workloads)
+  for (const IdleWorkload& each : view.idle.workloads) {
     json["idleRequests"].push_back(idle_json(each));
+  }
   json["folder"] = text_or_null(view.folder);
   json["files"] = Json::array();
   for (const SuggestedFile& each : view.files) {

@@ -276,8 +276,9 @@ std::vector<schedule::NodeId> ClusterAutoscaler::find_candidates(ClusterState& s
   for (schedule::NodeId node = 0; node < state.nodes().size(); ++node) {
     const NodeStatus& status = statuses_[node];
     if ((!status.unneeded_since && now < status.next_trial) ||
-        (draining_ && draining_->node == node))
+        (draining_ && draining_->node == node)) {
       continue;
+    }
     if (!is_eligible(state, node) || !can_shrink(groups_.group_of(node, state.nodes()[node]))) {
       set_unneeded(state, node, false);
     } else if (!status.unneeded_since) {

@@ -184,8 +184,9 @@ std::set<const schedule::Pod*> place_on_booting(ClusterState& state, std::vector
   for (const std::size_t kind : pods) {
     if (open[kind].empty()) continue;
     Demand& each = demand[kind];
-    if (std::exchange(fitted, kind) != kind)
+    if (std::exchange(fitted, kind) != kind) {
       fitter.emplace(state.cluster(), *each.profile, *each.pod);
+    }
     const NodeId node = draw_node(state, each, *fitter, open[kind]);
     if (node == kNoNode) {
       open[kind].clear();  // its replicas are not tried
