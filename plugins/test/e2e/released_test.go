@@ -20,6 +20,8 @@ var (
 		"tightfit_cycle_decisions_total":                  nil,
 		"tightfit_cycle_fallbacks_total":                  {"reason"},
 		"tightfit_cycle_image_locality_differences_total": {"effect"},
+		"tightfit_cycle_heap_bytes":                       nil,
+		"tightfit_cycle_refills_total":                    nil,
 		"tightfit_cycle_seconds_total":                    nil,
 		"tightfit_fallbacks_total":                        {"reason"},
 		"tightfit_kubernetes_info":                        {"linked", "emulated", "tested"},

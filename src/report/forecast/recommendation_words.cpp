@@ -15,18 +15,20 @@ namespace {
 
 using Reason = Recommendation::Reason;
 
-long whole_percent(double share) { return std::lround(std::clamp(share, -1e6, 1e6) * 100); }
+std::int64_t whole_percent(double share) {
+  return std::llround(std::clamp(share, -1e6, 1e6) * 100);
+}
 
 // "17% (14 to 20%) against default, about 620 USD a month"
 std::string saving_text(const ForecastView& view, const Recommendation& verdict) {
   const Forecaster& forecaster = view.forecaster;
   const Scenario& scenario = forecaster.scenario();
   const ComparedConfiguration& first = view.compared(0);
-  const std::string text = fmt::format("{}{} against {}", estimate_text(verdict.saving.share),
-                                       scenario.finds_additions       ? " on new nodes"
-                                       : forecaster.counts_capacity() ? " of the capacity"
-                                                                      : "",
-                                       first.name);
+  std::string text = fmt::format("{}{} against {}", estimate_text(verdict.saving.share),
+                                 scenario.finds_additions       ? " on new nodes"
+                                 : forecaster.counts_capacity() ? " of the capacity"
+                                                                : "",
+                                 first.name);
   if (forecaster.measurer().prices().empty()) return text;
   const double money = mean_of(first.column(*cost_place(forecaster))) * verdict.saving.share.mean;
   return fmt::format("{}, about {} {}", text, rough_money(money, view.currency()),

@@ -79,7 +79,7 @@ class Writer {
 
 // "about 34% (1200 USD a month)"
 std::string Writer::amount(const Estimate& share) const {
-  const std::string percent = "about " + percent_text(share.mean);
+  std::string percent = "about " + percent_text(share.mean);
   if (view_.prices().empty()) return percent;
   const double money = share.mean * static_cast<double>(suggestion_.monthly);
   return fmt::format("{} ({} a month)", percent, rough_money(money, view_.prices().currency));
@@ -99,7 +99,7 @@ std::string Writer::verdict() const {
   }
   if (adds_removal() && !view_.period()) changes.emplace_back("remove the nodes that stay empty");
   if (changes.empty()) {
-    const std::string text = "Change nothing: no setting is worth it.";
+    std::string text = "Change nothing: no setting is worth it.";
     if (view_.period() && first.saving.mean <= -kWorthwhile) {
       return text + " The cluster lacks nodes for its Pending pods or its rollouts.";
     }

@@ -341,7 +341,7 @@ Result<NodeLoss, std::string> find_loss(const std::vector<std::string>& words, c
     } else {
       const bool joined = word.find(',') != word.npos && word.find('(') == word.npos;
       return fmt::format("no node matches the selector {}{}", tightfit::quoted(word),
-                         joined ? "; its comma means \"and\": for \"or\", repeat the flag" : "");
+                         joined ? R"(; its comma means "and": for "or", repeat the flag)" : "");
     }
   }
   return loss;

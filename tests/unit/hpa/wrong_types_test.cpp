@@ -149,14 +149,23 @@ std::vector<Json> objects() {
   // A template is read as a pod is.
   const Json small =
       Json::parse(R"({"containers":[{"name":"c","resources":{"limits":{"cpu":1}}}]})");
-  for (const char* kind : {"Deployment", "StatefulSet", "ReplicaSet", "DaemonSet", "Rollout"}) {
-    all.push_back({{"apiVersion", "apps/v1"}, {"kind", kind}, {"metadata", metadata}});
+  for (const std::string kind :
+       {"Deployment", "StatefulSet", "ReplicaSet", "DaemonSet", "Rollout"}) {
+    const char* const version = kind == "Rollout" ? "argoproj.io/v1alpha1" : "apps/v1";
+    all.push_back({{"apiVersion", version}, {"kind", kind}, {"metadata", metadata}});
     all.back()["spec"] = Json::parse(R"({"replicas":2,"selector":{"matchLabels":{"app":"web"},
       "matchExpressions":[{"key":"k","operator":"In","values":["v"]}]},
       "strategy":{"type":"RollingUpdate","rollingUpdate":{"maxSurge":1}}})");
     all.back()["spec"]["template"] = {{"metadata", {{"labels", {{"app", "web"}}}}},
                                       {"spec", small}};
-    all.back()["status"] = {{"replicas", 2}, {"desiredNumberScheduled", 2}};
+    all.back()["status"] = {{kind == "DaemonSet" ? "desiredNumberScheduled" : "replicas", 2}};
+    // Each kind has only its own fields.
+    Json& own = all.back()["spec"];
+    if (kind == "DaemonSet") own.erase("replicas");
+    if (kind == "DaemonSet" || kind == "StatefulSet") own["updateStrategy"] = Json(own["strategy"]);
+    if (kind == "StatefulSet") own["updateStrategy"]["rollingUpdate"] = {{"partition", 1}};
+    if (kind == "Rollout") own["strategy"] = {{"canary", {{"maxSurge", 1}}}};
+    if (kind != "Deployment" && kind != "Rollout") own.erase("strategy");
   }
   // Its selector is by default that of its pods.
   all.push_back(Json::parse(R"({"apiVersion":"v1","kind":"ReplicationController",
@@ -236,7 +245,10 @@ void try_all(Reader read, const Json& whole, const Json::json_pointer& at, Tried
     const std::string path = steps(at);
     for (const Finding& finding : findings) {
       ++tried.refused;
-      const std::string text = field_and_message(finding);
+      std::string text = field_and_message(finding);
+      // An unknown field comes after its object.
+      const std::string object = whole["kind"].get<std::string>() + ": ";
+      if (text.starts_with(object)) text.erase(0, object.size());
       const std::string field = steps(text.substr(0, text.find(": ")));
       EXPECT_EQ(field.find("//"), std::string::npos) << text;
       EXPECT_EQ(text.find_first_of("\n\r"), std::string::npos);
