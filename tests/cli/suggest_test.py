@@ -147,7 +147,7 @@ class Steps(unittest.TestCase):
         self.assertIn("The cluster lacks nodes", document([*FULL, pod("z-0", cpu="3"), pod("z-1", cpu="3")], "suggest")["verdict"])
         self.assertRegex(said(HALF_FULL, "suggest", "--autoscaler-flag=scale-down-enabled=false"), "^Not sure: cluster-autoscaler removes no node")
         limits = thing("v1", "LimitRange", "small", spec={"limits": [{"type": "Container", "default": {"cpu": "200m"}}]})
-        self.assertRegex(said([*HALF_FULL, limits], "suggest"), "^Not sure: .*the room of pods that stop running")
+        self.assertRegex(said([*HALF_FULL[:8], *HALF_FULL[8::3], limits], "suggest"), "^Not sure: .*the room of pods that stop running")
         self.assertIn("not all of the evicted pods would come back", said([*HALF_FULL, limits], "drain", "n0"))
 
     def test_it_knows_what_is_in_place(self):

@@ -23,7 +23,7 @@ func TestConcurrentUsers(t *testing.T) {
 				counter := Open(c, classes)
 				counted, last := counter.Counts(t.Context(), round%2 == 0), counter.Last()
 				counter.Close()
-				if got := counted.Of("a"); !slices.Equal(got, []Amount{{Total: 4, Used: 1}}) || counted.Differ(last, "a") {
+				if got := counted.Of("a"); !slices.Equal(got, []Amount{{Total: 4000, Used: 1000}}) || counted.Differ(last, "a") {
 					t.Errorf("counted %v and then %v, want 1 of 4 in use", got, last.Of("a"))
 					return
 				}

@@ -43,6 +43,10 @@ func TestEveryFile(t *testing.T) {
 			name == "examples/managed" {
 			return filepath.SkipDir
 		}
+		// What the examples of `tightfit suggest` have written.
+		if entry.IsDir() && strings.HasPrefix(entry.Name(), "tightfit-suggestion") {
+			return filepath.SkipDir
+		}
 		if filepath.Ext(path) != ".yaml" {
 			return nil
 		}
