@@ -160,6 +160,8 @@ def check_quiet(folder, path):
 def configurations():
     """The scheduler configurations under configs/, except the intentionally invalid one."""
     for path in sorted((ROOT / "configs").rglob("*")):
+        if path.parent.name.startswith("tightfit-suggestion"):  # written by the examples of the manual
+            continue
         if path.suffix not in (".yaml", ".yml", ".json") or path.name == "broken.yaml":
             continue
         text = path.read_text()
