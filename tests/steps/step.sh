@@ -28,8 +28,8 @@ upstream_tests() {
   for suite in upstream upstreamotherpods upstreamhpa; do "plugins/test/$suite/run.sh" "$@"; done
 }
 
-# These start hundreds of processes or read huge files, which takes too long under sanitizers.
-long_cli_tests='hostile|bounds|memory|policies|validate_tables'
+# These start hundreds of processes, read huge files or make many forecasts, which takes too long under sanitizers.
+long_cli_tests='hostile|bounds|memory|policies|validate_tables|recordings|suggest'
 
 long_end_to_end='^Test(SchedulerOfAnotherModule|StepsOfThePage|KilledLeaderIsReplaced|KilledSchedulerLosesNothing'
 long_end_to_end+='|RestartedAPIServer|NodesFailWhilePodsWait|HostileRequests|MemoryOfManyNodes|MemoryOfChart|CompareJob'
