@@ -25,16 +25,14 @@ void add_shared(const std::string& what, const std::vector<Effects>& effects, Ca
 // With a key that no node has, anti-affinity keeps nothing apart, and the API server does not mind.
 void doubt_topology_keys(const Snapshot& snapshot, const SnapshotPod& pod, Caveats& caveats) {
   for (const auto& term : pod.pod_anti_affinity.required) {
-    std::vector<std::string_view> keys;
+    std::set<std::string_view> keys;
     for (const SnapshotNode& node : snapshot.nodes) {
-      keys.reserve(keys.size() + node.labels.size());
-      for (const auto& label : node.labels) keys.emplace_back(label.key);
-      if (std::ranges::count(keys, term.topology_key) > 0) break;
-      std::ranges::sort(keys);
-      keys.erase(std::ranges::unique(keys).begin(), keys.end());
+      for (const auto& label : node.labels) keys.insert(label.key);
+      if (keys.contains(term.topology_key)) break;
     }
-    const std::string_view meant = nearest_name(term.topology_key, keys);
-    if (meant.empty() || meant == term.topology_key) continue;
+    if (keys.contains(term.topology_key)) continue;
+    const std::string_view meant = nearest_name(term.topology_key, {keys.begin(), keys.end()});
+    if (meant.empty()) continue;
     add_caveats(caveats, {{CaveatKind::kAssumption,
                            fmt::format("no node has the label {} (did you mean {}?), so the "
                                        "anti-affinity of {} has no effect",
