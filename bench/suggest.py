@@ -4,9 +4,12 @@
 
 agreement: on seeded clusters of six kinds, `compare` must choose the file that `suggest` writes, and the verdict must
 not depend on the number of runs.
+properties: counts the seeded clusters on which an answer violates one of six properties.
 speed: its CPU time as a multiple of that of simulate --from-empty.
+release: its CPU time as a share of that of the release 0a85b150, whose program --peer names.
 """
 import argparse
+import collections
 import json
 import os
 import pathlib
@@ -18,6 +21,8 @@ import tempfile
 from typing import Any
 
 import cpu_time
+import suggest_properties
+from suggest_clusters import draw_case
 
 Object = dict[str, Any]
 
@@ -75,16 +80,17 @@ def ask(folder: str, *words: str) -> Any:
 
 def agreement(options: argparse.Namespace, gates: Object) -> bool:
     stable = compared = disagreeing = 0
-    for seed in range(options.first, options.first + options.clusters):
+    clusters, all_orders = options.clusters or 30, options.orders or [11, 31, 101]
+    for seed in range(options.first, options.first + clusters):
         items, flags = seeded_cluster(seed)
         with tempfile.TemporaryDirectory() as folder:
             pathlib.Path(folder, "cluster.json").write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": items}))
             verdicts, choices = [], []
-            for orders in options.orders:
+            for orders in all_orders:
                 answer = ask(folder, options.tightfit, "suggest", "-f", "cluster.json", "--assume-complete", f"--orders={orders}", *flags)
                 verdicts.append([step["name"] for step in answer["steps"] if step["advice"] == "do"])
                 # The printed command, which has the default number of runs.
-                for line in answer["next"] if orders == options.orders[0] else []:
+                for line in answer["next"] if orders == all_orders[0] else []:
                     if " compare " in line:
                         choices.append(ask(folder, options.tightfit, *shlex.split(line)[1:])["forecast"]["summary"][0])
         stable += all(verdict == verdicts[0] for verdict in verdicts)
@@ -93,8 +99,41 @@ def agreement(options: argparse.Namespace, gates: Object) -> bool:
         different = dict.fromkeys(", ".join(verdict) or "nothing" for verdict in verdicts)
         print(f"{seed:2} {KINDS[seed % len(KINDS)]:15} {' | '.join(different)}", *choices, sep="; ", flush=True)
     print(f"compare disagrees with {disagreeing} of {compared} files; "
-          f"{stable} of {options.clusters} verdicts are the same with {options.orders} runs")
-    return compared > 0 and disagreeing == 0 and stable >= int(gates["stable"] * options.clusters)
+          f"{stable} of {clusters} verdicts are the same with {all_orders} runs")
+    return compared > 0 and disagreeing == 0 and stable >= int(gates["stable"] * clusters)
+
+
+def properties(options: argparse.Namespace, gates: Object) -> bool:
+    asker = suggest_properties.Asker(options.tightfit, [f"--orders={(options.orders or [5])[0]}"])
+    violated: collections.Counter[int] = collections.Counter()
+    clusters, advising = options.clusters or 300, 0
+    for seed in range(options.first, options.first + clusters):
+        case = draw_case(seed)
+        answer, found = suggest_properties.violations(asker, case)
+        advising += bool(suggest_properties.advised(answer))
+        violated.update(found.keys())
+        for number, text in found.items():
+            print(f"{case.title()}: property {number}: {text}", flush=True)
+    print(f"{advising} of {clusters} clusters get the advice to change something. So many violate a property:")
+    for number, text in suggest_properties.PROPERTIES.items():
+        print(f"{violated[number]:4}  {number}. {text}")
+    # A program that never advises would violate nothing.
+    return not violated and advising >= gates["advising"] * clusters
+
+
+def release(options: argparse.Namespace, gates: Object) -> bool:
+    if not options.peer:
+        raise SystemExit("--peer is missing")
+    passes = True
+    for gate in gates["of_release"]:
+        with tempfile.NamedTemporaryFile(suffix=".json") as cluster:
+            subprocess.run([sys.executable, HERE / "make_cluster.py", *gate["cluster"].split()], stdout=cluster, check=True)
+            own, peer = (cpu_time.run(program, "suggest", "-f", cluster.name, "--no-files", "-o", "json") for program in (options.tightfit, options.peer))
+        print(f"make_cluster.py {gate['cluster']}: {own.seconds:.1f} s, and {peer.seconds:.1f} s with the peer: {own.seconds / peer.seconds:.2f} times that")
+        for name, run in ("now", own), ("peer", peer):
+            print(f"  {name}: {json.loads(run.output)['verdict']}", flush=True)
+        passes = passes and own.seconds / peer.seconds <= gate["share"]
+    return passes
 
 
 def speed(options: argparse.Namespace, gates: Object) -> bool:
@@ -116,16 +155,18 @@ def speed(options: argparse.Namespace, gates: Object) -> bool:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("tightfit", type=os.path.abspath, help="an optimized build")
-    parser.add_argument("check", choices=["agreement", "speed"])
-    parser.add_argument("--clusters", type=int, default=30)
+    checks = {"agreement": agreement, "properties": properties, "speed": speed, "release": release}
+    parser.add_argument("check", choices=checks)
+    parser.add_argument("--peer", type=os.path.abspath)
+    parser.add_argument("--clusters", type=int, help="default: 30 for agreement, and 300 for properties")
     parser.add_argument("--first", type=int, default=0, help="the first seed")
-    parser.add_argument("--orders", type=int, nargs="+", default=[11, 31, 101])
+    parser.add_argument("--orders", type=int, nargs="+", help="default: 11 31 101 for agreement, and 5 for properties")
     parser.add_argument("--nodes", type=int, default=500)
     parser.add_argument("--pods", type=int, default=15000)
     parser.add_argument("--pending", default="0.04", help="as for make_cluster.py")
     options = parser.parse_args()
     gates = json.loads((HERE / "gates.json").read_text())["suggest"]
-    if not (agreement if options.check == "agreement" else speed)(options, gates):
+    if not checks[options.check](options, gates):
         raise SystemExit(f"a gate is missed: {gates}")
 
 

@@ -96,6 +96,11 @@ struct ConfigOptions {
   Result<const schedule::Profile*, Failure> only_profile(const SchedulerConfig& config) const;
 };
 
+// Loads the text of one configuration, which may be embedded. `file` names it in errors; if that is
+// "", the result has kube-scheduler's defaults.
+Result<SchedulerConfig, Failure> load_config_text(const std::string& text, const std::string& file,
+                                                  Semantics semantics);
+
 // GCC 14 assumes that a returned reference points into a temporary argument, unless it is told.
 #if __has_cpp_attribute(gnu::no_dangling)
 #define TIGHTFIT_NO_DANGLING [[gnu::no_dangling]]

@@ -15,32 +15,9 @@ namespace tightfit::cli {
 namespace {
 
 Result<SchedulerConfig, Failure> load_config_file(const std::string& file, Semantics semantics) {
-  if (file.empty()) return load_scheduler_config("", semantics);
-  const Result<std::string> read = read_named_config(file);
+  const Result<std::string> read = file.empty() ? std::string() : read_named_config(file);
   if (!read.ok()) return Failure{ExitCode::kUnreadable, {read.status().message}};
-  const std::string& text = read.value();
-  const std::vector<EmbeddedConfig> embedded = find_embedded_configs(text);
-  if (embedded.size() > 1) {
-    return Failure{ExitCode::kInvalidConfig,
-                   {file + ": expected one configuration, got " + std::to_string(embedded.size())}};
-  }
-  SchedulerConfig loaded =
-      load_scheduler_config(embedded.empty() ? text : embedded.front().text, semantics);
-  // For the loader an empty text means no configuration, but an empty file is refused.
-  if (loaded.findings.empty() && !text.empty()) {
-    const std::string finding = findings_line(text, file, semantics);
-    if (!finding.empty()) log_warning(finding);
-    return loaded;
-  }
-  LintOptions options;
-  options.target.semantics = semantics;
-  Failure failure{ExitCode::kInvalidConfig, {}};
-  for (Finding& problem : lint_configuration(text, options).problems) {
-    if (problem.rule->severity != Severity::kError) continue;
-    problem.place.file = file;
-    failure.messages.push_back(to_string(problem));
-  }
-  return failure;
+  return load_config_text(read.value(), file, semantics);
 }
 
 // Adds the profiles of the file `name` to those of earlier files.
@@ -66,6 +43,33 @@ void add_profiles(SchedulerConfig added, const std::string& name, SchedulerConfi
 }
 
 }  // namespace
+
+Result<SchedulerConfig, Failure> load_config_text(const std::string& text, const std::string& file,
+                                                  Semantics semantics) {
+  if (file.empty()) return load_scheduler_config("", semantics);
+  const std::vector<EmbeddedConfig> embedded = find_embedded_configs(text);
+  if (embedded.size() > 1) {
+    return Failure{ExitCode::kInvalidConfig,
+                   {file + ": expected one configuration, got " + std::to_string(embedded.size())}};
+  }
+  SchedulerConfig loaded =
+      load_scheduler_config(embedded.empty() ? text : embedded.front().text, semantics);
+  // For the loader an empty text means no configuration, but an empty file is refused.
+  if (loaded.findings.empty() && !text.empty()) {
+    const std::string finding = findings_line(text, file, semantics);
+    if (!finding.empty()) log_warning(finding);
+    return loaded;
+  }
+  LintOptions options;
+  options.target.semantics = semantics;
+  Failure failure{ExitCode::kInvalidConfig, {}};
+  for (Finding& problem : lint_configuration(text, options).problems) {
+    if (problem.rule->severity != Severity::kError) continue;
+    problem.place.file = file;
+    failure.messages.push_back(to_string(problem));
+  }
+  return failure;
+}
 
 Result<SchedulerConfig, Failure> ConfigOptions::load(Semantics semantics) const {
   if (files.size() < 2) return load_config_file(file, semantics);

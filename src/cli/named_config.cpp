@@ -23,17 +23,24 @@ std::string_view built_in_config(const std::string& name) {
   return ready_policy(policy);
 }
 
+// Dumps often have a folder for the namespace `default`.
+bool names_file(const std::string& name) {
+  std::error_code unused;
+  return std::filesystem::exists(std::filesystem::symlink_status(name, unused)) &&
+         !std::filesystem::is_directory(name, unused);
+}
+
 }  // namespace
 
+bool is_built_in_config(const std::string& name) {
+  return !names_file(name) && !built_in_config(name).empty();
+}
+
 Result<std::string> read_named_config(const std::string& name) {
-  std::error_code unused;
-  // Dumps often have a folder for the namespace `default`.
-  const bool is_file = std::filesystem::exists(std::filesystem::symlink_status(name, unused)) &&
-                       !std::filesystem::is_directory(name, unused);
-  const std::string_view built_in = is_file ? "" : built_in_config(name);
-  if (!built_in.empty()) return std::string(built_in);
+  if (is_built_in_config(name)) return std::string(built_in_config(name));
   Result<std::string> read = read_text_file(name);
-  if (read.ok() || is_file || name == "-" || name.find_first_of("./") != name.npos) return read;
+  if (read.ok() || names_file(name) || name == "-" || name.find_first_of("./") != name.npos)
+    return read;
   Status status = read.status();
   status.message += "; nor is it a built-in name such as default, MostAllocated or pack-nodes";
   return status;

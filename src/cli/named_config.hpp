@@ -12,4 +12,7 @@ namespace tightfit::cli {
 // MostAllocated, or a ready-made policy such as pack-nodes.
 Result<std::string> read_named_config(const std::string& name);
 
+// Whether read_named_config() takes the name for such a one.
+bool is_built_in_config(const std::string& name);
+
 }  // namespace tightfit::cli

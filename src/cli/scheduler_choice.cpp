@@ -8,6 +8,7 @@
 
 #include "base/text.hpp"
 #include "cli/log.hpp"
+#include "cluster/chart_release.hpp"
 #include "cluster/predicates.hpp"
 #include "cluster/scheduler_names.hpp"
 #include "report/explain_words.hpp"
@@ -33,6 +34,7 @@ void note_adopted_pods(const Snapshot& snapshot, const Configuration& configurat
 void assign_pods(const Snapshot& snapshot, Configuration& configuration) {
   if (configuration.takes_all) return;
   configuration.takes_all = !configuration.name.empty() && is_unused(snapshot, configuration);
+  if (!configuration.takes_all) add_release_profiles(snapshot, configuration);
   assign_other_names(snapshot, served_names(snapshot), configuration);
   if (configuration.takes_all) note_adopted_pods(snapshot, configuration);
 }

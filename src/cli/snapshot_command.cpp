@@ -3,6 +3,7 @@
 
 #include "cli/cluster_input.hpp"
 #include "cli/command.hpp"
+#include "cluster/provider.hpp"
 #include "kube/source/object_reader.hpp"
 
 namespace tightfit::cli {
@@ -40,7 +41,11 @@ class SnapshotCommand final : public Command {
     ASSIGN_OR_RETURN(snapshot, keep_until_exit(input.read(invocation)));
     InputRecord record = snapshot.record;
     record.gaps = invocation.input.gaps;  // without those that --assume-complete has dismissed
-    invocation.input.version.clear();     // a snapshot follows the rules of no release
+    const Provider provider = detect_provider(snapshot).provider;
+    const bool stores_provider =
+        provider != Provider::kSelfManaged && (redact_ || !record.provider.empty());
+    record.provider = stores_provider ? provider_rules(provider).name : "";
+    invocation.input.version.clear();  // a snapshot follows the rules of no release
     return Answer{.file = snapshot_text(std::move(parts), record, redact_)};
   }
 

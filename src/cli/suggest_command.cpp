@@ -5,11 +5,13 @@
 #include <system_error>
 
 #include "base/shell_word.hpp"
+#include "cli/input_policy.hpp"
 #include "cli/log.hpp"
 #include "cli/simulate_options.hpp"
 #include "cli/suggest_options.hpp"
 #include "cli/text_file.hpp"
 #include "hpa/input/usage_reader.hpp"
+#include "kube/source/input_gaps.hpp"
 
 namespace tightfit::cli {
 namespace {
@@ -34,38 +36,49 @@ std::string unused_folder(const std::vector<SuggestedFile>& files) {
   }
 }
 
-// Returns why it failed, or "".
-std::string write_files(const std::string& folder, const std::vector<SuggestedFile>& files) {
-  std::error_code error;
-  std::filesystem::create_directories(folder, error);
-  if (error) return fmt::format("cannot create {}: {}", folder, error.message());
-  for (const SuggestedFile& file : files) {
-    std::string problem = write_file(fmt::format("{}/{}", folder, file.name), file.text);
-    if (!problem.empty()) return problem;
+// Makes the files of the chosen option, and those of the alternative unless they have the same
+// names. Returns all of them.
+std::vector<SuggestedFile> make_files(SuggestView& view) {
+  std::vector<SuggestedFile> all;
+  const OptionChoice& choice = view.suggestion.choice;
+  for (const std::size_t place : {choice.chosen, choice.alternative}) {
+    const Option& option = view.option(place);
+    if (option.changes.candidate == 0) continue;
+    std::vector<SuggestedFile> files =
+        suggested_files(view.tried(option).candidate, view.options.today, view.options.semantics,
+                        view.input.scene.snapshot());
+    const auto is_taken = [&](const SuggestedFile& file) {
+      return std::ranges::count(all, file.name, &SuggestedFile::name) > 0;
+    };
+    if (files.empty() || std::ranges::any_of(files, is_taken)) continue;
+    all.insert(all.end(), files.begin(), files.end());
+    view.files.push_back({option.changes.candidate, std::move(files)});
   }
-  return "";
+  return all;
 }
 
 class SuggestCommand final : public Command {
  public:
   CommandText text() const override {
-    return {"suggest",
-            CommandGroup::kPlacement,
-            "Show what the cluster can save, and write the configuration that does it",
-            "Forecasts a week with the node autoscaler, with scheduler configurations that pack,\n"
-            "and with a higher threshold, and suggests the changes that are worth making. With\n"
-            "PodMetrics it also shows idle requests. It changes nothing in the cluster.\n"
-            "\n"
-            "The files to apply go into the folder tightfit-suggestion.",
-            "# What can this cluster save?\n"
-            "{tightfit} suggest\n"
-            "\n"
-            "# From saved objects, in money, and as EKS's own setting.\n"
-            "{tightfit} suggest -f cluster.json --prices prices.csv --target eks\n"
-            "\n"
-            "# As a page to share.\n"
-            "{tightfit} suggest -f cluster.json -o html > saving.html\n",
-            ""};
+    return {
+        "suggest",
+        CommandGroup::kPlacement,
+        "Show what the cluster can save, and write the configuration that does it",
+        "Forecasts a week with each option that your provider allows: a higher threshold of the\n"
+        "node autoscaler, a scheduler configuration that packs, or both. It recommends the one\n"
+        "with the least effort that is not clearly worse than the best. With PodMetrics it also\n"
+        "shows idle requests. It changes nothing in the cluster.\n"
+        "\n"
+        "The files to apply go into the folder tightfit-suggestion.",
+        "# What can this cluster save?\n"
+        "{tightfit} suggest\n"
+        "\n"
+        "# From saved objects, in money, and from today's scheduler configuration.\n"
+        "{tightfit} suggest -f cluster.json --prices prices.csv -c scheduler.yaml\n"
+        "\n"
+        "# As a page to share.\n"
+        "{tightfit} suggest -f cluster.json -o html > saving.html\n",
+        ""};
   }
 
   void define(CLI::App& app) override {
@@ -77,14 +90,20 @@ class SuggestCommand final : public Command {
                 ->type_name("N")
                 ->group("Input"),
             1, 10'000);
-    filled(app.add_option("-c,--config", search_.today,
-                          "The scheduler's configuration today. Default: kube-scheduler's defaults")
-               ->type_name("FILE")
-               ->group("Configuration"));
+    filled(
+        app.add_option(
+               "-c,--config", search_.today,
+               "The scheduler's configuration today. Default: that of our chart, if it runs, else "
+               "kube-scheduler's defaults")
+            ->type_name("FILE")
+            ->group("Configuration"));
     std::vector<std::string> targets = target_names();
-    targets.emplace_back("gke");
-    only(app.add_option("--target", target_,
-                        "Suggest only what this scheduler accepts. Default: tightfit-scheduler")
+    for (const std::string& name : provider_names()) {
+      if (std::ranges::count(targets, name) == 0) targets.push_back(name);
+    }
+    only(app.add_option("--target", search_.target,
+                        "Offer only what this provider or this kube-scheduler allows. Default: the "
+                        "provider that the nodes show")
              ->type_name("TARGET")
              ->group("Configuration"),
          targets, [](std::string_view name) { return parse_target(name).has_value(); });
@@ -114,12 +133,7 @@ class SuggestCommand final : public Command {
   Outcome run(Invocation& invocation) override {
     RETURN_IF_FAILED(cluster_.check(search_.today == "-"));
     ASSIGN_OR_RETURN(prices, prices_.load());
-    // GKE's profile is nearest to EKS's setting, and its threshold cannot be set.
-    const bool is_gke = target_ == "gke";
-    search_.target = is_gke ? "eks" : target_;
-    search_.keeps_threshold = search_.keeps_threshold || is_gke;
-    // A provider's name does not tell the release.
-    if (search_.target != "eks" && search_.target != "aks") search_.choose_release(invocation);
+    search_.choose_release(invocation);
 
     hpa::Cluster& cluster = keep_until_exit(hpa::Cluster());
     const auto read = [&](const SnapshotInputs& inputs, Semantics semantics, Progress* progress) {
@@ -131,7 +145,7 @@ class SuggestCommand final : public Command {
     if (cluster.objects.nodes.empty()) return no_nodes(cluster_.inputs);
     ASSIGN_OR_RETURN(found, search_.search(cluster.objects, prices, invocation));
     const Suggestion& suggestion = found->suggestion;
-    if (suggestion.steps.empty()) {
+    if (found->input->placement.measurer().scene().asked_count() == 0) {
       return Failure{ExitCode::kUnreadable,
                      {with_dump_command("the input has no pods that could move")}};
     }
@@ -139,31 +153,37 @@ class SuggestCommand final : public Command {
     SuggestView view{.input = *found->input,
                      .options = found->options,
                      .suggestion = suggestion,
+                     .lacks_most_pods = gap_of_most_pods(invocation.input) != nullptr,
+                     .provider_evidence = found->provider_evidence,
                      .blocked = find_blocked_nodes(*found->input, found->options, suggestion),
                      .idle = find_idle_requests(cluster),
                      .cluster_name = cluster_name(cluster.objects),
-                     .is_gke = is_gke,
                      .program = invocation.program,
-                     .today = search_.today.empty() ? "default" : shell_word(search_.today),
+                     .today = search_.today.empty() ? "" : shell_word(search_.today),
                      .flags = shared_flags()};
-    if (suggestion.to_write() != 0 && !is_gke) RETURN_IF_FAILED(write(view));
+    // The verdict depends on all caveats, also on those that the program adds to every answer.
+    view.own_caveats = suggest_caveats(view, invocation.assume_complete);
+    view.caveats = qualify_outcome(Answer{.caveats = view.own_caveats}, invocation).value().caveats;
+    if (view.has_options()) RETURN_IF_FAILED(write(view));
     return suggest_report(view, invocation.style);
   }
 
  private:
   std::optional<Failure> write(SuggestView& view) const {
-    view.files = suggested_files(view.suggestion.tried[view.suggestion.to_write()].candidate,
-                                 view.options.target, view.input.scene.snapshot());
-    if (writes_none_) return std::nullopt;
-    view.folder = folder_.empty() ? unused_folder(view.files) : folder_;
-    for (const SuggestedFile& file : view.files) {
+    const std::vector<SuggestedFile> files = make_files(view);
+    if (files.empty() || writes_none_) return std::nullopt;
+    view.folder = folder_.empty() ? unused_folder(files) : folder_;
+    std::vector<std::pair<std::string, std::string>> texts;
+    texts.reserve(files.size());
+    for (const SuggestedFile& file : files) {
       std::error_code missing;
       if (std::filesystem::equivalent(search_.today, view.folder + "/" + file.name, missing)) {
         return Failure{ExitCode::kUsage,
                        {"--output-dir: would overwrite today's configuration " + search_.today}};
       }
+      texts.emplace_back(file.name, file.text);
     }
-    const std::string problem = write_files(view.folder, view.files);
+    const std::string problem = write_files(view.folder, texts);
     if (problem.empty()) return std::nullopt;
     if (!folder_.empty()) return Failure{ExitCode::kUnreadable, {problem}};
     // Nobody has asked for this folder, so the answer does not depend on it.
@@ -204,7 +224,6 @@ class SuggestCommand final : public Command {
   InputOptions cluster_;
   PriceOptions prices_;
   SuggestOptions search_;
-  std::string target_;
   std::string folder_;
   std::string name_;
   bool writes_none_ = false;

@@ -2,13 +2,37 @@
 #include "cli/suggest_options.hpp"
 
 #include "cli/log.hpp"
-#include "cli/scheduler_choice.hpp"
 #include "cli/simulate_options.hpp"
+#include "cli/todays_scheduler.hpp"
+#include "kube/source/input_gaps.hpp"
 
 namespace tightfit::cli {
+namespace {
+
+bool names_a_release(const std::string& target) {
+  return !target.empty() && !parse_provider(target);
+}
+
+DetectedProvider choose_provider(const std::string& target, const Snapshot& snapshot) {
+  DetectedProvider shown = detect_provider(snapshot);
+  if (target.empty()) return shown;
+  // Whoever names a release of kube-scheduler runs that scheduler.
+  const Provider named = parse_provider(target).value_or(Provider::kSelfManaged);
+  if (named == Provider::kGke && shown.provider == Provider::kGkeAutopilot) return shown;
+  return {named, "--target says so"};
+}
+
+std::vector<Route> choose_routes(const SuggestOptions& flags, const SuggestionOptions& options) {
+  std::vector<Route> routes =
+      allowed_routes(options.provider, options.today, names_a_release(flags.target));
+  if (flags.wants_one_file && routes.size() > 1) routes.resize(1);
+  return routes;
+}
+
+}  // namespace
 
 void SuggestOptions::choose_release(Invocation& invocation) const {
-  if (target.empty()) return;
+  if (!names_a_release(target)) return;
   invocation.semantics = parse_target(target)->semantics;
   invocation.semantics_chosen = true;
 }
@@ -24,19 +48,26 @@ Result<const SuggestionRun*, Failure> SuggestOptions::search(const Snapshot& sna
   warn_of_unpriced(scene, prices, invocation);
   doubt_device_counts(snapshot, invocation);
 
-  ASSIGN_OR_RETURN(configuration, load_configuration(today, "", semantics));
-  if (today.empty()) configuration.name = "default";
-  adopt_all_pods(snapshot, {&configuration, 1});
-  adopt_pods(snapshot, configuration);
+  const auto [provider, evidence] = choose_provider(target, snapshot);
+  run.provider_evidence = evidence;
+  ASSIGN_OR_RETURN(scheduler,
+                   load_todays_scheduler(today, snapshot, provider, semantics, wants_one_file));
   ASSIGN_OR_RETURN(autoscaling, autoscaler.find(snapshot, semantics, run.input->groups.names()));
+  run.options = {.provider = provider,
+                 .semantics = semantics,
+                 .today = std::move(scheduler),
+                 .routes = {},
+                 .autoscaling = std::move(autoscaling),
+                 .has_fixed_nodes = has_fixed_nodes,
+                 .keeps_threshold = keeps_threshold,
+                 .runs = static_cast<std::size_t>(orders)};
+  run.options.routes = choose_routes(*this, run.options);
+  if (!wants_one_file &&
+      (gap_of_most_pods(invocation.input) != nullptr || provider_rules(provider).bills_requests)) {
+    return &run;
+  }
   ProgressLine line("simulating", false);
-  run.options = {{target.empty() ? TargetKind::kTightFit : parse_target(target)->kind, semantics},
-                 std::move(configuration),
-                 std::move(autoscaling),
-                 has_fixed_nodes,
-                 keeps_threshold,
-                 static_cast<std::size_t>(orders),
-                 line.counter()};
+  run.options.progress = line.counter();
   auto made = make_suggestion(*run.input, run.options);
   run.options.progress = nullptr;
   if (!made.ok()) return Failure{ExitCode::kUnreadable, {made.status()}};

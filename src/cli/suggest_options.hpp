@@ -14,19 +14,25 @@ namespace tightfit::cli {
 struct SuggestionRun {
   std::unique_ptr<SuggestionInput> input;
   SuggestionOptions options;
+  std::string provider_evidence;  // as in SuggestView
   Suggestion suggestion;
 };
 
 struct SuggestOptions {
-  std::string target;  // a name that parse_target() reads, or ""
-  std::string today;   // a configuration; "": kube-scheduler's defaults
+  std::string target;  // a name that parse_provider() or parse_target() reads, or ""
+  std::string today;   // a configuration; "": what the input shows, or kube-scheduler's defaults
   NodeAutoscalerOptions autoscaler;
   bool has_fixed_nodes = false;
   bool keeps_threshold = false;
   std::int64_t orders = 0;
+  // The caller prints one configuration and no saving. So only one route is tried, and the search
+  // also runs where no saving could be given.
+  bool wants_one_file = false;
 
-  // Call it before the cluster is read: a target decides whose rules apply.
+  // Call it before the cluster is read: a release of Kubernetes as the target decides whose rules
+  // apply.
   void choose_release(Invocation& invocation) const;
+  // The suggestion is empty if no saving can be given, unless `wants_one_file` is set.
   // REQUIRES: the snapshot has nodes, and exists until the process ends.
   Result<const SuggestionRun*, Failure> search(const Snapshot& snapshot, const Prices& prices,
                                                Invocation& invocation) const;

@@ -9,7 +9,12 @@
 #include <csignal>
 #include <cstdlib>
 #include <cstring>
+#include <deque>
+#include <filesystem>
+#include <fstream>
 #include <memory>
+#include <optional>
+#include <sstream>
 #include <string_view>
 #include <vector>
 
@@ -122,6 +127,81 @@ bool write_all(int descriptor, const std::string& text) {
   return fsync(descriptor) == 0;
 }
 
+std::string cannot_write(const std::string& path) {
+  return "cannot write " + path + ": " + reason();
+}
+
+// The complete new content of a file, which is not in its place yet.
+class PreparedFile {
+ public:
+  PreparedFile(const std::string& path, const std::string& text) : path_(path), target_(path) {
+    struct stat before {};
+    existed_ = lstat(path.c_str(), &before) == 0;
+    if (existed_) {
+      const CString target(realpath(path.c_str(), nullptr), &std::free);
+      if (target == nullptr || stat(target.get(), &before) != 0) {
+        problem_ = cannot_write(path);
+        return;
+      }
+      if (!S_ISREG(before.st_mode)) {
+        problem_ = "cannot write " + path + ": not a regular file";
+        return;
+      }
+      target_ = target.get();
+    }
+    const mode_t mask = umask(0);
+    umask(mask);
+    const int file = file_.emplace(target_).get();
+    // The mode is set last, because changing the owner clears some of its bits.
+    const bool ok = file >= 0 && write_all(file, text) &&
+                    (!existed_ || fchown(file, before.st_uid, before.st_gid) == 0) &&
+                    fchmod(file, existed_ ? before.st_mode & 07777 : 0666 & ~mask) == 0;
+    if (!ok) problem_ = cannot_write(path);
+  }
+
+  // Why the content could not be written, or "".
+  const std::string& problem() const { return problem_; }
+  bool existed() const { return existed_; }
+  // Puts the file in its place. Returns why that failed, or "". REQUIRES: problem() is "".
+  std::string publish() { return file_->replace(target_.c_str()) ? "" : cannot_write(path_); }
+
+ private:
+  std::string path_;
+  std::string target_;  // without symbolic links
+  std::optional<NewFile> file_;
+  std::string problem_;
+  bool existed_ = false;
+};
+
+// A full disk or a file in the way shows before any file is in its place. If a rename fails after
+// that, the files before it get their old content back.
+std::string write_together(const std::string& prefix,
+                           const std::vector<std::pair<std::string, std::string>>& files) {
+  std::deque<PreparedFile> prepared;
+  std::vector<std::string> old_texts;
+  for (const auto& [name, text] : files) {
+    const PreparedFile& file = prepared.emplace_back(prefix + name, text);
+    if (!file.problem().empty()) return file.problem();
+    std::ostringstream old;
+    if (file.existed()) old << std::ifstream(prefix + name, std::ios::binary).rdbuf();
+    old_texts.push_back(old.str());
+  }
+  for (std::size_t i = 0; i < files.size(); ++i) {
+    std::string problem = prepared[i].publish();
+    if (problem.empty()) continue;
+    for (std::size_t done = 0; done < i; ++done) {
+      const std::string path = prefix + files[done].first;
+      if (!prepared[done].existed()) {
+        unlink(path.c_str());
+      } else if (!write_file(path, old_texts[done]).empty()) {
+        problem += "; " + path + " has its new content";
+      }
+    }
+    return problem;
+  }
+  return "";
+}
+
 }  // namespace
 
 Result<std::string> read_text_file(const std::string& path) {
@@ -173,30 +253,25 @@ bool is_open_file(const std::string& path) {
 }
 
 std::string replace_file(const std::string& path, const std::string& text) {
-  const auto failed = [&path] { return "cannot write " + path + ": " + reason(); };
-  const CString target(realpath(path.c_str(), nullptr), &std::free);
-  struct stat before {};
-  if (target == nullptr || stat(target.get(), &before) != 0) return failed();
-  if (!S_ISREG(before.st_mode)) return "cannot write " + path + ": not a regular file";
-  const SignalsHeld held;
-  NewFile file(target.get());
-  // The mode is set last, because changing the owner clears some of its bits.
-  const bool ok = file.get() >= 0 && write_all(file.get(), text) &&
-                  fchown(file.get(), before.st_uid, before.st_gid) == 0 &&
-                  fchmod(file.get(), before.st_mode & 07777) == 0 && file.replace(target.get());
-  return ok ? "" : failed();
+  struct stat status {};
+  return lstat(path.c_str(), &status) == 0 ? write_file(path, text) : cannot_write(path);
 }
 
 std::string write_file(const std::string& path, const std::string& text) {
-  struct stat before {};
-  if (lstat(path.c_str(), &before) == 0) return replace_file(path, text);
-  const mode_t mask = umask(0);
-  umask(mask);
   const SignalsHeld held;
-  NewFile file(path);
-  const bool ok = file.get() >= 0 && write_all(file.get(), text) &&
-                  fchmod(file.get(), 0666 & ~mask) == 0 && file.replace(path.c_str());
-  return ok ? "" : "cannot write " + path + ": " + reason();
+  PreparedFile file(path, text);
+  return file.problem().empty() ? file.publish() : file.problem();
+}
+
+std::string write_files(const std::string& folder,
+                        const std::vector<std::pair<std::string, std::string>>& names_and_texts) {
+  const SignalsHeld held;
+  std::error_code error;
+  const bool is_new = std::filesystem::create_directories(folder, error);
+  if (error) return "cannot create " + folder + ": " + error.message();
+  std::string problem = write_together(folder + "/", names_and_texts);
+  if (!problem.empty() && is_new) std::filesystem::remove(folder, error);
+  return problem;
 }
 
 }  // namespace tightfit::cli

@@ -2,6 +2,8 @@
 #pragma once
 
 #include <string>
+#include <utility>
+#include <vector>
 
 #include "base/status.hpp"
 #include "document/findings.hpp"
@@ -31,6 +33,11 @@ std::string replace_file(const std::string& path, const std::string& text);
 
 // The same, but creates the file if there is none.
 std::string write_file(const std::string& path, const std::string& text);
+
+// Writes all of these files into the folder, which it creates, or none of them: after a failure the
+// folder has the files that it had. Returns why it failed, or "".
+std::string write_files(const std::string& folder,
+                        const std::vector<std::pair<std::string, std::string>>& names_and_texts);
 
 // "FILE:LINE:COLUMN: ", the beginning of messages about a position in a file.
 inline std::string file_place(const std::string& name, TextPosition position) {

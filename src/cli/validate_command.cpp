@@ -46,8 +46,8 @@ class ValidateCommand final : public Command {
             "# Also whether the cluster has the resources that it scores.\n"
             "kubectl get nodes,pods -A -o json | {tightfit} validate scheduler.yaml -f -\n"
             "\n"
-            "# The policy that does best in a simulation of the cluster.\n"
-            "{tightfit} validate --suggest -f cluster.json > scheduler.yaml\n"
+            "# The same file with the scoring that does best in a simulation of the cluster.\n"
+            "{tightfit} validate --suggest scheduler.yaml -f cluster.json > new.yaml\n"
             "\n"
             "# Fix what can be fixed safely.\n"
             "{tightfit} validate --fix scheduler.yaml\n",
@@ -121,12 +121,15 @@ class ValidateCommand final : public Command {
 
  private:
   Outcome suggest(const std::vector<std::string>& configs, Invocation& invocation) {
-    if (!configs.empty()) {
-      return Failure{ExitCode::kUsage, {"--suggest takes a cluster (-f) and no configuration"}};
+    if (configs.size() > 1) {
+      return Failure{ExitCode::kUsage,
+                     {"--suggest takes a cluster (-f), and at most one configuration"}};
     }
-    RETURN_IF_FAILED(cluster_.check());
     SuggestOptions search;
-    search.target = target_;
+    if (!configs.empty()) search.today = configs.front();
+    RETURN_IF_FAILED(cluster_.check(search.today == "-"));
+    search.target = target_.empty() ? "self-managed" : target_;
+    search.wants_one_file = true;
     search.keeps_threshold = true;
     search.choose_release(invocation);
     cluster_.ask_about(Scope::kPlacement);
@@ -135,12 +138,20 @@ class ValidateCommand final : public Command {
     ASSIGN_OR_RETURN(found, search.search(snapshot, {}, invocation));
     const Scene& scene = found->input->placement.measurer().scene();
     if (scene.asked_count() > 0) {
-      add_caveats(invocation.caveats, not_considered(scene, found->options.today));
+      add_caveats(invocation.caveats, not_considered(scene, found->options.today.configuration));
     }
-    if (writes_default(found->suggestion)) {
-      log_note("no policy does better, so this is kube-scheduler's default");
+    const Suggestion& suggestion = found->suggestion;
+    if (!suggestion.scheduler_problem.empty()) {
+      return Failure{ExitCode::kInvalidConfig, {suggestion.scheduler_problem}};
     }
-    return suggested_configuration(*found->input, found->suggestion);
+    const TodaysScheduler& today = found->options.today;
+    add_caveats(invocation.caveats, today.caveats);
+    if (writes_default(suggestion)) {
+      log_note(today.source == TodaysScheduler::Source::kAssumed
+                   ? "no policy does better, so this is kube-scheduler's default"
+                   : "no policy does better, so this is today's configuration");
+    }
+    return suggested_configuration(*found->input, today, suggestion);
   }
 
   // Reads the file, or the files of a folder that have a configuration.

@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -26,6 +27,9 @@ struct Configuration {
   // The names without a profile, from assign_other_names().
   SchedulerNames others{};    // a scheduler runs for them: the last profile stands in for it
   SchedulerNames unserved{};  // none seems to run, so their pods stay Pending
+  // The profiles that stand in for a release of our chart without its ConfigMap: by name, the
+  // release as NAMESPACE/NAME.
+  std::map<std::string, std::string, std::less<>> assumed{};
 };
 
 // The index of the profile that places the pod; nothing if no scheduler does.

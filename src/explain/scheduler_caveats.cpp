@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "cluster/chart_release.hpp"
 #include "cluster/predicates.hpp"
 #include "cluster/scheduler_names.hpp"
 
@@ -41,6 +42,12 @@ Caveats scheduler_caveats(const Snapshot& snapshot, const std::vector<const Snap
                        name, meant.empty() ? "" : fmt::format(" (did you mean {}?)", meant)));
   }
   if (configuration.takes_all) return caveats;
+  for (const auto& [name, release] : configuration.assumed) {
+    if (asked_names(pods, {name}).empty()) continue;
+    assume(kMayDiffer, fmt::format("the input lacks the ConfigMap {}{}, so {} is assumed to score "
+                                   "like {}; -c takes its configuration",
+                                   release, kConfigMapSuffix, name, kAssumedPolicy));
+  }
   for (const std::string& name : asked_names(pods, configuration.others)) {
     assume(kMayDiffer, fmt::format("{} is assumed to filter and score by kube-scheduler's "
                                    "defaults; -c takes its configuration",

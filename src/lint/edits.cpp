@@ -9,21 +9,16 @@
 
 namespace tightfit {
 
-namespace {
-
 std::size_t line_start(std::string_view text, std::size_t offset) {
   const std::size_t before = text.substr(0, offset).rfind('\n');
   return before == text.npos ? 0 : before + 1;
 }
 
-// The text between two commas or brackets.
-struct Span {
-  std::size_t begin = 0;
-  std::size_t end = 0;
-};
+std::size_t after_line(std::string_view text, std::size_t offset) {
+  const std::size_t end = text.find('\n', offset);
+  return end == text.npos ? text.size() : end + 1;
+}
 
-// Neighboring spans are removed with the comma before them or, at the beginning, with the comma
-// after them.
 std::vector<Edit> remove_spans(const std::vector<Span>& spans,
                                const std::vector<std::size_t>& indices) {
   std::vector<Edit> edits;
@@ -43,6 +38,8 @@ std::vector<Edit> remove_spans(const std::vector<Span>& spans,
   return edits;
 }
 
+namespace {
+
 // Removes all lines from `begin` to `end`. Returns nothing if the first one begins with something
 // else than `before`.
 std::vector<Edit> remove_lines(std::string_view text, std::size_t begin, std::size_t end,
@@ -53,8 +50,7 @@ std::vector<Edit> remove_lines(std::string_view text, std::size_t begin, std::si
     if (c != ' ' && c != '\t') head += c;
   }
   if (head != before) return {};
-  const std::size_t line = text.find('\n', end);
-  return {{start, line == text.npos ? text.size() : line + 1, ""}};
+  return {{start, after_line(text, end), ""}};
 }
 
 }  // namespace

@@ -28,10 +28,24 @@ std::vector<Edit> remove_items(std::string_view text, const Value& list,
 // else.
 std::vector<Edit> remove_member(std::string_view text, const Value& map, std::string_view key);
 
+// The text between two commas or brackets.
+struct Span {
+  std::size_t begin = 0;
+  std::size_t end = 0;
+};
+
+// Removes some of the entries within brackets. Neighboring spans are removed with the comma before
+// them or, at the beginning, with the comma after them. `indices` are in ascending order.
+std::vector<Edit> remove_spans(const std::vector<Span>& spans,
+                               const std::vector<std::size_t>& indices);
+
 // `text` as a string within brackets: in quotes for JSON, or if YAML would read something else
 // without them.
 std::string flow_string(const std::string& text, bool json);
 
+// Where the line that contains `offset` begins, and where the next line does.
+std::size_t line_start(std::string_view text, std::size_t offset);
+std::size_t after_line(std::string_view text, std::size_t offset);
 // The end of the line that contains `offset`, before its line break.
 std::size_t line_end(std::string_view text, std::size_t offset);
 // How the lines of the text end: "\n" or "\r\n", as the first one does.

@@ -58,7 +58,8 @@ struct PolicySuggestion {
   bool only_claims = false;  // the class has no extended resource, so `device` is a made-up name
 };
 
-// Goes by the nodes and their devices alone. Thread-safe.
+// Goes by the accelerators that pods request, and by the nodes that have them. In an input without
+// pods, those of the nodes count. Thread-safe.
 PolicySuggestion suggest_policy(const Snapshot& snapshot);
 
 // The scheduler or service that will read the configuration.
@@ -78,6 +79,9 @@ struct Target {
 std::vector<std::string> target_names();
 // Reads one of these names, or a release as parse_release() does.
 std::optional<Target> parse_target(std::string_view name);
+
+// Whether EKS's scoring strategy may list the resource.
+bool eks_scores_resource(std::string_view name);
 
 // What is wrong with a scheduler configuration, and what is valid but probably a mistake.
 

@@ -10,6 +10,8 @@
 // What Amazon EKS takes: kubeSchedulerConfig.nodeResourcesFit.scoringStrategy with a type, which is
 // LeastAllocated or MostAllocated, and at most 100 resources with a name of 1 to 253 characters and
 // a weight of 1 to 100. Source: Amazon EKS API reference, ScoringStrategy and ResourceWeight, 2026.
+// The names of resources are from the EKS user guide, "Advanced Kubernetes control plane
+// configuration".
 
 namespace tightfit {
 
@@ -45,6 +47,11 @@ void check_resources(const RuleInput& input, const FitArgs& fit, const FieldPath
     if (name != nullptr && (name->text.empty() || name->text.size() > kMaxName)) {
       input.problems.add(rules::kTargetEks, *name, entry.child("name"),
                          "EKS accepts names of 1 to 253 characters");
+    } else if (name != nullptr && !eks_scores_resource(name->text)) {
+      input.problems.add(rules::kTargetEks, *name, entry.child("name"),
+                         "EKS scores only cpu, memory, nvidia.com/gpu, aws.amazon.com/neuron and "
+                         "aws.amazon.com/neuroncore, got " +
+                             quoted(name->text));
     }
     const Value* weight = field(items[i], "weight", input.findings());
     if (weight != nullptr && weight->integer == 0) {
@@ -83,6 +90,11 @@ void check_profile(const RuleInput& input, const DecodedProfile& profile, const 
 }
 
 }  // namespace
+
+bool eks_scores_resource(std::string_view name) {
+  return name == "cpu" || name == "memory" || name == "nvidia.com/gpu" ||
+         name == "aws.amazon.com/neuron" || name == "aws.amazon.com/neuroncore";
+}
 
 void lint_eks(const RuleInput& input) {
   const FieldPath top;

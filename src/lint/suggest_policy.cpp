@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <map>
@@ -10,6 +11,7 @@
 #include <tuple>
 
 #include "base/names.hpp"
+#include "base/text.hpp"
 #include "kube/devices/device_counts.hpp"
 #include "lint/lint.hpp"
 
@@ -22,11 +24,30 @@ struct DeviceKind {
   std::string device_class;
   std::int64_t in_use = 0;  // of the class
   bool only_claims = false;
+  std::int64_t requesting_pods = 0;  // of the extended resource
 };
 
 // TightFitArgs count the devices of a class as an extended resource, so each class needs one.
 std::string resource_for_claims(const std::string& device_class) {
   return device_class == "gpu.nvidia.com" ? "nvidia.com/gpu" : device_class + "/device";
+}
+
+bool is_accelerator_name(std::string_view resource) {
+  const std::string name = lower_case(resource);
+  return std::ranges::any_of(
+      std::array{"gpu", "/tpu", "/npu", "/ipu", "/vpu", "fpga", "neuron", "gaudi", "ascend",
+                 "directx", "accelerator", "nvidia.com/mig-"},
+      [&](const char* word) { return name.find(word) != std::string::npos; });
+}
+
+// Templates and finished pods count: the next run of a job will request what the last one did.
+void count_requests(const Snapshot& snapshot, std::map<std::string, DeviceKind>& kinds) {
+  for (const SnapshotPod& pod : snapshot.pods) {
+    for (const schedule::ScalarAmount& scalar : pod.filter_request.scalars) {
+      const auto kind = kinds.find(scalar.name);
+      if (kind != kinds.end() && scalar.amount > 0) ++kind->second.requesting_pods;
+    }
+  }
 }
 
 // By extended resource.
@@ -52,6 +73,19 @@ std::map<std::string, DeviceKind> device_kinds(const Snapshot& snapshot) {
     kind.by_node.emplace(count.node, count.total);
     kind.in_use += count.in_use;
   }
+  count_requests(snapshot, kinds);
+  const bool has_claims = std::ranges::any_of(
+      snapshot.pods, [](const SnapshotPod& pod) { return !pod.resource_claims.empty(); });
+  std::erase_if(kinds, [&](const auto& entry) {
+    const DeviceKind& kind = entry.second;
+    const bool is_of_class = !kind.device_class.empty();
+    const bool is_requested = kind.requesting_pods + kind.in_use > 0 || (is_of_class && has_claims);
+    if (is_of_class || is_accelerator_name(entry.first)) {
+      return !is_requested && !snapshot.pods.empty();
+    }
+    // Add-ons for networks and virtual machines advertise their resources on all nodes.
+    return !is_requested || kind.by_node.size() == snapshot.nodes.size();
+  });
   return kinds;
 }
 
@@ -76,13 +110,16 @@ PolicySuggestion suggest_policy(const Snapshot& snapshot) {
   const std::map<std::string, DeviceKind> kinds = device_kinds(snapshot);
   if (kinds.empty()) {
     suggestion.policy = "pack-nodes";
-    suggestion.reason = "no node has devices such as GPUs";
+    suggestion.reason = snapshot.pods.empty() ? "no node has devices such as GPUs"
+                                              : "no pod requests devices such as GPUs";
     return suggestion;
   }
   // A driver has several classes on the same nodes, such as one for GPUs and one for channels
   // between them.
   const auto rank = [](const auto& kind) {
-    return std::tuple(kind.second.by_node.size(), !kind.second.only_claims, kind.second.in_use,
+    return std::tuple(!kind.second.device_class.empty() || is_accelerator_name(kind.first),
+                      kind.second.requesting_pods + kind.second.in_use > 0,
+                      kind.second.by_node.size(), !kind.second.only_claims, kind.second.in_use,
                       kind.first == "nvidia.com/gpu");
   };
   const auto& [device, kind] = *std::max_element(

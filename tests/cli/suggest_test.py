@@ -8,6 +8,7 @@ import re
 import shlex
 import subprocess
 import sys
+import textwrap
 import unittest
 
 from input_fixture import InputCase, listed
@@ -44,7 +45,9 @@ def dra_cluster(name, resource=None):
         spec["extendedResourceName"] = resource
     devices = {"driver": name, "nodeName": "gpu", "pool": {"name": "gpu", "generation": 1, "resourceSliceCount": 1},
                "devices": [{"name": f"g{i}"} for i in range(6)]}
-    return [node("gpu"), node("cpu"), pod("web-1", "cpu"), pod("web-2", "gpu"), thing("resource.k8s.io/v1", "DeviceClass", name, "", spec=spec),
+    claim = pod("train-0", "gpu", owner="Job", resourceClaims=[{"name": "one", "resourceClaimTemplateName": "one"}])
+    claim["status"]["phase"] = "Succeeded"
+    return [node("gpu"), node("cpu"), pod("web-1", "cpu"), pod("web-2", "gpu"), claim, thing("resource.k8s.io/v1", "DeviceClass", name, "", spec=spec),
             thing("resource.k8s.io/v1", "ResourceSlice", "slice", "", spec=devices)]
 
 
@@ -74,7 +77,7 @@ class Suggest(unittest.TestCase):
         for target in TARGETS[:3]:
             text = self.check(SSD, target)
             self.assertEqual(chosen(text), "pack-nodes + addedAffinity")
-            self.assertIn('key: "disk" operator: NotIn values: ["ssd"]', " ".join(text.split()))
+            self.assertIn("key: disk operator: NotIn values: [ssd]", " ".join(text.split()))
         self.assertRegex(said(SSD, "compare", "config", "--orders", "11", config=suggest(SSD)), "pods without a node 0 0 pods")
 
     def test_every_target_accepts_its_suggestion(self):
@@ -83,6 +86,26 @@ class Suggest(unittest.TestCase):
         self.check(SSD, TARGETS[3])
         names = {chosen(self.check(random_cluster(seed), TARGETS[seed // 2 % 4])) for seed in range(16)}
         self.assertGreater(len(names), 2, names)
+
+    def test_changes_only_the_scoring_of_todays_file(self):
+        today = ("# ours\napiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\nclientConnection: {qps: 70}\n"
+                 "profiles:\n- schedulerName: default-scheduler  # all but batch\n- schedulerName: batch\n")
+        in_map = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: mine}\ndata:\n  config.yaml: |\n" + textwrap.indent(today, "    ")
+        for text in today, in_map:
+            done = run(HALF_FULL, "validate", "--suggest", "today", today=text)
+            lines = iter(done.stdout.splitlines())
+            self.assertTrue(all(line in lines for line in text.splitlines()), done.stdout + done.stderr)
+            self.assertEqual(done.stdout.count("type: MostAllocated"), 2)
+            self.assertNotIn("do not replace", done.stdout)
+        self.assertIn("do not replace it", suggest(HALF_FULL))
+
+    def test_an_accelerator_is_what_pods_request(self):
+        for resource, on, is_requested, policy in (("example.com/chip", 2, True, "pack-gpus"), ("example.com/chip", 2, False, "pack-nodes"),
+                                                   ("vpc.amazonaws.com/pod-eni", 4, True, "pack-nodes"), ("nvidia.com/gpu", 4, True, "pack-gpus")):
+            wanted = {resource: "1"} if is_requested else {}
+            items = [*(node(f"n{i}", has={resource: "4"} if i < on else {}) for i in range(4)),
+                     *(pod(f"web{i}-0", f"n{i}", cpu="500m") for i in range(4)), pod("train-0", "n0", more=wanted, limits=wanted)]
+            self.assertIn(policy, chosen(suggest(items)), resource)
 
     def test_says_first_what_it_could_not_try(self):
         self.assertRegex(suggest([node("a")]), r"(?s)^# Not sure: .*\n# Not simulated: the input has no pods to place\..*\n# pack-nodes: ")
@@ -96,7 +119,7 @@ class Suggest(unittest.TestCase):
             items = dra_cluster(name, resource)
             text = self.check(items)
             self.assertEqual(chosen(text), "pack-gpus")  # it frees a node
-            self.assertIn(f'deviceClasses: - name: "{name}" resource: {counted_as}', " ".join(text.split()))
+            self.assertIn(f'deviceClasses: - name: {name} resource: {counted_as}', " ".join(text.split()))
             self.assertEqual(text.count("deviceClasses"), 1)
             self.assertNotIn("resource-not-on-nodes", said(items, "validate", "config", config=text))
         self.assertIn("largestNode: 6\n", suggest(dra_cluster("gpu.nvidia.com")[2:] + [node("gpu")]))
@@ -127,24 +150,78 @@ def autoscaler(name, percent):
                  spec={"scaleTargetRef": {"apiVersion": "apps/v1", "kind": "Deployment", "name": name}, "maxReplicas": 9, "metrics": [metric]})
 
 
-class Steps(unittest.TestCase):
-    def test_the_steps_add_up_to_the_verdict(self):
-        answer = document(HALF_FULL, "suggest", "--price", "1", "--currency", "USD")
-        taken = [step["saving"]["percent"] for step in answer["steps"] if step["advice"] == "do"]
+def option(answer, name):
+    return next(each for each in answer["options"] if each["name"] == name)
+
+
+def recommended(answer):
+    return [each["name"] for each in answer["options"] if each["recommended"]]
+
+
+class Options(unittest.TestCase):
+    def test_each_option_is_a_whole_plan(self):
+        answer = document(HALF_FULL, "suggest", "--autoscaler=cluster-autoscaler", "--assume-complete", "--price", "1", "--currency", "USD")
+        self.assertEqual([each["name"] for each in answer["options"]], ["change nothing", "threshold 0.7", "pack-nodes", "both"])
+        chosen = option(answer, *recommended(answer))
         saving = answer["saving"]
-        self.assertAlmostEqual(sum(taken), saving["percent"], delta=0.2)
+        self.assertEqual(chosen["saving"], saving)
+        self.assertAlmostEqual(sum(step["saving"]["percent"] for step in answer["steps"] if step["advice"] == "do"), saving["percent"], delta=0.2)
         self.assertTrue(10 < saving["lowPercent"] <= saving["percent"] <= saving["highPercent"] <= 37.5, saving)
-        self.assertAlmostEqual(float(saving["monthlyPrice"]), 8 * 7.3 * saving["percent"], delta=55)
-        self.assertRegex(answer["verdict"], r"ave about \d+% \(\d\d0+ USD a month\): ")
+        self.assertAlmostEqual(float(saving["monthlyPrice"]), float(answer["baseline"]["monthlyPrice"]) * saving["percent"] / 100, delta=20)
+        self.assertRegex(answer["verdict"], r": this saves about \d+% \(\d\d0+ USD a month\)\.")
+
+    def test_a_doubt_keeps_every_option_from_being_recommended(self):
+        answer = document(HALF_FULL, "suggest", "--autoscaler=karpenter", "--assume-complete")
+        self.assertEqual((answer["certain"], recommended(answer)), (False, []))
+        self.assertNotIn("Change nothing", answer["verdict"])
+
+    def test_an_input_without_most_pods_gets_no_saving(self):
+        answer = document(HALF_FULL[:9], "suggest")
+        self.assertEqual((answer["outcome"], answer["options"], answer["steps"], answer["files"]), ("NotJudged", [], [], []))
+        self.assertRegex(answer["next"][-1], "^kubectl get nodes,pods,.* -A ")
+
+    def test_gke_gets_only_what_it_allows(self):
+        items = [zoned(f"n{i}", **{"cloud.google.com/gke-nodepool": "main"}) for i in range(8)] + HALF_FULL[8:]
+        answer = document(items, "suggest", "--assume-complete")
+        self.assertEqual(answer["provider"], "gke")
+        self.assertEqual({each["threshold"] for each in answer["options"]}, {None})
+        self.assertNotRegex(" ".join(answer["next"]), "Start cluster-autoscaler|kube-scheduler")
+        self.assertEqual(option(document(items, "suggest", "--target=self-managed"), "threshold 0.7")["threshold"], 0.7)
+        self.assertRegex(said(items, "suggest", "--target=gke-autopilot", "--assume-complete"), "^No saving can be given, because GKE Autopilot bills")
+
+    def test_gkes_profile_is_tried_before_a_second_scheduler(self):
+        items = [zoned(f"n{i}", **{"cloud.google.com/gke-nodepool": "main"}) for i in range(6)]
+        items += [pod(f"app{j}-{i}", f"n{i}", cpu="700m") for i in range(6) for j in range(3)]
+        items += [thing("v1", "Service", f"app{j}", spec={"selector": {"app": f"app{j}"}}) for j in range(3)]
+        answer = document(items, "suggest", "--assume-complete", "--autoscaler=cluster-autoscaler")
+        self.assertIn("Try the profile optimize-utilization of GKE first", answer["verdict"])
+        self.assertNotEqual(answer["outcome"], "ChangeNothing")
+        self.assertRegex(next(line for line in answer["next"] if not line.startswith("#")), "--autoscaling-profile optimize-utilization$")
+
+    def test_an_autoscaler_out_of_sight_is_a_doubt_if_it_would_save(self):
+        aks = [zoned(f"n{i}", **{"kubernetes.azure.com/agentpool": "main"}) for i in range(8)]
+        items = aks + HALF_FULL[8::3]
+        self.assertRegex(said(items, "suggest", "--assume-complete"), "^Not sure: no object shows whether the autoscaler of AKS is on")
+        self.assertNotIn("Not sure", said(items, "suggest", "--assume-complete", "--autoscaler=cluster-autoscaler"))
+
+    def test_the_six_properties_hold_on_seeded_clusters(self):
+        command = [sys.executable, "bench/suggest.py", pathlib.Path(sys.argv[1], "tightfit").resolve(), "properties", "--clusters=30"]
+        done = subprocess.run(command, cwd=EXAMPLES.parents[1], capture_output=True, text=True, check=False)
+        self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+
+    def test_a_saving_that_the_runs_disagree_on_is_not_denied(self):
+        answer = document(HALF_FULL, "suggest", "--fixed-nodes", "--assume-complete", "--orders=2")
+        self.assertEqual((option(answer, "pack-nodes")["standing"], answer["outcome"]), ("Unclear", "NotJudged"))
+        self.assertIn("the runs disagree", answer["verdict"])
 
     def test_change_nothing_is_an_answer(self):
-        answer = document(FULL, "suggest")
+        answer = document(FULL, "suggest", "--assume-complete")
         self.assertRegex(answer["verdict"], "^Change nothing")
         self.assertEqual((set(advice(answer).values()), answer["files"], answer["next"], answer["risks"]), ({"skip"}, [], [], []))
         self.assertIn("Keep default: pack-nodes frees no node (0 of 11 runs), not even if", said(FULL, "compare", "default", "pack-nodes", "--rollouts=3"))
 
     def test_it_says_first_what_bends_the_figures(self):
-        self.assertIn("The cluster lacks nodes", document([*FULL, pod("z-0", cpu="3"), pod("z-1", cpu="3")], "suggest")["verdict"])
+        self.assertIn("adds nodes for 2 Pending pods", document([*FULL, pod("z-0", cpu="3"), pod("z-1", cpu="3")], "suggest")["baseline"]["detail"])
         self.assertRegex(said(HALF_FULL, "suggest", "--autoscaler-flag=scale-down-enabled=false"), "^Not sure: cluster-autoscaler removes no node")
         limits = thing("v1", "LimitRange", "small", spec={"limits": [{"type": "Container", "default": {"cpu": "200m"}}]})
         self.assertRegex(said([*HALF_FULL[:8], *HALF_FULL[8::3], limits], "suggest"), "^Not sure: .*the room of pods that stop running")
@@ -154,7 +231,7 @@ class Steps(unittest.TestCase):
         answer = document(HALF_FULL, "suggest", "--autoscaler-flag=scale-down-utilization-threshold=0.7")
         self.assertEqual(advice(answer)["NodeAutoscaler"], "runs")
         self.assertNotIn("Threshold", advice(answer))
-        self.assertRegex(said(HALF_FULL, "suggest", "--autoscaler=karpenter"), "^Not sure: the cluster has Karpenter.* Karpenter, as it is runs")
+        self.assertRegex(said(HALF_FULL, "suggest", "--autoscaler=karpenter"), "^Not sure: the cluster has Karpenter.* could reverse the result")
         self.assertNotIn("Threshold", advice(document(HALF_FULL, "suggest", "--keep-threshold")))
         self.assertEqual(document(HALF_FULL, "suggest", "--fixed-nodes")["configuration"], "pack-nodes")
         self.assertIsNone(document(HALF_FULL, "suggest", "--fixed-nodes", "-c", "pack-nodes")["configuration"])
@@ -162,7 +239,7 @@ class Steps(unittest.TestCase):
     def test_without_prices_a_large_node_counts_for_more(self):
         items = [zoned("small"), zoned("large", {"cpu": "12", "memory": "48Gi"}), pod("bare", "small", owner="")]
         self.assertAlmostEqual(document(items, "suggest")["saving"]["percent"], 75, delta=1)
-        self.assertIn("today's capacity (a core counts as 7.5 GiB", said(items, "suggest"))
+        self.assertIn("the capacity (a core counts as 7.5 GiB", said(items, "suggest"))
 
     def test_for_gpus_the_gain_is_in_gpus_and_pods(self):
         answer = document(MIXED, "suggest")
@@ -201,7 +278,7 @@ class Steps(unittest.TestCase):
 
     def test_the_page_opens_with_the_decision_and_keeps_text_as_text(self):
         page = said(SSD, "suggest", "--fixed-nodes", "--cluster-name", "<b>prod", "--price=1", "--currency=<i>", "-o", "html")
-        marks = ["&lt;b&gt;prod: 12 nodes", "<h1>Save about", "<svg", "<h2>Next step", "<h2>Assumptions"]
+        marks = ["&lt;b&gt;prod: 12 nodes", "<h1>Schedule with", "<svg", "<h2>Next step", "<h2>Assumptions"]
         self.assertRegex(page, ".*".join(map(re.escape, marks)))
         self.assertNotRegex(page, "<b>|<i>")
 
@@ -248,7 +325,9 @@ class Files(InputCase):
         for target, names in ("", ["scheduler.yaml", "values.yaml"]), ("upstream-1.34", ["scheduler.yaml"]), ("eks", ["eks.json"]), ("aks", ["aks.yaml"]):
             flags = f" --target {target}" if target else ""
             answer = json.loads(self.tightfit(f"{self.ASK}{flags} -o json --output-dir", f"to {target}/x").stdout)
-            self.assertEqual(sorted(each.name for each in (self.folder / answer["folder"]).iterdir()), names)
+            written = sorted(each.name for each in (self.folder / answer["folder"]).iterdir())
+            self.assertEqual(written, sorted(each["name"] for each in answer["files"]))
+            self.assertEqual(written[:len(names)], names)  # those of another option that is as good may follow
             for name in names:
                 self.tightfit(f"validate{flags}", f"{answer['folder']}/{name}")
             command = next(shlex.split(line) for line in answer["next"] if line.startswith("tightfit compare"))
@@ -256,13 +335,13 @@ class Files(InputCase):
         # tests/helm renders the chart with these.
         for name in "values.yaml", "scheduler.yaml":
             self.assertEqual((self.folder / "to /x" / name).read_text(), (EXAMPLES.parents[1] / "tests/helm/testdata/suggested" / name).read_text())
-        self.assertRegex(self.tightfit(f"{self.ASK} --target gke").stdout, r"(?s)Not sure: GKE.*optimize-utilization\n$")
+        self.assertIn("MostAllocated stands in", self.unwrapped(f"{self.ASK} --target gke").replace("   ", " "))
 
     def test_an_edited_file_is_not_lost(self):
         self.tightfit(f"{self.ASK} --no-files")
         self.assertEqual([each.name for each in self.folder.iterdir()], ["cluster.json"])
         for _ in range(2):
-            self.assertRegex(self.tightfit(self.ASK).stdout, r"tightfit-suggestion/values.yaml \\\n.*\n$")
+            self.assertRegex(self.tightfit(self.ASK).stdout, r"tightfit-suggestion/values.yaml \\\n")
         edited = self.write("tightfit-suggestion/values.yaml", "mine")
         self.assertIn("tightfit-suggestion-2/values.yaml", self.tightfit(self.ASK).stdout)
         self.assertEqual(edited.read_text(), "mine")
@@ -279,8 +358,9 @@ class Files(InputCase):
         script = '#!/bin/sh\ncase "$*" in\n*metrics.k8s.io*) /bin/cat usage.json;;\n*nodes,pods*) /bin/cat cluster.json;;\n*) exit 1;;\nesac\n'
         self.write("bin/kubectl", script).chmod(0o755)
         self.assertIn("800m -> 20m", self.tightfit("suggest --fixed-nodes --assume-complete").stdout)
-        (self.folder / "usage.json").unlink()
-        self.assertIn("With PodMetrics", self.unwrapped("suggest --fixed-nodes --assume-complete"))
+        for error, line in ("NotFound", "With PodMetrics, this also shows"), ("Forbidden", "because listing PodMetrics is forbidden. Ask"):
+            self.write("bin/kubectl", script.replace("/bin/cat usage.json", f"echo 'Error from server ({error}): no' >&2; exit 1"))
+            self.assertIn(line, self.unwrapped("suggest --fixed-nodes --assume-complete"))
 
 
 class Cause(unittest.TestCase):

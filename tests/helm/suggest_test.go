@@ -16,7 +16,11 @@ func TestSuggestedValues(t *testing.T) {
 	if got := configOf(t, values); !reflect.DeepEqual(got["profiles"], want["profiles"]) {
 		t.Errorf("got %v\nwant %v", got["profiles"], want["profiles"])
 	}
-	if !strings.Contains(mustRender(t, values), "kind: MutatingAdmissionPolicyBinding") {
+	rendered := mustRender(t, values)
+	if !strings.Contains(rendered, "kind: MutatingAdmissionPolicyBinding") {
 		t.Error("no pod is routed")
+	}
+	if !strings.Contains(rendered, "--tightfit-cycle=native") {
+		t.Error("the scheduler scores all nodes without the native cycle")
 	}
 }

@@ -155,3 +155,62 @@ func restartDeployments(t *testing.T, names []string, round int) {
 		})
 	}
 }
+
+// The written file is today's with another scoring, so the scheduler goes on serving both of its profiles.
+func TestSuggestedFileKeepsBothProfiles(t *testing.T) {
+	const nodes, replicas = 6, 6
+	liveCluster(t, controllers.Options{StartDelay: 100 * time.Millisecond, StopDelay: 100 * time.Millisecond})
+	useKubectl(t)
+	for i := range nodes {
+		n := node(fmt.Sprint("node-", i), quantities("cpu", "8", "memory", "32Gi"))
+		n.Labels["pool"] = []string{"general", "batch"}[i%2]
+		must(t, createNode(t.Context(), n))
+	}
+	today := configuration(`profiles:
+- schedulerName: default-scheduler
+- schedulerName: batch
+  pluginConfig:
+  - name: NodeAffinity
+    args:
+      addedAffinity:
+        requiredDuringSchedulingIgnoredDuringExecution:
+          nodeSelectorTerms: [{matchExpressions: [{key: pool, operator: In, values: [batch]}]}]`)
+	old := start(t, inTree, today)
+	awaitNodes(t, old, nodes)
+	createDeployment(t, "web", replicas, quantities("cpu", "500m"), nil)
+	createDeployment(t, "jobs", 0, quantities("cpu", "500m"), nil)
+	patch := fmt.Appendf(nil, `{"spec": {"replicas": %d, "template": {"spec": {"schedulerName": "batch"}}}}`, replicas)
+	_, err := client.AppsV1().Deployments("default").Patch(t.Context(), "jobs", types.MergePatchType, patch, metav1.PatchOptions{})
+	must(t, err)
+	before := countUsedNodes(awaitHealthy(t, 2*replicas))
+
+	folder := t.TempDir()
+	out, err := exec.CommandContext(t.Context(), commandLine(t), "suggest", "--fixed-nodes", "--orders", "3",
+		"-c", writeFile(t, "today.yaml", today), "--output-dir", folder).Output()
+	if err != nil {
+		t.Fatalf("tightfit suggest: %v %s", err, stderrOf(err))
+	}
+	file, err := os.ReadFile(filepath.Join(folder, "scheduler.yaml"))
+	if err != nil {
+		t.Fatalf("%v: %s", err, out)
+	}
+	old.stop()
+	// Nothing is added: the file has today's kubeconfig.
+	awaitNodes(t, start(t, inTree, string(file)), nodes)
+	restartDeployments(t, []string{"web", "jobs"}, 0)
+
+	pods := awaitHealthy(t, 2*replicas)
+	bound := map[string]int{}
+	for _, p := range pods {
+		bound[p.Spec.SchedulerName]++
+		if p.Spec.SchedulerName == "batch" && !slices.Contains([]string{"node-1", "node-3", "node-5"}, p.Spec.NodeName) {
+			t.Errorf("%s has left its pool for %s", p.Name, p.Spec.NodeName)
+		}
+	}
+	if bound["default-scheduler"] != replicas || bound["batch"] != replicas {
+		t.Errorf("the profiles have bound %v, want %d pods each", bound, replicas)
+	}
+	if after := countUsedNodes(pods); after >= before {
+		t.Errorf("%d nodes are used, and %d were before", after, before)
+	}
+}

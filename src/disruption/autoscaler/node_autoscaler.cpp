@@ -152,7 +152,7 @@ void read_pod_flags(const SnapshotPod& pod, bool overridden, NodeAutoscaling& fo
       doubt(found, kMayFitOtherwise, "a flag of cluster-autoscaler's pod is ignored: " + problem);
     }
   }
-  if (pod.autoscaler_flags.empty() && !overridden) {
+  if (pod.autoscaler_flags.empty() && !pod.shows_autoscaler_flags && !overridden) {
     doubt(found, kMayFitOtherwise,
           "cluster-autoscaler's pod shows no flags for scale-down, so this assumes the defaults "
           "(a shell command is not read: use --autoscaler-flag)");

@@ -7,6 +7,7 @@
 #include <set>
 #include <tuple>
 
+#include "cluster/placeholders.hpp"
 #include "cluster/replacement.hpp"
 #include "disruption/autoscaler/removal.hpp"
 #include "explain/not_considered.hpp"
@@ -108,7 +109,26 @@ class NodeRemoval {
     NodeUtilization used = utilization(node);
     if (!used.of_gpus) used.threshold = threshold;
     if (cluster_autoscaler::is_underutilized(autoscaling_, used)) return std::nullopt;
-    return cluster_autoscaler::not_underutilized(autoscaling_, used);
+    Blocker blocker = cluster_autoscaler::not_underutilized(autoscaling_, used);
+    name_placeholders(node, used.threshold, blocker);
+    return blocker;
+  }
+
+  // Lower requests would abolish the spare room that placeholders are there for.
+  void name_placeholders(NodeId node, double threshold, Blocker& blocker) const {
+    std::vector<const SnapshotPod*> others = pods_on(node);
+    const auto first = std::ranges::find_if(others, [](auto* pod) { return is_placeholder(*pod); });
+    if (first == others.end()) return;
+    const std::string title = workload_title(workload_name(**first));
+    std::erase_if(others, [](auto* pod) { return is_placeholder(*pod); });
+    NodeUtilization rest =
+        cluster_autoscaler::utilization(autoscaling_, source_.node(node), others, cluster_, node);
+    rest.threshold = threshold;
+    if (!cluster_autoscaler::is_underutilized(autoscaling_, rest)) return;
+    blocker.message +=
+        fmt::format("; without the placeholder pods of {} it is {:.4g}%", title, rest.share * 100);
+    blocker.remedy =
+        "Placeholders hold spare room on purpose. If you need less of it, run fewer of them.";
   }
 
   std::optional<Blocker> check_group(NodeId node) {

@@ -24,7 +24,7 @@ Cluster read_with_usage(const SnapshotInputs& inputs, Semantics semantics, Progr
   UsageReader reader(options, cluster);
   read_inputs(inputs, reader, cluster.objects, progress,
               {{"get", "horizontalpodautoscalers", "--all-namespaces", "--output=json"},
-               {"get", "--raw", "/apis/metrics.k8s.io/v1beta1/pods"}});
+               {"get", "--raw", kPodMetricsPath}});
   return cluster;
 }
 

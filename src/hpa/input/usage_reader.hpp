@@ -5,6 +5,8 @@
 
 namespace tightfit::hpa {
 
+inline constexpr const char* kPodMetricsPath = "/apis/metrics.k8s.io/v1beta1/pods";
+
 // Reads what read_snapshot() does into Cluster::objects, and besides only PodMetrics and
 // HorizontalPodAutoscalers. A live cluster that does not give these is read without them.
 Cluster read_with_usage(const SnapshotInputs& inputs, Semantics semantics, Progress* progress);

@@ -62,6 +62,8 @@ struct InputRecord {
   bool takes_namespace = false;  // a manifest names none
   // Of all objects, if it was asked for. Layout, format and the order of keys do not count.
   std::optional<std::uint64_t> digest{};
+  // Of a redacted snapshot, whose nodes no longer show it: a name of cluster/provider.hpp.
+  std::string provider{};
 };
 
 }  // namespace tightfit

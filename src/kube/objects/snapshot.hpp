@@ -33,6 +33,7 @@ struct SnapshotNode : schedule::Node {
   std::int64_t heartbeat_time = 0;  // of the Ready condition, in seconds since 1970; 0: none
   std::int64_t creation_time = 0;   // likewise
   std::string kubelet_version{};
+  bool has_k3s_id = false;  // its providerID begins with k3s://
   // Of status.capacity, by which node autoscalers measure nodes; 0: not in the input.
   std::int64_t capacity_milli_cpu = 0;
   std::int64_t capacity_memory = 0;
@@ -118,6 +119,7 @@ struct SnapshotPod : schedule::Pod {  // of a template: with the workload's name
   // If it runs cluster-autoscaler: the image, and those of kAutoscalerFlags as "name=value".
   std::string autoscaler_image{};
   std::vector<std::string> autoscaler_flags{};
+  bool shows_autoscaler_flags = false;  // all of them: no shell and no variable can hide one
 };
 
 // The name of the claim that a StatefulSet makes of the template for its pod at that place, from 0.
@@ -188,6 +190,15 @@ struct DeviceClass {
   std::string resource;  // extendedResourceName; "": none but the one that has the class's name
 };
 
+// The ConfigMap in which a release of our chart has its scheduler's configuration.
+struct SchedulerConfigMap {
+  std::string namespace_name;
+  std::string release;  // the ConfigMap's name without kConfigMapSuffix
+  std::string text;
+};
+inline constexpr std::string_view kConfigMapSuffix = "-config";
+inline constexpr std::string_view kConfigMapKey = "scheduler-config.yaml";
+
 // An object in the input that cannot be read. A dump has objects of many people, so one invalid
 // object must not prevent reading the others.
 struct UnreadableObject {
@@ -241,6 +252,9 @@ struct Snapshot {
   std::map<std::string, schedule::Labels>
       runtime_selectors;  // the nodeSelector of each RuntimeClass
   std::vector<NodePool> node_pools;
+  std::vector<SchedulerConfigMap> scheduler_configs;
+  // Why further calls of kubectl have failed, by their last argument: see read_inputs().
+  std::map<std::string, std::string, std::less<>> failed_calls;
   // The DaemonSets and Jobs that are in the cluster: by kind, each as NAMESPACE/NAME.
   std::map<std::string, std::set<std::string>> unscaled_controllers;
   Semantics semantics = kDefaultSemantics;  // by which the requests of its pods were computed

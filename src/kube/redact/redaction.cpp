@@ -16,6 +16,8 @@
 #include "kube/objects/autoscaler_names.hpp"
 #include "kube/objects/cluster_release.hpp"
 #include "kube/objects/pod_security.hpp"
+#include "kube/objects/snapshot.hpp"
+#include "kube/redact/config_redaction.hpp"
 #include "kube/redact/device_redaction.hpp"
 #include "kube/redact/pseudonyms.hpp"
 #include "kube/redact/well_known.hpp"
@@ -170,8 +172,14 @@ class Redactor {
     return kept + (known ? std::string(name) : names_.label(name));
   }
 
-  // cluster-autoscaler is known by the end of the name of its container or image.
+  // cluster-autoscaler is known by the end of the name of its container or image, a placeholder by
+  // its image, and our chart by its container.
   std::string program(std::string_view name) {
+    if (name == "tightfit-scheduler") return std::string(name);
+    constexpr std::string_view kPause = "/pause";
+    if (name.ends_with(kPause)) {
+      return names_.words(name.substr(0, name.size() - kPause.size())).append(kPause);
+    }
     if (!name.ends_with(kClusterAutoscaler)) return names_.words(name);
     name.remove_suffix(kClusterAutoscaler.size());
     return names_.words(name).append(kClusterAutoscaler);
@@ -191,6 +199,10 @@ class Redactor {
 
   // A flag, its value, or both. That of --nodes is MIN:MAX:NAME.
   std::string autoscaler_argument(std::string_view argument) {
+    if (argument.ends_with(kClusterAutoscaler) && !argument.starts_with('-')) {
+      return program(argument);
+    }
+    if (argument.starts_with("$(")) return "$(" + names_.words(argument.substr(2)) + ")";
     return replace_parts(argument, "=:", [&](std::string_view part, const std::string& before) {
       const bool is_flag = part.starts_with("--") && is_autoscaler_flag(part.substr(2));
       const bool is_name = std::count(before.begin(), before.end(), ':') >= 2;
@@ -221,6 +233,22 @@ class Redactor {
   bool of_devices_;
 };
 
+// The only ConfigMaps of a snapshot are those of our chart.
+Json redacted_config_map(const Json& json, Pseudonyms& names) {
+  const Json& metadata = json["metadata"];
+  std::string release = metadata["name"];
+  release.resize(release.size() - kConfigMapSuffix.size());
+  const Json& config = json["data"][std::string(kConfigMapKey)];
+  Json made = {{"apiVersion", "v1"}, {"kind", "ConfigMap"}};
+  made["metadata"]["name"] = names.label(release).append(kConfigMapSuffix);
+  if (const Json name_space = metadata.value("namespace", Json()); name_space.is_string()) {
+    made["metadata"]["namespace"] = names.name(name_space.get<std::string>());
+  }
+  made["data"][std::string(kConfigMapKey)] =
+      redact_scheduler_config(config.is_string() ? config.get<std::string>() : "", names);
+  return made;
+}
+
 // A dump may have the pods of a StatefulSet without it, or the other way round.
 void add_stateful_sets(const std::string& object, Pseudonyms& names) {
   if (object.find(R"("StatefulSet")") == object.npos) return;
@@ -244,6 +272,7 @@ void redact(const std::vector<std::string*>& objects) {
   const auto redacted = [&](const std::string& object) {
     const Json json = Json::parse(object);
     const Json kind = json.value("kind", Json());
+    if (kind == "ConfigMap") return redacted_config_map(json, names);
     return Redactor(names, kind.is_string() && is_device_kind(kind.get_ref<const std::string&>()))
         .value(json, "", false);
   };

@@ -49,6 +49,7 @@ bool is_well_known(std::string_view text) {
     CgroupOptions NetworkIsolatedPods PerPodPIDLimit MLDSA44 MLDSA65 MLDSA87 OCI Isolated
 
     kube-system system-cluster-critical system-node-critical default-scheduler tightfit-scheduler
+    tightfit tightfit.dev/scheduler gke.io/optimize-utilization-scheduler
     tightfit.dev/strategy metadata.name 0.0.0.0 127.0.0.1 pod-template-hash
     rollouts-pod-template-hash
     controller-revision-hash CriticalAddonsOnly kubernetes.io/hostname kubernetes.io/os
@@ -78,7 +79,7 @@ bool is_well_known(std::string_view text) {
     csi.vsphere.vmware.com pxd.portworx.com nvidia.com/gpu amd.com/gpu google.com/tpu
     aws.amazon.com/neuron habana.ai/gaudi gpu.intel.com/i915 gpu.intel.com/xe
     microsoft.com/directx alibabacloud.com/gpu-milli gpu.nvidia.com mig.nvidia.com gpu.amd.com
-    gpu.intel.com tpu.google.com
+    gpu.intel.com tpu.google.com aws.amazon.com/neuroncore
 
     pod-security.kubernetes.io/enforce pod-security.kubernetes.io/enforce-version privileged
     baseline restricted linux windows ALL RuntimeDefault Localhost Unconfined Unmasked FailedCreate

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <variant>
 
 #include "api/object_fields.hpp"
@@ -95,11 +96,20 @@ class DisruptionSchema {
     }
     pod.autoscaler_image = image.empty() ? kName : image;
     bool value_follows = false;
+    bool is_first = true;
     const auto read = [&](const Node& item, const FieldPath& /*at*/) {
       std::string_view text = word(item);
+      if (std::exchange(is_first, false) && text.ends_with(kName) && text.find(' ') == text.npos) {
+        pod.shows_autoscaler_flags = true;
+        return true;
+      }
       if (value_follows) {
         pod.autoscaler_flags.back() += text;
         value_follows = false;
+        return true;
+      }
+      if (text.starts_with("$(")) {
+        pod.shows_autoscaler_flags = false;
         return true;
       }
       if (!text.starts_with("--")) return false;

@@ -91,6 +91,7 @@ struct ReadObject {
   LimitRange limit_range;
   ResourceQuota quota;
   NodePool node_pool;
+  std::optional<SchedulerConfigMap> scheduler_config;  // `kind` is empty
   schedule::Storage storage;     // with the one object, if it is of a storage kind
   bool names_its_class = false;  // a PersistentVolumeClaim, maybe ""
   bool is_default_class = false;

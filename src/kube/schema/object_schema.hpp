@@ -65,6 +65,7 @@ class ObjectSchema {
       if (kind == "ServiceAccount") {
         result.pod.service_account = disruption_.word(disruption_.member(metadata, path, "name"));
       }
+      if (kind == "ConfigMap") result.scheduler_config = scheduler_config(root, metadata, path);
       if (kind == kStatus && version == "v1") {
         const auto [message] = fields_.template members<1>(root, path, {"message"});
         result.refusal = fields_.text(message, path.child("message"));
@@ -155,6 +156,20 @@ class ObjectSchema {
     return has(root, "items", ValueKind::kList) ? "List" : "";
   }
 
+  // Returns nothing for other ConfigMaps than those of our chart. Their content is never read.
+  std::optional<SchedulerConfigMap> scheduler_config(const Node& root, const Node& metadata,
+                                                     const FieldPath& path) {
+    std::string_view name = disruption_.word(disruption_.member(metadata, path, "name"));
+    if (!name.ends_with(kConfigMapSuffix)) return std::nullopt;
+    name.remove_suffix(kConfigMapSuffix.size());
+    const Node data = disruption_.member(root, path, "data");
+    const std::string_view text = disruption_.word(disruption_.member(data, path, kConfigMapKey));
+    if (text.empty()) return std::nullopt;
+    return SchedulerConfigMap{
+        std::string(disruption_.word(disruption_.member(metadata, path, "namespace"))),
+        std::string(name), std::string(text)};
+  }
+
   // Reports that `text`, read from the node, is empty, unless the node was reported already.
   void require(std::string_view text, const Node& node, const FieldPath& path,
                std::string_view expected) {
@@ -177,8 +192,11 @@ class ObjectSchema {
     node.annotations = disruption_.annotations(annotations, meta.child("annotations"));
     node.creation_time = disruption_.seconds(creation);
     node.terminating = deletion.kind() == ValueKind::kString;
-    const auto [cordoned, taints] =
-        fields_.template members<2>(spec, spec_path, {"unschedulable", "taints"});
+    const auto [cordoned, taints, provider] =
+        fields_.template members<3>(spec, spec_path, {"unschedulable", "taints", "providerID"});
+    // Other IDs name a cloud, in which anybody may run a cluster, and an account in that cloud.
+    node.has_k3s_id = fields_.if_it_matters(
+        provider, [&](const Node& id) { return disruption_.word(id).starts_with("k3s://"); });
     node.unschedulable = fields_.flag(cordoned, spec_path.child("unschedulable"));
     node.taints = scheduling_.taints(taints, spec_path.child("taints"));
     const auto [allocatable, capacity, images, features, conditions] = fields_.template members<5>(

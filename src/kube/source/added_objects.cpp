@@ -37,6 +37,13 @@ bool ObjectReader::add(ReadObject&& object, TextPosition position, bool listed) 
   if (object.refusal) return report(position, no_objects(*object.refusal));
   const bool is_manifest = manifests_ || (!object.created && !listed);
   if (is_manifest) place_manifest(object);
+  if (object.scheduler_config && !manifests_) {
+    if (object.scheduler_config->namespace_name.empty()) {
+      object.scheduler_config->namespace_name = default_namespace();
+    }
+    snapshot_.scheduler_configs.push_back(std::move(*object.scheduler_config));
+    return true;
+  }
   if (!object.kind) {
     const std::string& account = object.pod.service_account;
     if (!account.empty()) snapshot_.service_accounts.insert(account);

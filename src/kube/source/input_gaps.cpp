@@ -76,6 +76,21 @@ bool has_real_kubelet(const SnapshotNode& node) {
   return !node.kubelet_version.empty() && !node.images.empty();
 }
 
+// Whether the input lists the Namespaces, and shows of each that it was asked for its pods. The
+// two others that Kubernetes creates have no pods.
+bool covers_all_namespaces(const Snapshot& snapshot, const PodCensus& pods) {
+  const schedule::Surroundings& all = snapshot.surroundings;
+  const auto is_covered = [&](const schedule::Namespace& each) {
+    return pods.namespaces.contains(each.name) || each.name == "kube-public" ||
+           each.name == "kube-node-lease" ||
+           (each.name == "default" &&
+            std::ranges::count(all.services, each.name, &schedule::Service::namespace_name) > 0);
+  };
+  return std::ranges::count(all.namespaces, "kube-system", &schedule::Namespace::name) > 0 &&
+         std::ranges::count(all.namespaces, "default", &schedule::Namespace::name) > 0 &&
+         std::ranges::all_of(all.namespaces, is_covered);
+}
+
 }  // namespace
 
 const GapTraits& gap_traits(GapReason reason) {
@@ -121,6 +136,15 @@ bool has_all_pods(const Snapshot& snapshot) {
                        std::count_if(snapshot.pods.begin(), snapshot.pods.end(), is_pod), *listed);
 }
 
+const InputGap* gap_of_most_pods(const InputRecord& record) {
+  const auto found = std::ranges::find_if(record.gaps, [](const InputGap& gap) {
+    return gap_traits(gap.reason).level == GapLevel::kProvable ||
+           gap.reason == GapReason::kSomeNamespaces || gap.reason == GapReason::kNoPods ||
+           gap.reason == GapReason::kEmptyNodes;
+  });
+  return found != record.gaps.end() ? &*found : nullptr;
+}
+
 std::optional<InputGap> guess_missing_pods(const Snapshot& snapshot) {
   const auto& nodes = snapshot.nodes;
   if (nodes.empty() || has_all_pods(snapshot)) return std::nullopt;
@@ -147,11 +171,13 @@ std::optional<InputGap> guess_missing_pods(const Snapshot& snapshot) {
                                 one_namespace.empty() ? "" : ", and ", one_namespace),
                     kListAllPods};
   }
-  if (!one_namespace.empty() && (real || pods.running_namespaces.contains("kube-system"))) {
+  const bool is_small = covers_all_namespaces(snapshot, pods);
+  if (!is_small && !one_namespace.empty() &&
+      (real || pods.running_namespaces.contains("kube-system"))) {
     return InputGap{GapReason::kSomeNamespaces, one_namespace, kListAllPods};
   }
   // What kubectl cluster-info dump prints without -A.
-  if (real && pods.namespaces.size() == 2 && pods.namespaces.contains("kube-system") &&
+  if (!is_small && real && pods.namespaces.size() == 2 && pods.namespaces.contains("kube-system") &&
       pods.namespaces.contains("default")) {
     return InputGap{GapReason::kSomeNamespaces,
                     "all pods are in the namespaces kube-system and default", kListAllPods};

@@ -58,6 +58,10 @@ void find_unread_folders(const std::vector<std::string>& names, InputRecord& rec
 // Whether the snapshot is known to have all pods that the API server had.
 bool has_all_pods(const Snapshot& snapshot);
 
+// Returns the gap by which the input lacks most pods of the cluster, or may lack them; else null.
+// No saving can be told from such an input.
+const InputGap* gap_of_most_pods(const InputRecord& record);
+
 // The sign, if any, that pods are missing from a snapshot with nodes.
 std::optional<InputGap> guess_missing_pods(const Snapshot& snapshot);
 

@@ -99,6 +99,12 @@ void ObjectReader::finish(bool complete) {
   const bool has_all = complete || (all_allowed && present.namespaces && present.priority_classes &&
                                     !snapshot_.surroundings.storage.csi_nodes.empty());
   if (has_all) present.limit_ranges = present.runtime_classes = present.disruption_budgets = true;
+  // Some clusters have no CSINodes. A snapshot of a live cluster, and a dump with these three
+  // kinds, were made by a command that lists PodDisruptionBudgets too.
+  if (all_allowed && (record.listed_pods ||
+                      (present.namespaces && present.priority_classes && present.services))) {
+    present.disruption_budgets = true;
+  }
   match_manifests();
   complete_budgets();
   present.all = has_all;
@@ -305,8 +311,8 @@ bool ObjectReader::read_value(const TextObject& object, bool listed) {
   if (!errors.empty()) return leave_out(read, located(std::move(errors), *places));
   if (!read.kind) check_skipped(value, read.other_kind);
   if (read.kind == ObjectKind::kList) return read_list(object);
-  if (read.kind) look_at(object);
-  if (read.kind || read.refusal || !reads_kind(read.other_kind)) {
+  if (read.kind || read.scheduler_config) look_at(object);
+  if (read.kind || read.scheduler_config || read.refusal || !reads_kind(read.other_kind)) {
     return add(std::move(read), places->at(value.offset), listed);
   }
   ++objects_;

@@ -8,6 +8,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <set>
 #include <string>
 #include <tuple>
 #include <unordered_map>
@@ -17,6 +18,7 @@
 
 #include "base/names.hpp"
 #include "kube/objects/autoscaler_names.hpp"
+#include "kube/objects/chart_pods.hpp"
 #include "kube/schema/object_kinds.hpp"
 #include "kube/source/byte_source.hpp"
 #include "kube/source/live_cluster.hpp"
@@ -32,6 +34,16 @@ bool any_has_label(const std::deque<Object>& objects, std::string_view key) {
   return std::ranges::any_of(objects, [&](const Object& object) {
     return std::ranges::count(object.labels, key, &schedule::Label::key) > 0;
   });
+}
+
+// The namespaces and names of the releases of our chart.
+std::set<std::pair<std::string, std::string>> running_releases(const Snapshot& snapshot) {
+  std::set<std::pair<std::string, std::string>> releases;
+  for (const SnapshotPod& pod : snapshot.pods) {
+    const std::string_view name = release_of(pod);
+    if (is_dns_subdomain(name)) releases.emplace(pod.namespace_name, name);
+  }
+  return releases;
 }
 
 Snapshot read_whole(const SnapshotInputs& inputs, Semantics semantics, Progress* progress,
@@ -65,6 +77,7 @@ void read_inputs(const SnapshotInputs& inputs, ObjectReader& reader, Snapshot& s
     if (!live || !snapshot.errors.empty()) return;
     const std::string failure = read_kubectl(inputs, words, reader, progress);
     snapshot.errors.clear();
+    if (!failure.empty()) snapshot.failed_calls[words.back()] = failure;
     if (failure.empty() || lost.empty()) return;
     snapshot.warnings.push_back(
         {FilePosition{"kubectl", 0, 0}, fmt::format("{}: {} are not considered", failure, lost)});
@@ -80,6 +93,11 @@ void read_inputs(const SnapshotInputs& inputs, ObjectReader& reader, Snapshot& s
   if (any_has_label(snapshot.pods, kRolloutHash)) {
     ask({"get", "rollouts.argoproj.io", "--all-namespaces", "--output=json"},
         "update strategies of Rollouts");
+  }
+  for (const auto& [name_space, release] : running_releases(snapshot)) {
+    ask({"get", "configmaps", "--namespace=" + name_space, "--output=json",
+         release + std::string(kConfigMapSuffix)},
+        "the settings of the release " + release);
   }
   reader.read_files(inputs.files, inputs.recursive, progress);
   reader.read_manifests(inputs.manifests, inputs.recursive);

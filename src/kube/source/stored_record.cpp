@@ -38,6 +38,7 @@ std::string stored_record_member(const InputRecord& record, bool redacted) {
     stored["release"] = record.version;
     stored["releaseFrom"] = record.version_source;
   }
+  if (!record.provider.empty()) stored["provider"] = record.provider;
   if (record.listed_pods) stored["listedPods"] = *record.listed_pods;
   if (record.listed_devices) stored["listedDevices"] = *record.listed_devices;
   for (const InputGap& gap : record.gaps) {
@@ -68,9 +69,12 @@ std::optional<Finding> read_stored_record(const Value& list, InputRecord& record
   ObjectFields<ValueNode, ValueReport> fields(kDefaultSemantics, report);
   const FieldPath root;
   const FieldPath path = root.child("snapshot");
-  const auto [release, source, pods, devices, missing] =
-      fields.members<5>(ValueNode(stored, true), path,
-                        {"release", "releaseFrom", "listedPods", "listedDevices", "missing"});
+  const auto [release, source, pods, devices, missing, provider] = fields.members<6>(
+      ValueNode(stored, true), path,
+      {"release", "releaseFrom", "listedPods", "listedDevices", "missing", "provider"});
+  if (provider.kind() != ValueKind::kNull) {
+    record.provider = fields.text(provider, path.child("provider"));
+  }
   if (release.kind() != ValueKind::kNull) {
     record.version = minor_release(fields.text(release, path.child("release")));
     if (record.version.empty()) report.wrong(release, path.child("release"), "one such as 1.34");

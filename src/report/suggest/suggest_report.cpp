@@ -1,54 +1,74 @@
 // SPDX-License-Identifier: Apache-2.0
+// Lays the words of `suggest` out for a terminal, a page and a picture.
 #include "report/suggest/suggest_report.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <cmath>
 
 #include "base/text.hpp"
-#include "report/forecast/recommendation_words.hpp"
 #include "report/render/page.hpp"
+#include "report/suggest/suggest_words.hpp"
 
 namespace tightfit {
 namespace {
 
 constexpr std::size_t kIdleRows = 10;
 
-std::string line_money(const SuggestView& view, double share, const std::string& currency = "") {
-  return rough_money(share * static_cast<double>(view.suggestion.monthly), currency);
+bool is_recommended(const SuggestView& view, const SuggestWords& words, std::size_t option) {
+  return words.recommends() && option == view.suggestion.choice.chosen;
 }
 
-std::string line_saving(const StepLine& line) {
-  if (!line.saving) return "-";
-  return (line.is_bound() ? "up to " : "") + percent_text(line.saving->mean);
-}
-
-Table steps_table(const SuggestView& view, const SuggestWords& words) {
+Table options_table(const SuggestView& view, const SuggestWords& words) {
   const std::string& currency = view.prices().currency;
-  Table table({{"STEP"},
-               {"ADVICE"},
+  // A terminal of 80 columns has room either for the range or for money.
+  Table table({{"OPTION"},
                {"SAVES", true},
-               {"RANGE", true, false, true},
+               {"RANGE", true, !view.prices().empty()},
                {currency.empty() ? "A MONTH" : currency + "/MONTH", true, false, true},
                {"NODES", true},
-               {"EVICTIONS", true, true, true}});
-  table.add(
-      {{"today"}, {""}, {""}, {""}, {""}, {std::to_string(view.input.scene.node_count())}, {""}});
-  for (const StepLine& line : words.steps) {
-    const CellStyle style = line.advice == "skip" ? CellStyle::kFaint : CellStyle::kPlain;
-    const bool has_range = line.saving && !line.is_bound();
-    table.add(
-        {{line.name, style},
-         {line.advice, line.advice == "do" ? CellStyle::kGood : style},
-         {line_saving(line), style},
-         {has_range ? interval_text(*line.saving) : "", style},
-         {line.saving && !view.prices().empty() ? line_money(view, line.saving->mean) : "", style},
-         {line.nodes ? fmt::format("{:.{}f}", *line.nodes, *line.nodes < 100 ? 1 : 0) : "", style},
-         {line.evictions ? fmt::format("{:.0f}", *line.evictions) : "", style}});
+               {"EVICTIONS", true, false, true},
+               {"YOU CHANGE"}});
+  for (std::size_t option = 0; option < words.rows.size(); ++option) {
+    const OptionRow& row = words.rows[option];
+    const bool is_harmful = view.option(option).verdict.is_harmful();
+    const CellStyle style = is_recommended(view, words, option) ? CellStyle::kGood
+                            : is_harmful                        ? CellStyle::kBad
+                                                                : CellStyle::kPlain;
+    const bool saves = option != 0;
+    table.add({{row.name, style},
+               {saves ? row.saving.percent_text() : "-", style},
+               {saves ? row.saving.range_text() : ""},
+               {saves ? row.saving.money : ""},
+               {row.nodes_text()},
+               {row.evictions ? std::to_string(*row.evictions) : ""},
+               {is_harmful ? "(does harm)" : row.to_change}});
   }
   return table;
+}
+
+// Each bar is what the cluster costs with that option.
+Figure options_figure(const SuggestView& view, const SuggestWords& words) {
+  Figure figure;
+  for (std::size_t option = 0; option < words.rows.size(); ++option) {
+    const OptionRow& row = words.rows[option];
+    const ShownSaving& saving = option == 0 ? words.baseline_cost : row.saving;
+    std::string value = (option == 0 ? "costs " : "saves ") + saving.percent_text();
+    if (!saving.money.empty()) value += ", " + saving.monthly_text();
+    Bar bar{row.name, value, 0, 1 - row.saving.percent / 100};
+    if (is_recommended(view, words, option)) {
+      bar.name += " (recommended)";
+      bar.color = ChartColor::kGreen;
+    } else if (view.option(option).verdict.is_harmful()) {
+      bar.name += " (does harm)";
+      bar.color = ChartColor::kOrange;
+    } else if (option == 0) {
+      bar.color = ChartColor::kGrey;
+    }
+    figure.bars.push_back(std::move(bar));
+  }
+  return figure;
 }
 
 // `most`: rows; 0: all.
@@ -80,37 +100,6 @@ void add_idle(const SuggestView& view, const SuggestWords& words, std::size_t mo
   }
 }
 
-// Each step begins where those before it that count have ended.
-Figure steps_figure(const SuggestView& view, const SuggestWords& words) {
-  const auto with_money = [&](const std::string& text, double share) {
-    if (view.prices().empty()) return text;
-    return fmt::format("{}, {} a month", text, line_money(view, share, view.prices().currency));
-  };
-  Figure figure;
-  figure.bars.push_back({"today", with_money("100%", 1), 0, 1, ChartColor::kBlue});
-  double left = 1;
-  for (const StepLine& line : words.steps) {
-    if (!line.counts() || !line.saving) continue;
-    const Estimate& saving = *line.saving;
-    const bool saves = saving.mean >= 0;
-    const Estimate shown = saves ? saving : Estimate{-saving.mean, -saving.high, -saving.low};
-    figure.bars.push_back({line.name, (saves ? "saves " : "adds ") + estimate_text(shown), left,
-                           left - saving.mean, saves ? ChartColor::kGreen : ChartColor::kOrange});
-    left -= saving.mean;
-  }
-  if (figure.bars.size() > 1) {
-    figure.bars.push_back(
-        {"then", with_money(percent_text(left), left), 0, left, ChartColor::kBlue});
-  }
-  for (const StepLine& line : words.steps) {
-    if (line.counts() || !line.saving) continue;
-    figure.bars.push_back({line.name,
-                           (line.is_bound() ? "to check: " : "not suggested: ") + line_saving(line),
-                           left, left - line.saving->mean, ChartColor::kGrey});
-  }
-  return figure;
-}
-
 // Long commands go on in the next line.
 std::vector<std::string> shell_lines(const std::vector<std::string>& commands) {
   constexpr std::size_t kWidth = 76;
@@ -131,144 +120,135 @@ std::vector<std::string> shell_lines(const std::vector<std::string>& commands) {
   return lines;
 }
 
+// The risks of the chosen option, and then the further ones of the alternative, by heading.
+std::vector<std::pair<std::string, std::vector<std::string>>> risk_lists(
+    const SuggestView& view, const SuggestWords& words) {
+  std::vector<std::pair<std::string, std::vector<std::string>>> lists;
+  const OptionChoice& choice = view.suggestion.choice;
+  for (const std::size_t option : {choice.chosen, choice.alternative}) {
+    if (option == 0) continue;
+    std::vector<std::string> risks = words.risks[option];
+    const bool repeats = option != choice.chosen &&
+                         std::erase_if(risks, [&](const auto& each) {
+                           return std::ranges::count(words.risks[choice.chosen], each) > 0;
+                         }) > 0;
+    if (risks.empty()) continue;
+    lists.emplace_back(fmt::format("{} of the option \"{}\"", repeats ? "Further risks" : "Risks",
+                                   words.rows[option].name),
+                       std::move(risks));
+  }
+  return lists;
+}
+
+std::vector<std::string> lines_to_add(const SuggestWords& words) {
+  std::vector<std::string> lines;
+  for (std::string_view rest = words.lines_to_add; !rest.empty();) {
+    const std::size_t end = std::min(rest.find('\n'), rest.size());
+    lines.push_back(visible_text(rest.substr(0, end)));
+    rest.remove_prefix(std::min(end + 1, rest.size()));
+  }
+  return lines;
+}
+
+void add_indented(const std::string& heading, const std::vector<std::string>& lines, Answer& out) {
+  if (lines.empty()) return;
+  std::string text = fmt::format("\n{}:\n", heading);
+  for (const std::string& line : lines) text += line.empty() ? "\n" : fmt::format("  {}\n", line);
+  out.put(std::move(text));
+}
+
 void add_details(const SuggestWords& words, Answer& out) {
-  for (const StepLine& line : words.steps) out.say(line.detail, "- ");
+  for (const std::string& each : words.details) out.say(each, "- ");
+  for (const SavingBound& each : words.bounds) out.say(each.detail, "- ");
 }
 
 Answer suggest_text(const SuggestView& view, const SuggestWords& words, bool is_wide) {
-  Answer out{.caveats = suggest_caveats(view)};
-  out.say(words.verdict);
-  out.add_section(steps_table(view, words));
-  out.put("\n");
+  Answer out{.caveats = view.own_caveats};
+  out.say(words.headline);
+  for (const std::string& each : words.qualifiers) out.say(each);
+  if (!words.baseline.empty()) out.put("\n");
+  out.say(words.baseline);
+  out.add_section(options_table(view, words));
+  if (!words.details.empty()) out.put("\n");
   add_details(words, out);
-  if (!words.risks.empty()) out.put("\nRisks:\n");
-  for (const std::string& each : words.risks) out.say(each, "- ");
+  for (const auto& [heading, risks] : risk_lists(view, words)) {
+    out.put("\n");
+    out.say(heading + ":");
+    for (const std::string& each : risks) out.say(each, "- ");
+  }
   add_idle(view, words, is_wide ? 0 : kIdleRows, out);
-  out.put("\n");
+  if (view.has_options() || !words.idle_notes.empty()) out.put("\n");
   if (is_wide) {
     for (const std::string& each : words.assumptions) out.say(each, "- ");
   } else {
     out.say(words.basis);
   }
+  for (const std::string& each : words.idle_notes) out.say(each);
   // The commands come last.
   Caveats notes = out.caveats;
   std::erase_if(notes, std::mem_fn(&Caveat::decides));
   std::erase_if(out.caveats, std::not_fn(&Caveat::decides));
   for (const std::string& each : caveat_sentences(notes)) out.say(each, "note: ");
-  if (words.next.empty()) return out;
-  out.put(fmt::format("\nNext:\n  {}\n", fmt::join(shell_lines(words.next), "\n  ")));
+  add_indented(words.lines_heading, lines_to_add(words), out);
+  add_indented("Next", shell_lines(words.next), out);
   return out;
+}
+
+void add_code(const std::string& heading, const std::vector<std::string>& lines, Answer& out) {
+  if (lines.empty()) return;
+  out.add(Heading{heading});
+  std::string html;
+  for (const std::string& each : lines) {
+    html += element(each.starts_with('#') ? "span class=soft" : "code", each);
+    html += '\n';
+  }
+  out.add(Markup{"<pre tabindex=0>" + html + "</pre>\n"});
 }
 
 Answer suggest_page(const SuggestView& view, const SuggestWords& words) {
-  Answer out{.caveats = suggest_caveats(view), .title = view.cluster_name + ": what can it save?"};
+  Answer out{.caveats = view.own_caveats, .title = view.cluster_name + ": what can it save?"};
   out.add(Paragraph{fmt::format("{}: {}", view.cluster_name, words.facts), Tone::kAside});
-  // The headline is the first sentence.
-  const std::size_t end = std::min(words.verdict.find(". "), words.verdict.size() - 1) + 1;
-  out.say(words.verdict.substr(0, end));
-  out.say(words.verdict.substr(std::min(end + 1, words.verdict.size())));
-  out.add(Heading{"Steps"});
-  out.add(steps_figure(view, words));
-  add_details(words, out);
-  if (!words.risks.empty()) out.add(Heading{"Risks"});
-  for (const std::string& each : words.risks) out.add(Paragraph{each, Tone::kRisk});
-  if (!words.next.empty()) {
-    out.add(Heading{"Next step"});
-    std::string html;
-    for (const std::string& each : shell_lines(words.next)) {
-      html += element(each.starts_with('#') ? "span class=soft" : "code", each);
-      html += '\n';
-    }
-    out.add(Markup{"<pre tabindex=0>" + html + "</pre>\n"});
+  out.say(words.headline);
+  for (const std::string& each : words.qualifiers) out.say(each);
+  out.say(words.baseline);
+  if (view.has_options()) {
+    out.add(Heading{"Options"});
+    out.add(options_figure(view, words));
+    out.add(options_table(view, words));
   }
+  add_details(words, out);
+  for (const auto& [heading, risks] : risk_lists(view, words)) {
+    out.add(Heading{heading});
+    for (const std::string& each : risks) out.add(Paragraph{each, Tone::kRisk});
+  }
+  add_code(words.lines_heading, lines_to_add(words), out);
+  add_code("Next steps", shell_lines(words.next), out);
   if (!view.idle.workloads.empty()) out.add(Heading{"Requested but idle"});
   add_idle(view, words, kIdleRows, out);
-  out.add(Heading{"Assumptions"});
+  if (view.has_options()) out.add(Heading{"Assumptions"});
   for (const std::string& each : words.assumptions) out.say(each, "- ");
+  for (const std::string& each : words.idle_notes) out.say(each, "- ");
   return out;
 }
 
-double tenths_of(double value) { return std::round(value * 10) / 10 + 0.0; }
-
-Json estimate_json(const SuggestView& view, const Estimate& share) {
-  return {{"percent", tenths_of(share.mean * 100)},
-          {"lowPercent", tenths_of(share.low * 100)},
-          {"highPercent", tenths_of(share.high * 100)},
-          {"monthlyPrice", view.prices().empty() ? Json() : Json(line_money(view, share.mean))}};
-}
-
-Json idle_json(const IdleWorkload& workload) {
-  Json json = {{"workload", workload.title}, {"pods", workload.pods}};
-  for (const auto& [resource, amount] :
-       {std::pair(kCpu, workload.cpu), std::pair(kMemory, workload.memory)}) {
-    json[std::string(resource)] = {{"request", amount_json(resource, amount.request)},
-                                   {"lowered", amount_json(resource, amount.lowered)}};
-  }
-  json["autoscaler"] = text_or_null(workload.autoscaler);
-  json["scalesOut"] = workload.scale_out.has_value();
-  return json;
-}
-
-Answer suggest_document(const SuggestView& view, const SuggestWords& words) {
-  const Suggestion& suggestion = view.suggestion;
-  const Candidate& best = suggestion.tried[suggestion.best].candidate;
-  const auto number = [](const std::optional<double>& value) {
-    return value ? Json(tenths_of(*value)) : Json();
-  };
-  Json json = make_document("Suggestion");
-  json["certain"] = true;
-  json["cluster"] = view.cluster_name;
-  json["verdict"] = words.verdict;
-  json["configuration"] = suggestion.best == 0 ? Json() : Json(best.name());
-  json["needsPlugin"] = suggestion.best != 0 && needs_plugin(best);
-  json["threshold"] = suggestion.takes(Step::Kind::kThreshold) ? Json(kHigherThreshold) : Json();
-  json["nodes"] = view.input.scene.node_count();
-  json["runs"] = suggestion.runs;
-  json["currency"] = text_or_null(view.prices().currency);
-  json["saving"] =
-      estimate_json(view, suggestion.steps.front().is_taken ? suggestion.total : Estimate());
-  json["steps"] = Json::array();
-  for (const StepLine& line : words.steps) {
-    json["steps"].push_back({{"kind", line.kind},
-                             {"name", line.name},
-                             {"advice", line.advice},
-                             {"saving", line.saving ? estimate_json(view, *line.saving) : Json()},
-                             {"nodes", number(line.nodes)},
-                             {"evictions", number(line.evictions)},
-                             {"detail", line.detail}});
-  }
-  json["risks"] = words.risks;
-  json["blockingWorkloads"] = Json::array();
-  for (const BlockingWorkload& each : view.blocked.workloads) {
-    json["blockingWorkloads"].push_back(
-        {{"workload", each.name}, {"nodes", each.nodes.size()}, {"rule", each.example.rule}});
-  }
-  json["idleRequests"] = Json::array();
-  for (const IdleWorkload& each : view.idle.workloads) {
-    json["idleRequests"].push_back(idle_json(each));
-  }
-  json["folder"] = text_or_null(view.folder);
-  json["files"] = Json::array();
-  for (const SuggestedFile& each : view.files) {
-    json["files"].push_back({{"name", each.name}, {"text", each.text}});
-  }
-  json["next"] = words.next;
-  json["assumptions"] = words.assumptions;
-  return Answer{.caveats = suggest_caveats(view), .document = std::move(json)};
+Answer suggest_picture(const SuggestView& view, const SuggestWords& words) {
+  Figure figure = options_figure(view, words);
+  figure.heading = words.verdict();
+  if (!words.baseline.empty()) figure.heading += " " + words.baseline;
+  Answer out = Answer::of(std::move(figure));
+  out.caveats = view.own_caveats;
+  return out;
 }
 
 }  // namespace
 
 Answer suggest_report(const SuggestView& view, const OutputStyle& style) {
   const SuggestWords words(view);
-  if (style.is_document()) return suggest_document(view, words);
+  if (style.is_document())
+    return {.caveats = view.own_caveats, .document = suggestion_json(view, words)};
   if (style.format == OutputFormat::kHtml) return suggest_page(view, words);
   if (style.is_text()) return suggest_text(view, words, style.format == OutputFormat::kWide);
-  Figure figure = steps_figure(view, words);
-  figure.heading = words.verdict;
-  Answer out = Answer::of(std::move(figure));
-  out.caveats = suggest_caveats(view);
-  return out;
+  return suggest_picture(view, words);
 }
 
 }  // namespace tightfit

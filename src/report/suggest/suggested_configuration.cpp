@@ -20,8 +20,9 @@ std::string sets_text(const std::vector<RequiredNodes>& sets) {
 
 // A policy for devices keeps them usable for pods that are yet to come, so it only has to be safe.
 std::size_t written_candidate(const Suggestion& suggestion) {
-  const TriedCandidate& lead = suggestion.tried[suggestion.lead];
-  return suggestion.by_nodes.device.empty() || lead.harms ? suggestion.best : suggestion.lead;
+  if (suggestion.by_nodes.device.empty() || suggestion.lead == 0) return suggestion.best;
+  const std::size_t lead = suggestion.leads.front();
+  return suggestion.tried[lead].harms ? suggestion.best : lead;
 }
 
 Table candidates_table(const Measurer& measurer, const Suggestion& suggestion) {
@@ -55,17 +56,19 @@ Table candidates_table(const Measurer& measurer, const Suggestion& suggestion) {
 
 }  // namespace
 
-Answer suggested_configuration(const SuggestionInput& input, const Suggestion& suggestion) {
+Answer suggested_configuration(const SuggestionInput& input, const TodaysScheduler& today,
+                               const Suggestion& suggestion) {
   const Measurer& measurer = input.placement.measurer();
   const Scene& scene = measurer.scene();
   const std::size_t written = written_candidate(suggestion);
   const TriedCandidate& chosen = suggestion.tried[written];
   const bool is_simulated = scene.asked_count() > 0;
-  Answer out{.file = chosen.candidate.text};
+  const Candidate& candidate = chosen.candidate;
+  Answer out{.file = candidate.outer_file.empty() ? candidate.text : candidate.outer_file};
   if (!is_simulated) out.say("Not simulated: the input has no pods to place.");
   out.say(is_simulated && written == 0
-              ? "default: no policy does better on this cluster without losing pods"
-              : chosen.candidate.name() + ": " + suggestion.by_nodes.reason);
+              ? candidate.name() + ": no policy does better on this cluster without losing pods"
+              : candidate.name() + ": " + suggestion.by_nodes.reason);
   if (is_simulated) {
     if (!input.placement.sets().empty()) out.put("\n");
     out.say(sets_text(input.placement.sets()));
@@ -74,10 +77,16 @@ Answer suggested_configuration(const SuggestionInput& input, const Suggestion& s
     out.say(fmt::format(
         "Not a forecast: {} placed afresh in {} orders of arrival; medians and ranges. LOST pods "
         "are Pending ones that run now. A candidate loses pods if it has more of either than the "
-        "default. Its gain is that of a forecast: see tightfit suggest.",
+        "first row. Its gain is that of a forecast: see tightfit suggest.",
         counted(static_cast<std::int64_t>(scene.asked_count()), "pod"), chosen.placed.runs.size()));
   }
-  if (suggestion.target == TargetKind::kEks) {
+  if (!today.has_file() && candidate.route != Route::kEksSetting) {
+    out.put("\n");
+    out.say(
+        "If your scheduler has a configuration, do not replace it with this one. Name that file "
+        "after --suggest, and only its scoring is changed.");
+  }
+  if (candidate.route == Route::kEksSetting) {
     out.put(
         "\nThe last line is EKS's setting. Apply it with:\n"
         "  aws eks update-cluster-config --name CLUSTER \\\n"
@@ -87,7 +96,7 @@ Answer suggested_configuration(const SuggestionInput& input, const Suggestion& s
 }
 
 bool writes_default(const Suggestion& suggestion) {
-  return !suggestion.steps.empty() && written_candidate(suggestion) == 0;
+  return !suggestion.options.empty() && written_candidate(suggestion) == 0;
 }
 
 std::vector<ClusterFacts::NeededNodes> find_needed_nodes(const Snapshot& snapshot) {

@@ -8,7 +8,6 @@
 namespace tightfit {
 namespace {
 
-constexpr std::size_t kLeastPodsToEndEarly = 2'000;
 // How well a mean must be known, as a share of itself.
 constexpr double kHarmMargin = 0.1;
 constexpr double kCostMargin = kWorthwhile;

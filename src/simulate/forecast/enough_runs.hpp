@@ -3,11 +3,14 @@
 // functions only read.
 #pragma once
 
+#include <cstddef>
 #include <vector>
 
 #include "simulate/forecast/forecast.hpp"
 
 namespace tightfit {
+
+inline constexpr std::size_t kLeastPodsToEndEarly = 2'000;
 
 // Returns whether the forecast may end before its default_runs(). Small clusters gain nothing, and
 // updates and added nodes are judged by the rarest run.

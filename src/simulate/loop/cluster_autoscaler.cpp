@@ -93,6 +93,26 @@ void ClusterAutoscaler::scan(ClusterState& state, schedule::Schedulers& schedule
   if (now >= paused_until_) scale_down(state, schedulers);
 }
 
+// A small cluster rests for hours between two rollouts. The scans and searches that remain keep
+// their times, so the result is the same as with all of them.
+void ClusterAutoscaler::skip_idle_scans(const ClusterState& state, Millis until) {
+  if (until < next_scan_ + 2 * kSearchInterval || is_busy() || !unneeded_.empty() ||
+      !state.pending().empty()) {
+    return;
+  }
+  const auto scan_from = [&](Millis time) {
+    return next_scan_ + (std::max(time, next_scan_) - next_scan_ + kScanInterval - 1) /
+                            kScanInterval * kScanInterval;
+  };
+  const Millis next = scan_from(std::min(until, next_candidate(state)));
+  if (next_search_ < next) {
+    const Millis search = scan_from(next_search_);
+    const Millis searches = (next - search + kSearchInterval - 1) / kSearchInterval;
+    if (searches > 0) next_search_ = search + searches * kSearchInterval;
+  }
+  next_scan_ = next;
+}
+
 // Nodes that come together share the Pending pods. One that comes alone is filled before the next
 // one is there, which leaves the last ones empty. Both happen, so a run has one or the other.
 bool ClusterAutoscaler::join_nodes(ClusterState& state) {

@@ -18,6 +18,9 @@
 
 namespace tightfit::loop {
 
+// The model looks for unneeded nodes less often than the real one.
+inline constexpr Millis kSearchInterval = kMinute;
+
 // Nodes that are paid for: from when they are asked for until they are deleted.
 struct Bill {
   std::int64_t nodes = 0;  // now
@@ -38,6 +41,7 @@ class ClusterAutoscaler final : public PeriodicController {
 
   Millis next_scan() const override { return next_scan_; }
   void scan(ClusterState& state, schedule::Schedulers& schedulers) override;
+  void skip_idle_scans(const ClusterState& state, Millis until) override;
 
   // No further node is taken away.
   void stop_scale_down() { paused_until_ = next_search_ = INT64_MAX; }
@@ -121,6 +125,7 @@ class ClusterAutoscaler final : public PeriodicController {
         status.version == state.nodes()[node].version && state.now() < status.recheck;
     return is_known ? status.is_eligible : find_eligibility(state, node);
   }
+  Millis next_candidate(const ClusterState& state) const;
   bool find_eligibility(const ClusterState& state, schedule::NodeId node);
   bool is_surely_utilized(const ClusterState& state, schedule::NodeId node);
   bool can_shrink(const std::string& group) const;

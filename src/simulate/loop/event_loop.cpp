@@ -62,8 +62,10 @@ void EventLoop::settle() {
 
 void EventLoop::run_until(Millis time) {
   for (react(); state_->now() < time; react()) {
+    const Millis change = std::min(time, state_->next_timer().value_or(time));
+    if (periodic_ != nullptr) periodic_->skip_idle_scans(*state_, change);
     const Millis scan = periodic_ != nullptr ? periodic_->next_scan() : time;
-    state_->advance(std::min({time, scan, state_->next_timer().value_or(time)}));
+    state_->advance(std::min(change, scan));
     if (periodic_ == nullptr || state_->now() != scan) continue;
     react();
     periodic_->scan(*state_, *schedulers_);

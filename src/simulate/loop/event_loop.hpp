@@ -16,6 +16,8 @@ class PeriodicController {
   virtual ~PeriodicController() = default;
   virtual Millis next_scan() const = 0;
   virtual void scan(ClusterState& state, schedule::Schedulers& schedulers) = 0;
+  // Moves next_scan() past scans that would do nothing. No pod or node changes before `until`.
+  virtual void skip_idle_scans(const ClusterState& state, Millis until) = 0;
 };
 
 // Lets the controllers and the scheduler act on a cluster while time passes. Callers change the

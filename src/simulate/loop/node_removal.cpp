@@ -23,9 +23,8 @@ constexpr Millis kRecheckTimeout = 5 * kMinute;
 constexpr Millis kMostEvictionTime = 2 * kMinute;
 constexpr Millis kDelayAfterFailure = 3 * kMinute;
 constexpr int kDeletionsAtOnce = 10;
-// The model looks for unneeded nodes less often than the real one, and at fewer nodes with pods:
-// one is drained at a time, so no more could go within kUnneededTime.
-constexpr Millis kSearchInterval = kMinute;
+// The model looks at fewer nodes with pods than the real one: one is drained at a time, so no more
+// could go within kUnneededTime.
 constexpr std::size_t kMostUnneededWithPods = 30;
 
 // A Trial after which the scheduler's caches need not look at the nodes that it has touched.
@@ -327,6 +326,21 @@ void ClusterAutoscaler::set_unneeded(ClusterState& state, schedule::NodeId node,
     std::erase(unneeded_, node);
     state.set_taint(node, std::nullopt);
   }
+}
+
+// Returns the time from which find_candidates() has a node to look at, if nothing changes.
+// REQUIRES: no node is unneeded.
+Millis ClusterAutoscaler::next_candidate(const ClusterState& state) const {
+  Millis first = INT64_MAX;
+  for (schedule::NodeId id = 0; id < state.nodes().size() && first > next_scan_; ++id) {
+    const LiveNode& node = state.nodes()[id];
+    const NodeStatus& status = statuses_[id];
+    if (node.source == nullptr) continue;
+    const bool is_known_to_stay = status.version == node.version &&
+                                  (!status.is_eligible || !can_shrink(groups_.group_of(id, node)));
+    first = std::min(first, std::max(status.next_trial, is_known_to_stay ? status.recheck : 0));
+  }
+  return first;
 }
 
 // Returns the nodes that may have become unneeded, in any order, and drops those that are no more.

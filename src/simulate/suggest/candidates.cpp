@@ -1,206 +1,247 @@
 // SPDX-License-Identifier: Apache-2.0
-// These are texts and not documents, so that they read like the ready-made policies. Each of those
-// ends with the arguments of the plugin that scores resources, and more is appended there.
 #include "simulate/suggest/candidates.hpp"
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
-#include <set>
 #include <string_view>
 #include <utility>
 
-#include "base/text.hpp"
-#include "cluster/quantity_text.hpp"
+#include "cluster/predicates.hpp"
+#include "cluster/scheduler_names.hpp"
+#include "lint/scoring_change.hpp"
+#include "simulate/suggest/policy_variants.hpp"
 
 namespace tightfit {
 namespace {
 
-constexpr std::string_view kHead =
-    "apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\n";
-constexpr std::string_view kOnlyArgs = "profiles:\n  - pluginConfig:\n";
-constexpr std::string_view kUsualDevice = "nvidia.com/gpu";
+Tree empty_configuration() {
+  return {{"apiVersion", kGroupVersion}, {"kind", "KubeSchedulerConfiguration"}};
+}
 
-void replace_all(std::string& text, std::string_view what, std::string_view by) {
-  for (std::size_t at = text.find(what); at != std::string::npos;
-       at = text.find(what, at + by.size())) {
-    text.replace(at, what.size(), by);
+// Today's KubeSchedulerConfiguration, without what surrounds it in its file.
+struct TodaysText {
+  explicit TodaysText(const TodaysScheduler& today) {
+    std::vector<EmbeddedConfig> found = find_embedded_configs(today.file);
+    if (!found.empty()) embedded = std::move(found.front());
+    text = embedded ? embedded->text : today.file;
+    tree = read_tree(text);
+    if (tree.is_null()) tree = empty_configuration();
+    if (tree.value("kind", Tree()) != "KubeSchedulerConfiguration") wrap_arguments();
+    // The text of an installer's file or of EKS's setting was put together by our reader.
+    if (!today.has_file() || (embedded && text.starts_with("--- {"))) text = tree_yaml(tree);
+    is_installers = embedded && embedded->origin == EmbeddedConfig::Origin::kInstaller;
+    if (embedded && embedded->origin == EmbeddedConfig::Origin::kEks) embedded.reset();
   }
+
+  void wrap_arguments() {
+    const Tree args = std::exchange(tree, empty_configuration());
+    Tree& profile = tree["profiles"][0];
+    if (args.value("kind", Tree()) != "TightFitArgs") {
+      plugin_args(profile, "NodeResourcesFit") = args;
+      return;
+    }
+    profile = {{"plugins", read_tree(ready_policy("pack-gpus"))["profiles"][0]["plugins"]}};
+    plugin_args(profile, "TightFit") = args;
+  }
+
+  std::optional<EmbeddedConfig> embedded;
+  std::string text;
+  Tree tree;
+  bool is_installers = false;
+};
+
+// The value of EKS's kubeSchedulerConfig.
+std::string eks_setting_of(const Tree& config) {
+  const Tree profile = config.contains("profiles") ? config["profiles"][0] : Tree();
+  const Tree& args = find_plugin_args(profile, "NodeResourcesFit");
+  const Tree strategy = args.contains("scoringStrategy")
+                            ? args["scoringStrategy"]
+                            : read_tree(ready_policy("least-allocated"))["scoringStrategy"];
+  return flow_text({{"nodeResourcesFit", {{"scoringStrategy", strategy}}}}, true) + "\n";
 }
 
-// Removes a field of the arguments with all that belongs to it, and a comment above it.
-void remove_argument(std::string& text, std::string_view name) {
-  std::size_t begin = text.find(fmt::format("\n          {}:", name));
-  if (begin == std::string::npos) return;
-  std::size_t end = text.find('\n', begin + 1);
-  while (text.compare(end, 12, "\n           ") == 0) end = text.find('\n', end + 1);
-  const std::size_t above = text.rfind('\n', begin - 1);
-  if (text.compare(above, 12, "\n          #") == 0) begin = above;
-  text.erase(begin, end - begin);
+// Whether the two profiles admit the same pods to the same nodes, and bind them alike.
+bool filter_alike(const schedule::Profile& a, const schedule::Profile& b) {
+  return a.scheduler_name == b.scheduler_name && a.pre_filter == b.pre_filter &&
+         a.filter == b.filter && a.extenders == b.extenders &&
+         a.added_affinity.required == b.added_affinity.required &&
+         a.fit.ignored_resources == b.fit.ignored_resources &&
+         a.fit.ignored_resource_groups == b.fit.ignored_resource_groups &&
+         a.preemption.enabled == b.preemption.enabled &&
+         a.sets_deletion_cost == b.sets_deletion_cost;
 }
 
-// A ready-made policy with the cluster's device and sizes, and without its introduction.
-std::string filled_in(std::string_view policy, const PolicySuggestion& cluster) {
-  std::string text(ready_policy(policy));
-  text.erase(0, text.find("\napiVersion:") + 1);
-  const bool has_devices = text.find(kUsualDevice) != std::string::npos;
-  if (has_devices && (cluster.device != kUsualDevice || !cluster.device_class.empty())) {
-    remove_argument(text, "deviceClasses");
-    replace_all(text, kUsualDevice, cluster.device);
-    if (!cluster.device_class.empty()) {
-      text += fmt::format("{0}deviceClasses:\n{0}  - name: \"{1}\"\n{0}    resource: {2}\n",
-                          "          ", cluster.device_class, cluster.device);
+// Refers to its arguments.
+class CandidateMaker {
+ public:
+  CandidateMaker(const Snapshot& snapshot, const PolicySuggestion& cluster,
+                 const TodaysScheduler& today, Route route, Semantics semantics)
+      : today_(today),
+        route_(route),
+        semantics_(semantics),
+        old_(today),
+        stock_rules_(stock_rules(cluster)),
+        profiles_(load_scheduler_config(old_.text, semantics).profiles) {
+    if (!profiles_.empty()) choose_profiles(snapshot);
+  }
+
+  // Returns nothing if the policy changes nothing.
+  Result<std::optional<Candidate>, std::string> make(const PolicyVariant& variant) const {
+    Candidate made{variant.policy, variant.addition, "", route_};
+    if (profiles_.empty()) return refusal(made, "kube-scheduler would refuse that configuration");
+    Tree wanted = old_.tree;
+    if (route_ == Route::kPackingProfile) {
+      wanted = variant.config;
+    } else {
+      change_scoring(wanted, places_, variant.config, stock_rules_, !old_.is_installers);
+    }
+    if (same_tree(wanted, old_.tree)) return std::optional<Candidate>();
+    const std::optional<std::string> text =
+        today_.has_file() ? rewrite_document(old_.text, wanted) : tree_yaml(wanted);
+    if (!text) return refusal(made, "its anchors or its layout cannot be kept");
+    SchedulerConfig loaded = load_scheduler_config(*text, semantics_);
+    if (!loaded.findings.empty()) return refusal(made, field_and_message(loaded.findings.front()));
+    if (route_ != Route::kPackingProfile &&
+        !std::ranges::equal(loaded.profiles, profiles_, filter_alike)) {
+      return refusal(made, "more than the scoring would change");
+    }
+    if (old_.embedded && route_ != Route::kPackingProfile) {
+      const std::optional<std::string> outer = rewrite_embedded(today_.file, *old_.embedded, *text);
+      if (!outer) return refusal(made, "the file around it cannot be kept");
+      made.outer_file = *outer;
+    }
+    made.text = route_ == Route::kEksSetting ? eks_setting_of(wanted) : *text;
+    set_profiles(loaded, wanted, made);
+    if (!today_.has_file() && route_ != Route::kEksSetting && route_ != Route::kPackingProfile &&
+        route_ != Route::kSecondScheduler) {
+      wanted.erase("apiVersion");
+      wanted.erase("kind");
+      made.lines_to_add = tree_yaml(wanted);
+    }
+    return std::optional(std::move(made));
+  }
+
+ private:
+  std::string refusal(const Candidate& candidate, const std::string& why) const {
+    return fmt::format("cannot change the scoring of {} to {}: {}", today_.configuration.name,
+                       candidate.name(), why);
+  }
+
+  void choose_profiles(const Snapshot& snapshot) {
+    const auto rank = [&](const schedule::Profile& profile) {
+      const auto pods = std::ranges::count_if(snapshot.pods, [&](const SnapshotPod& pod) {
+        return is_reschedulable(pod) && pod.scheduler_name == profile.scheduler_name;
+      });
+      return std::pair(pods > 0 && profile.scheduler_name == kDefaultScheduler, pods);
+    };
+    const auto main =
+        static_cast<std::size_t>(std::ranges::max_element(profiles_, {}, rank) - profiles_.begin());
+    places_ = {main};
+    const bool takes_one = route_ == Route::kSecondScheduler || route_ == Route::kEksSetting ||
+                           route_ == Route::kPackingProfile;
+    for (std::size_t i = 0; i < profiles_.size() && !takes_one; ++i) {
+      if (i != main &&
+          score_resources_alike(old_.tree["profiles"][i], old_.tree["profiles"][main])) {
+        places_.push_back(i);
+      }
     }
   }
-  for (const auto& [resource, amount] : cluster.largest_node) {
-    const std::string field = "name: " + resource + "\n                largestNode: ";
-    const std::size_t found = text.find(field);
-    if (found == std::string::npos || amount <= 0) continue;
-    const std::size_t at = found + field.size();
-    text.replace(at, text.find('\n', at) - at, quantity_text(resource, amount));
-  }
-  return text;
-}
 
-// The value of EKS's kubeSchedulerConfig. `device`: scored besides cpu and memory, unless it is "".
-std::string eks_setting(std::string_view type, std::string_view device) {
-  std::string resources;
-  for (const std::string_view name : {kCpu, kMemory, device}) {
-    if (name.empty()) continue;
-    resources += resources.empty() ? R"({"name": )" : R"(, {"name": )";
-    append_json_string(resources, name);
-    resources += R"(, "weight": 1})";
-  }
-  return fmt::format(
-      R"({{"nodeResourcesFit": {{"scoringStrategy": {{"type": "{}", "resources": [{}]}}}}}}{})",
-      type, resources, '\n');
-}
-
-// Packing that needs no TightFit. It lists the device if pods can request it.
-Candidate in_tree_packing(const PolicySuggestion& cluster, TargetKind target) {
-  const std::string device = cluster.only_claims ? "" : cluster.device;
-  if (target == TargetKind::kEks) {
-    return {"MostAllocated", "", eks_setting("MostAllocated", device)};
-  }
-  Candidate made{"pack-nodes", "", filled_in("pack-nodes", cluster)};
-  if (!device.empty()) {
-    made.text += fmt::format("{0}- name: {1}\n{0}  weight: 1\n", "              ", device);
-  }
-  return made;
-}
-
-std::string_view operator_name(schedule::SelectorOperator op) {
-  switch (op) {
-    case schedule::SelectorOperator::kIn:
-      return "In";
-    case schedule::SelectorOperator::kNotIn:
-      return "NotIn";
-    case schedule::SelectorOperator::kExists:
-      return "Exists";
-    default:
-      return "DoesNotExist";
-  }
-}
-
-// Keys and values are valid, so they need no escapes. Quotes keep "true" and "1" texts.
-std::string preferred_term(const schedule::NodeSelectorTerm& term, std::int64_t weight) {
-  constexpr std::string_view kIndent = "              ";
-  std::string text = fmt::format("{0}- weight: {1}\n{0}  preference:\n{0}    matchExpressions:\n",
-                                 kIndent, weight);
-  for (const schedule::SelectorRequirement& wanted : term.match_expressions) {
-    text += fmt::format("{0}      - key: \"{1}\"\n{0}        operator: {2}\n", kIndent, wanted.key,
-                        operator_name(wanted.op));
-    if (wanted.values.empty()) continue;
-    text +=
-        fmt::format("{}        values: [\"{}\"]\n", kIndent, fmt::join(wanted.values, "\", \""));
-  }
-  return text;
-}
-
-// An entry of pluginConfig that prefers the nodes outside each set; "" if there is no term.
-std::string added_affinity(const std::vector<RequiredNodes>& sets) {
-  std::string terms;
-  for (std::size_t i = 0; i < std::min(sets.size(), kMostSets); ++i) {
-    for (const schedule::NodeSelectorTerm& term : sets[i].other_nodes) {
-      terms += preferred_term(term, std::clamp<std::int64_t>(sets[i].pressure, 1, 100));
+  // Today's Configuration may have more profiles than its text: those of other schedulers.
+  void set_profiles(const SchedulerConfig& loaded, const Tree& config, Candidate& made) const {
+    made.configuration = today_.configuration;
+    made.configuration.name = made.name();
+    made.configuration.fingerprint = loaded.fingerprint;
+    std::vector<schedule::Profile>& forecast = made.configuration.profiles;
+    for (const std::size_t place : places_) {
+      const std::string& name = profiles_[place].scheduler_name;
+      const std::size_t from = route_ == Route::kPackingProfile ? 0 : place;
+      auto same = std::ranges::find(forecast, name, &schedule::Profile::scheduler_name);
+      if (same == forecast.end()) same = forecast.begin();
+      const std::string own_name = same->scheduler_name;
+      *same = loaded.profiles[from];
+      same->scheduler_name = own_name;
+      made.changed_profiles.push_back(name);
+      made.needs_plugin |= scores_with_tightfit(config["profiles"][from]);
+    }
+    for (std::size_t i = 0; i < profiles_.size(); ++i) {
+      if (std::ranges::count(places_, i) == 0) {
+        made.kept_profiles.push_back(profiles_[i].scheduler_name);
+      }
     }
   }
-  if (terms.empty()) return "";
-  return "      - name: NodeAffinity\n"
-         "        args:\n"
-         "          addedAffinity:\n"
-         "            preferredDuringSchedulingIgnoredDuringExecution:\n" +
-         terms;
-}
 
-// The policy with at least NodeAffinity's weight. With less, the terms alone would decide, and pods
-// would fill the nodes with the lowest pressure, which some pods require too.
-std::string weighing_two(std::string policy) {
-  constexpr std::string_view kScore = " score:\n        enabled:\n          - name: TightFit\n";
-  constexpr std::string_view kWeight = "            weight: ";
-  const std::size_t found = policy.find(kScore);
-  if (found == std::string::npos) return policy;
-  const std::size_t end = found + kScore.size();
-  if (policy.compare(end, kWeight.size(), kWeight) != 0) {
-    policy.insert(end, fmt::format("{}2\n", kWeight));
-  }
-  return policy;
-}
-
-// The field of TightFitArgs; "" if there is no label.
-std::string scarce_node_labels(const std::vector<RequiredNodes>& sets) {
-  constexpr std::size_t kMostLabels = 4;  // their pressures add up, and soon reach the limit
-  std::set<std::string> keys;
-  for (std::size_t i = 0; i < std::min(sets.size(), kMostSets); ++i) {
-    for (std::string& key : sets[i].keys()) {
-      if (keys.size() < kMostLabels) keys.insert(std::move(key));
-    }
-  }
-  if (keys.empty()) return "";
-  return fmt::format("          scarceNodeLabels: [\"{}\"]\n", fmt::join(keys, "\", \""));
-}
+  const TodaysScheduler& today_;
+  Route route_;
+  Semantics semantics_;
+  TodaysText old_;
+  Tree stock_rules_;
+  std::vector<schedule::Profile> profiles_;  // of old_.text
+  std::vector<std::size_t> places_;          // of the profiles that change, the main one first
+};
 
 }  // namespace
 
-Candidate default_candidate(TargetKind target) {
-  return {"default", "",
-          target == TargetKind::kEks ? eks_setting("LeastAllocated", "") : std::string(kHead)};
+schedule::Profile packing_profile(const Snapshot& snapshot, Provider provider,
+                                  Semantics semantics) {
+  const Tree config = packing_profile_config(suggest_policy(snapshot), provider);
+  return load_scheduler_config(tree_yaml(config), semantics).profiles.front();
 }
 
-std::vector<std::vector<Candidate>> make_candidates(const PolicySuggestion& suggestion,
-                                                    const std::vector<RequiredNodes>& sets,
-                                                    TargetKind target) {
-  std::vector<Candidate> policies;
-  if (target == TargetKind::kTightFit) {
-    const std::string other = suggestion.device.empty()          ? "best-fit"
-                              : suggestion.policy == "pack-gpus" ? "pack-gpus-spread-cpu"
-                                                                 : "pack-gpus";
-    for (const std::string& policy : {suggestion.policy, other}) {
-      policies.push_back({policy, "", filled_in(policy, suggestion)});
-    }
-    // It may do as well for GPUs, and needs no plugin.
-    if (!suggestion.device.empty()) policies.push_back(in_tree_packing(suggestion, target));
-  } else {
-    policies.push_back(in_tree_packing(suggestion, target));
+std::vector<Route> allowed_routes(Provider provider, const TodaysScheduler& today,
+                                  bool only_in_tree) {
+  using enum TodaysScheduler::Source;
+  if (today.source == kReleaseAssumed) return {};
+  if (today.release) return {Route::kRelease};
+  const ProviderRules& rules = provider_rules(provider);
+  std::vector<Route> routes;
+  switch (rules.scheduler) {
+    case SchedulerAccess::kFile:
+      return {only_in_tree ? Route::kSchedulerFile : Route::kFileOrChart};
+    case SchedulerAccess::kEksSetting:
+      routes.push_back(Route::kEksSetting);
+      break;
+    case SchedulerAccess::kAksObject:
+      routes.push_back(Route::kAksObject);
+      break;
+    case SchedulerAccess::kPackingProfile:
+      if (today.source != kPackingProfile) routes.push_back(Route::kPackingProfile);
+      break;
+    case SchedulerAccess::kNone:
+      break;
   }
-  const std::string terms = target == TargetKind::kEks ? "" : added_affinity(sets);
-  const std::string labels = scarce_node_labels(sets);
-  const bool is_pressed = !sets.empty() && sets.front().pressure >= kHighPressure;
+  // The chart routes only pods that name default-scheduler, and under GKE's profile none does.
+  const bool gets_pods = today.source != kPackingProfile;
+  if (rules.allows_second_scheduler && gets_pods && !only_in_tree) {
+    routes.push_back(Route::kSecondScheduler);
+  }
+  return routes;
+}
+
+Candidate unchanged_candidate(const TodaysScheduler& today, Route route) {
+  const TodaysText old(today);
+  Candidate made{today.configuration.name, "",
+                 route == Route::kEksSetting ? eks_setting_of(old.tree) : old.text, route};
+  made.configuration = today.configuration;
+  if (old.embedded) made.outer_file = today.file;
+  return made;
+}
+
+Result<std::vector<std::vector<Candidate>>, std::string> make_candidates(
+    const Snapshot& snapshot, const PolicySuggestion& suggestion,
+    const std::vector<RequiredNodes>& sets, const TodaysScheduler& today, Route route,
+    Semantics semantics) {
+  const CandidateMaker maker(snapshot, suggestion, today, route, semantics);
   std::vector<std::vector<Candidate>> all;
-  for (const Candidate& plain : policies) {
-    std::vector<Candidate>& list = all.emplace_back();
-    if (!terms.empty()) {
-      list.push_back({plain.policy, "addedAffinity", weighing_two(plain.text) + terms});
+  for (const auto& variants : policy_variants(suggestion, sets, route, today.provider)) {
+    std::vector<Candidate> list;
+    for (const PolicyVariant& variant : variants) {
+      auto made = maker.make(variant);
+      if (!made.ok()) return made.status();
+      if (made.value()) list.push_back(std::move(*made.value()));
     }
-    if (!labels.empty() && plain.text.find("kind: TightFitArgs") != std::string::npos) {
-      list.push_back({plain.policy, "scarceNodeLabels", plain.text + labels});
-    }
-    list.insert(is_pressed ? list.end() : list.begin(), plain);
-  }
-  if (!terms.empty()) {
-    const std::string text = fmt::format("{}{}{}", kHead, kOnlyArgs, terms);
-    all.push_back({{"default", "addedAffinity", text}});
+    if (!list.empty()) all.push_back(std::move(list));
   }
   return all;
 }

@@ -3,52 +3,144 @@
 
 #include <fmt/format.h>
 
-#include <string_view>
+#include <algorithm>
+#include <nlohmann/json.hpp>
+
+#include "lint/scoring_change.hpp"
 
 namespace tightfit {
 namespace {
 
-std::string indented_lines(std::string_view lines, std::size_t spaces) {
-  std::string text;
-  for (const char c : lines) {
-    if (text.empty() || text.back() == '\n') text.append(spaces, ' ');
-    text += c;
-  }
-  return text;
+constexpr const char* kChartProfile = "tightfit";
+
+// Returns whether the mapping had the member.
+bool erase_setting(Tree& config, const char* map, const char* key) {
+  if (!config.contains(map) || !config[map].contains(key)) return false;
+  config[map].erase(key);
+  if (config[map].empty()) config.erase(map);
+  return true;
 }
 
-std::string chart_values(std::string config, Semantics semantics, const Snapshot& snapshot) {
-  constexpr std::string_view kProfile = "\nprofiles:\n  - ";
-  config.insert(config.find(kProfile) + kProfile.size(), "schedulerName: tightfit\n    ");
-  return fmt::format(
-      "# Values for configs/deploy/chart. Its README says what routing risks.\n"
-      "{}clusterSize:\n  nodes: {}\n  pods: {}\nconfig:\n{}",
-      can_route(semantics)
-          ? "routing:\n  pods: all\n"
-          : "# Before Kubernetes 1.36, route pods with Kyverno, or by their schedulerName.\n",
-      snapshot.nodes.size(), snapshot.pods.size(), indented_lines(config, 2));
+// Makes a configuration of the cluster's scheduler one for the chart's pod. Returns comments on
+// what is left out.
+std::string fit_to_chart(Tree& config, const Candidate& candidate, const TodaysScheduler& today) {
+  std::string comments;
+  if (erase_setting(config, "clientConnection", "kubeconfig")) {
+    comments +=
+        "# clientConnection.kubeconfig is left out: the chart's pod has a service account.\n";
+  }
+  const std::string& main = candidate.changed_profiles.front();
+  const bool is_upgrade = candidate.route == Route::kRelease;
+  const std::vector<std::string> served =
+      is_upgrade ? today.release->scheduler_names : std::vector<std::string>();
+  if (std::ranges::count(served, main) > 0) return comments;
+  bool had_lease = false;
+  for (const char* key : {"leaderElect", "resourceName", "resourceNamespace"}) {
+    had_lease |= erase_setting(config, "leaderElection", key);
+  }
+  if (had_lease) comments += "# The Lease is left out: each scheduler needs one of its own.\n";
+  Tree& profiles = config["profiles"];
+  if (profiles.size() > 1) {
+    const Tree kept = *std::find_if(profiles.begin(), profiles.end(), [&](const Tree& profile) {
+      return profile.value("schedulerName", Tree()) == main;
+    });
+    profiles = Tree::array({kept});
+    comments += "# The cluster's own scheduler goes on serving today's other profiles.\n";
+  }
+  return comments;
+}
+
+// The native cycle looks at all nodes, and at nothing but the plugins that it knows. The chart sets
+// a percentage of 100 for a second scheduler that has none.
+bool suits_native_cycle(const std::string& config, Semantics semantics) {
+  const Tree tree = read_tree(config);
+  constexpr const char* kPercentage = "percentageOfNodesToScore";
+  const std::vector<schedule::Profile> profiles = load_scheduler_config(config, semantics).profiles;
+  const bool is_replacement =
+      std::ranges::count(profiles, "default-scheduler", &schedule::Profile::scheduler_name) > 0;
+  for (std::size_t i = 0; i < profiles.size(); ++i) {
+    const bool is_set =
+        is_replacement || tree.contains(kPercentage) || tree["profiles"][i].contains(kPercentage);
+    if ((is_set && profiles[i].percentage_of_nodes_to_score != 100) ||
+        !profiles[i].unmodelled.empty() || !profiles[i].extenders.empty()) {
+      return false;
+    }
+  }
+  return true;
+}
+
+std::string chart_values(const Candidate& candidate, const TodaysScheduler& today,
+                         Semantics semantics, const Snapshot& snapshot) {
+  const auto rewritten = [](const std::string& text, const Tree& wanted) {
+    return rewrite_document(text, wanted).value_or(tree_yaml(wanted));
+  };
+  Tree tree = read_tree(candidate.text);
+  const std::string comments = fit_to_chart(tree, candidate, today);
+  // In two steps, because profiles are told apart by their names.
+  std::string config = rewritten(candidate.text, tree);
+  const bool is_upgrade = candidate.route == Route::kRelease;
+  const std::vector<std::string> served =
+      is_upgrade ? today.release->scheduler_names : std::vector<std::string>();
+  if (std::ranges::count(served, candidate.changed_profiles.front()) == 0) {
+    Tree& profile = tree["profiles"][0];
+    set_member(profile, "schedulerName", served.empty() ? kChartProfile : served.front(),
+               std::string(profile.begin().key()));
+    config = rewritten(config, tree);
+  }
+  std::string values =
+      is_upgrade
+          ? fmt::format(
+                "# Values for the release {}, on top of those that it has (--reuse-values).\n"
+                "# `config` takes the place of a policy and of its settings.\n"
+                "policy: \"\"\nlargestNode: null\nscarceNodeLabels: []\n",
+                visible_text(today.release->title()))
+          : fmt::format(
+                "# Values for configs/deploy/chart. Its README says what routing risks.\n"
+                "{}clusterSize:\n  nodes: {}\n  pods: {}\n",
+                can_route(semantics) ? "routing:\n  pods: all\n"
+                                     : "# Before Kubernetes 1.36, route pods with Kyverno, or by "
+                                       "their schedulerName.\n",
+                snapshot.nodes.size(), snapshot.pods.size());
+  if (suits_native_cycle(config, semantics)) values += "cycle: native\n";
+  return values + comments + "config:\n" + nested_document(config, 2);
 }
 
 }  // namespace
 
-bool needs_plugin(const Candidate& candidate) {
-  return candidate.text.find("name: TightFit\n") != std::string::npos;
-}
-
-std::vector<SuggestedFile> suggested_files(const Candidate& candidate, Target target,
-                                           const Snapshot& snapshot) {
-  if (target.kind == TargetKind::kEks) return {{"eks.json", candidate.text}};
+std::vector<SuggestedFile> suggested_files(const Candidate& candidate, const TodaysScheduler& today,
+                                           Semantics semantics, const Snapshot& snapshot) {
+  const Route route = candidate.route;
+  if (route == Route::kPackingProfile) return {};
+  if (route == Route::kEksSetting) return {{"eks.json", candidate.text}};
   const std::string head = fmt::format("# {}, by tightfit suggest.\n", candidate.name());
-  if (target.kind == TargetKind::kAks) {
-    return {{"aks.yaml", head +
+  // Today's file gets nothing but the new scoring.
+  const std::string own_head =
+      today.has_file() ? ""
+      : candidate.lines_to_add.empty()
+          ? head
+          : head + "# If your scheduler has a configuration, add these settings to that one.\n";
+  const Tree outer = read_tree(candidate.outer_file);
+  if (route == Route::kAksObject) {
+    if (outer.contains("kind") && outer["kind"] == "SchedulerConfiguration") {
+      return {{"aks.yaml", candidate.outer_file}};
+    }
+    return {{"aks.yaml", own_head +
                              "apiVersion: aks.azure.com/v1alpha1\nkind: SchedulerConfiguration\n"
                              "metadata:\n  name: upstream\nspec:\n  rawConfig: |\n" +
-                             indented_lines(candidate.text, 4)}};
+                             nested_document(candidate.text, 4)}};
   }
-  std::vector<SuggestedFile> files = {{"scheduler.yaml", head + candidate.text}};
-  if (target.kind == TargetKind::kTightFit) {
-    files.push_back(
-        {"values.yaml", head + chart_values(candidate.text, target.semantics, snapshot)});
+  if (outer.contains("config") && route == Route::kRelease) {  // today's file has the values
+    return {{"scheduler.yaml", nested_document(candidate.text, 0)},
+            {"values.yaml", candidate.outer_file}};
+  }
+  std::vector<SuggestedFile> files = {{"scheduler.yaml", candidate.outer_file.empty()
+                                                             ? own_head + candidate.text
+                                                             : candidate.outer_file}};
+  // A second scheduler cannot serve the names that the first one serves.
+  const bool has_one_profile =
+      candidate.changed_profiles.size() + candidate.kept_profiles.size() == 1;
+  if (route != Route::kSchedulerFile && (route != Route::kFileOrChart || has_one_profile)) {
+    files.push_back({"values.yaml", head + chart_values(candidate, today, semantics, snapshot)});
   }
   return files;
 }

@@ -14,15 +14,13 @@ struct SuggestedFile {
   std::string text;
 };
 
-// Whether kube-scheduler lacks a plugin that the candidate names.
-bool needs_plugin(const Candidate& candidate);
-
 // Whether the chart can route pods to its scheduler in a cluster of this release.
 inline bool can_route(Semantics semantics) { return semantics >= Semantics::k136; }
 
-// The first is the one that `compare` and `validate` read. Without a target, the second has the
-// values of the chart.
-std::vector<SuggestedFile> suggested_files(const Candidate& candidate, Target target,
-                                           const Snapshot& snapshot);
+// Returns the files of the candidate's route; a provider's packing profile has none. The first is
+// the one that `compare` and `validate` read. The values of the chart come last, if there are any.
+// REQUIRES: the candidate is of make_candidates() for `today`.
+std::vector<SuggestedFile> suggested_files(const Candidate& candidate, const TodaysScheduler& today,
+                                           Semantics semantics, const Snapshot& snapshot);
 
 }  // namespace tightfit

@@ -3,10 +3,13 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <utility>
 
+#include "cluster/placeholders.hpp"
 #include "cluster/predicates.hpp"
 #include "cluster/workloads.hpp"
+#include "hpa/input/usage_reader.hpp"
 #include "simulate/paired_runs.hpp"
 
 namespace tightfit {
@@ -76,6 +79,20 @@ Money idle_cost(const IdleWorkload& workload) {
   return capacity_cost(idle);
 }
 
+// A cluster without metrics-server is normal, and gets no sentence.
+std::string missing_metrics_text(const Snapshot& snapshot) {
+  const auto failed = snapshot.failed_calls.find(hpa::kPodMetricsPath);
+  if (failed == snapshot.failed_calls.end()) return "";
+  const std::string failure = lower_case(failed->second);
+  if (failure.find("notfound") != std::string::npos) return "";
+  if (failure.find("forbidden") != std::string::npos) {
+    return "Idle requests are not shown, because listing PodMetrics is forbidden. Ask an "
+           "administrator for the verb list on pods.metrics.k8s.io.";
+  }
+  return "Idle requests are not shown, because PodMetrics could not be read: " + failed->second +
+         ".";
+}
+
 }  // namespace
 
 IdleRequests find_idle_requests(const hpa::Cluster& cluster) {
@@ -93,16 +110,20 @@ IdleRequests find_idle_requests(const hpa::Cluster& cluster) {
 
   IdleRequests found;
   found.has_autoscalers = !autoscalers.empty();
+  found.unavailable = missing_metrics_text(cluster.objects);
+  std::set<std::string> placeholders;
   double requested = 0;
   std::map<WorkloadName, SampledPods> workloads;
   for (const SnapshotPod& pod : cluster.objects.pods) {
     if (pod.state != PodState::kBound || pod.terminating) continue;
     ++found.running_pods;
     requested += static_cast<double>(capacity_cost(pod.filter_request));
+    if (is_placeholder(pod)) placeholders.insert(workload_title(workload_name(pod)));
     const auto sample = samples.find({pod.namespace_name, pod.name});
     if (sample == samples.end()) continue;
     ++found.sampled_pods;
-    if (!is_static(pod)) workloads[workload_name(pod)].emplace_back(&pod, sample->second);
+    if (!is_static(pod) && !is_placeholder(pod))
+      workloads[workload_name(pod)].emplace_back(&pod, sample->second);
   }
   for (const auto& [name, pods] : workloads) {
     IdleWorkload workload{workload_title(name), std::ssize(pods), idle_amount(pods, kCpu),
@@ -116,6 +137,7 @@ IdleRequests find_idle_requests(const hpa::Cluster& cluster) {
     found.share += static_cast<double>(idle_cost(workload)) / std::max(1.0, requested);
     found.workloads.push_back(std::move(workload));
   }
+  found.placeholders.assign(placeholders.begin(), placeholders.end());
   std::ranges::stable_sort(found.workloads, std::greater<>(), idle_cost);
   return found;
 }

@@ -44,6 +44,10 @@ struct IdleRequests {
   std::int64_t running_pods = 0;
   bool has_autoscalers = false;  // the input has any HPA
   double share = 0;              // of all requests, weighted by capacity_cost()
+  // Titles of the workloads that hold spare room on purpose. They are not among `workloads`.
+  std::vector<std::string> placeholders{};
+  // A sentence on why a live cluster gave no PodMetrics; "" if it did, or was not asked.
+  std::string unavailable{};
 };
 
 // Pods without a sample keep their requests.

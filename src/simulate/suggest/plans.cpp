@@ -69,4 +69,22 @@ Recommendation Plans::judge(Plan& before, Plan& after, const PlacementVerdict& p
   }
 }
 
+Saving Plans::weigh(Plan& before, Plan& after) {
+  const std::size_t nodes = after.forecaster->measurer().scene().node_count();
+  for (std::size_t runs = next_look(0);; runs = next_look(runs)) {
+    extend({&before, &after}, runs);
+    const Saving saving = weigh_costs(before.costs(), after.costs(), nodes);
+    if (runs >= most_runs_ || saving.is_settled) return saving;
+  }
+}
+
+Saving Plans::weigh(std::int64_t before, Plan& after) {
+  const std::size_t nodes = after.forecaster->measurer().scene().node_count();
+  for (std::size_t runs = next_look(0);; runs = next_look(runs)) {
+    extend({&after}, runs);
+    const Saving saving = weigh_costs(std::vector(after.runs(), before), after.costs(), nodes);
+    if (runs >= most_runs_ || saving.is_settled) return saving;
+  }
+}
+
 }  // namespace tightfit

@@ -51,6 +51,9 @@ class Plans {
   void extend(const std::vector<Plan*>& plans, std::size_t runs);
   // Makes runs until the verdict is settled, or most_runs() are made.
   Recommendation judge(Plan& before, Plan& after, const PlacementVerdict& placement = {});
+  // The same for the costs alone. `before` is a plan, or a cost that is the same in every run.
+  Saving weigh(Plan& before, Plan& after);
+  Saving weigh(std::int64_t before, Plan& after);
 
  private:
   std::size_t most_runs_;

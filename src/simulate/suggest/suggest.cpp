@@ -1,27 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "simulate/suggest/suggest.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
-#include <cmath>
 #include <map>
 #include <utility>
 
-#include "cluster/protection.hpp"
-#include "cluster/scheduler_names.hpp"
-#include "config/embedded_config.hpp"
+#include "simulate/forecast/enough_runs.hpp"
 #include "simulate/forecast/scale_down_forecast.hpp"
 #include "simulate/suggest/plans.hpp"
 
 namespace tightfit {
 namespace {
 
-// Above so many pods the forecast is shorter, and makes no run that the verdict does not need.
-constexpr std::size_t kLargeCluster = 5'000;
-
+// From this size on, the forecast is shorter and makes no run that the verdict does not need. One
+// run of such a cluster has more rollouts than all runs of a small one.
 bool is_large(const SuggestionInput& input) {
-  return input.scene.snapshot().pods.size() > kLargeCluster;
+  return input.scene.snapshot().pods.size() >= kLeastPodsToEndEarly;
 }
 
 // Only clouds set these labels on every node.
@@ -58,6 +52,21 @@ Money monthly_cost(const Prices& prices, const SnapshotNode& node) {
   return saturated(Int128{hourly} * kHoursAMonth);
 }
 
+// A flag of the autoscaler takes least. A scheduler that the user has to run takes more than a
+// setting of the one that runs, and most if its image has to be built.
+constexpr int kThresholdEffort = 1;
+int effort_of(const Candidate& candidate) {
+  constexpr int kSetting = 2;
+  constexpr int kSecondScheduler = 4;
+  constexpr int kOwnImage = 6;
+  if (candidate.route == Route::kRelease) return kSetting + (candidate.needs_plugin ? 2 : 0);
+  if (candidate.needs_plugin) return kOwnImage;
+  return candidate.route == Route::kSecondScheduler ? kSecondScheduler : kSetting;
+}
+
+// Places in Suggestion::tried: for each policy of one route, its variants.
+using Policies = std::vector<std::vector<std::size_t>>;
+
 // Not thread-safe. Refers to its arguments.
 class Search {
  public:
@@ -68,127 +77,64 @@ class Search {
         plans_(options.runs > 0 ? options.runs : made.forecaster->default_runs(),
                options.progress) {
     Scenario scenario = made.forecaster->scenario();
-    if (options.keeps_threshold || !scenario.period) return;
+    if (!scenario.period) return;
     double& threshold = scenario.period->autoscaling.flags.threshold;
     if (threshold >= kHigherThreshold) return;
     threshold = kHigherThreshold;
     raised_.emplace(input.measurer, input.cluster, input.groups, std::move(scenario));
+    may_raise_ = !options.keeps_threshold && provider_rules(options.provider).allows_threshold;
   }
 
-  // `policies`: for each policy, its places in Suggestion::tried.
-  void run(const std::vector<std::vector<std::size_t>>& policies) {
+  void run(const std::vector<Policies>& routes) {
     if (options_.progress != nullptr) {
-      options_.progress->total = plans_.most_runs() * (raised_ ? 4 : 2) + 1;
+      options_.progress->total = plans_.most_runs() * (may_raise_ ? 4 : 2) + 1;
     }
-    choose_lead(screen(policies));
-    // A plan that is about to be recommended gets all runs, which may show a rare harm.
-    Choice choice = choose();
-    while (options_.runs > 0 || !is_large(input_)) {
-      plans_.extend(
-          {&plan({}), &plan({choice.packs, false}), &plan({false, choice.raises}), &plan(choice)},
-          plans_.most_runs());
-      if (const Choice again = choose(); std::exchange(choice, again) == again) break;
+    place_candidates();
+    made_.baseline = find_baseline();
+    const bool keeps_nodes = made_.baseline == Baseline::kTodaysNodes;
+    OptionJudge judge(
+        plans_, plan_of(0), keeps_nodes ? std::optional(cost_today()) : std::nullopt,
+        [this](std::size_t before, std::size_t after) { return placing(before, after); });
+    if (keeps_nodes) judge.add({}, 0, plan_of(0));
+    if (may_raise_) judge.add({.raises_threshold = true}, kThresholdEffort, plan_of(0, true));
+    for (const Policies& policies : routes) add_options(policies, judge);
+    // All runs may show a rare harm.
+    judge.extend_all(options_.runs > 0 || !is_large(input_) ? plans_.most_runs() : next_look(0));
+    made_.choice = judge.choose();
+    made_.options = judge.options();
+    summarize();
+    bound_gke_profile();
+    for (const std::size_t option : {made_.choice.chosen, made_.choice.alternative}) {
+      if (option != 0) add_risks(judge.plan(option), made_.options[option]);
     }
-    made_.best = choice.packs ? made_.lead : 0;
-    add_steps(choice);
-    add_risks(plan(choice));
   }
 
  private:
-  struct Choice {
-    bool packs = false;
-    bool raises = false;
-    bool operator==(const Choice&) const = default;
-  };
-
   Plan& plan_of(std::size_t candidate, bool raises = false) {
-    return plans_.of(raises ? *raised_ : *made_.forecaster, made_.tried[candidate].configuration);
-  }
-  Plan& plan(Choice choice) { return plan_of(choice.packs ? made_.lead : 0, choice.raises); }
-
-  Recommendation judge_candidate(std::size_t candidate, bool raises) {
-    TriedCandidate& tried = made_.tried[candidate];
-    const Recommendation verdict =
-        plans_.judge(plan_of(0, raises), plan_of(candidate, raises), tried.placement);
-    if (!raises) tried.harms = verdict.reason == Recommendation::Reason::kHarms;
-    return verdict;
-  }
-  Recommendation judge_threshold(bool packs) {
-    return plans_.judge(plan({packs, false}), plan({packs, true}));
+    return plans_.of(raises ? *raised_ : *made_.forecaster,
+                     made_.tried[candidate].candidate.configuration);
   }
 
-  // Returns of each policy the variant that places most pods, if it loses none and gains something.
-  std::vector<std::size_t> screen(const std::vector<std::vector<std::size_t>>& policies) {
+  const PlacementVerdict& placing(std::size_t before, std::size_t after) {
+    const auto [known, is_new] = placings_.try_emplace({before, after});
+    if (is_new) {
+      known->second = input_.placement.judge(placed_[before], placed_[after],
+                                             made_.forecaster->scenario().period.has_value());
+    }
+    return known->second;
+  }
+
+  void place_candidates() {
     std::vector<Configuration> configurations;
     configurations.reserve(made_.tried.size());
-    for (const TriedCandidate& each : made_.tried) configurations.push_back(each.configuration);
-    const std::vector<Placements> placed = input_.placement.place(configurations);
-    for (std::size_t i = 0; i < placed.size(); ++i) {
-      made_.tried[i].placed = placed[i].measured;
-      if (i == 0) continue;
-      made_.tried[i].placement = input_.placement.judge(
-          placed[0], placed[i], made_.forecaster->scenario().period.has_value());
+    for (const TriedCandidate& each : made_.tried) {
+      configurations.push_back(each.candidate.configuration);
     }
-    const auto pending = [&](std::size_t i) {
-      const std::size_t waiting = input_.placement.measurer().place(MeasureId::kPodsWaiting);
-      return mean_of(placed[i].measured.column(waiting));
-    };
-    std::vector<std::size_t> contenders;
-    for (std::vector<std::size_t> variants : policies) {
-      std::erase_if(variants, [&](std::size_t i) { return made_.tried[i].placement.loses_pods; });
-      if (variants.empty()) continue;
-      const std::size_t best = *std::ranges::min_element(variants, {}, pending);
-      const TriedCandidate& tried = made_.tried[best];
-      const bool packs = tried.candidate.policy != "default";
-      if (packs && made_.lead == 0) made_.lead = best;
-      const bool may_save = tried.placement.frees_capacity || tried.placement.is_too_full;
-      if (tried.placement.places_more() || (packs && may_save)) contenders.push_back(best);
+    placed_ = input_.placement.place(configurations);
+    for (std::size_t i = 0; i < placed_.size(); ++i) {
+      made_.tried[i].placed = placed_[i].measured;
+      if (i > 0) made_.tried[i].placement = placing(0, i);
     }
-    return contenders;
-  }
-
-  // A later contender needs our plugin or packs less well, so it has to be clearly better.
-  void choose_lead(const std::vector<std::size_t>& contenders) {
-    has_contender_ = !contenders.empty();
-    if (!has_contender_) return;
-    made_.lead = contenders.front();
-    // All at once, to keep the processors busy.
-    const std::size_t first_runs = std::max<std::size_t>(1, made_.forecaster->default_runs() / 3);
-    std::vector<Plan*> all = {&plan({})};
-    if (raised_) all.push_back(&plan({false, true}));
-    for (const std::size_t each : contenders) all.push_back(&plan_of(each));
-    plans_.extend(all, first_runs);
-    for (const std::size_t other : std::span(contenders).subspan(1)) {
-      const Recommendation held = judge_candidate(made_.lead, false);
-      const bool places_more = made_.tried[other].placement.places_more();
-      if (!held.is_harmful() && (held.is_chosen() || !places_more)) {
-        const auto early_cost = [&](std::size_t candidate) {
-          const std::vector<std::int64_t> costs = plan_of(candidate).costs();
-          return mean_of(std::span(costs).first(std::min(costs.size(), first_runs)));
-        };
-        if (early_cost(other) > early_cost(made_.lead) * (1 - kWorthwhile) ||
-            !plans_.judge(plan_of(made_.lead), plan_of(other)).is_chosen()) {
-          continue;
-        }
-      }
-      if (judge_candidate(other, false).is_chosen()) made_.lead = other;
-    }
-  }
-
-  Choice choose() {
-    if (raised_ && has_contender_ && judge_candidate(made_.lead, true).is_chosen() &&
-        judge_threshold(true).is_chosen() &&
-        plans_.judge(plan({}), plan({true, true})).is_chosen()) {
-      return {true, true};
-    }
-    const bool packs = has_contender_ && judge_candidate(made_.lead, false).is_chosen();
-    if (!raised_ || !judge_threshold(false).is_chosen()) return {packs, false};
-    // Either would do. The threshold costs evictions, so it has to save clearly more.
-    if (packs && (made_.tried[made_.lead].placement.places_more() ||
-                  !plans_.judge(plan({true, false}), plan({false, true})).is_chosen())) {
-      return {true, false};
-    }
-    return {false, true};
   }
 
   // In the unit of Plan::costs().
@@ -200,121 +146,196 @@ class Search {
     return saturated(Int128{made_.monthly} / kHoursAMonth * period->duration / loop::kHour);
   }
 
-  // `before`: null for the cluster as it is. Steps that are taken use the same runs, and so add up.
-  Estimate saving_of(const Plan* before, const Plan& after) const {
-    std::vector<std::int64_t> costs = after.costs();
-    costs.resize(std::min(costs.size(), made_.runs));
-    return estimate_difference(
-        before != nullptr ? before->costs() : std::vector(costs.size(), cost_today()), costs,
-        static_cast<double>(cost_today()));
+  Baseline find_baseline() {
+    if (!made_.forecaster->scenario().period) return Baseline::kTodaysNodes;
+    // GKE's packing profile is a setting of its autoscaler.
+    const bool has_profile = options_.provider == Provider::kGke &&
+                             options_.today.source == TodaysScheduler::Source::kPackingProfile;
+    if (has_profile || !options_.autoscaling.is_assumed()) return Baseline::kAutoscaler;
+    const bool grows = input_.cluster.state.counts().waiting > 0 &&
+                       plans_.weigh(cost_today(), plan_of(0)).share.mean <= -kWorthwhile;
+    return grows ? Baseline::kAssumedAutoscaler : Baseline::kTodaysNodes;
   }
 
-  Step step_to(Step::Kind kind, const Plan* before, const Plan& after) const {
-    Step step{.kind = kind, .saving = saving_of(before, after)};
-    const std::optional<Period>& period = made_.forecaster->scenario().period;
-    if (!period) {
-      step.nodes = mean_of(after.values(MeasureId::kNodesUsed));
-      return step;
+  Recommendation judge_candidate(std::size_t candidate) {
+    TriedCandidate& tried = made_.tried[candidate];
+    const Recommendation verdict = plans_.judge(plan_of(0), plan_of(candidate), tried.placement);
+    tried.harms = verdict.reason == Recommendation::Reason::kHarms;
+    return verdict;
+  }
+
+  // Returns of each policy the variant that places most pods, if it loses none.
+  std::vector<std::size_t> safe_variants(const Policies& policies) const {
+    const auto pending = [&](std::size_t i) {
+      const std::size_t waiting = input_.placement.measurer().place(MeasureId::kPodsWaiting);
+      return mean_of(placed_[i].measured.column(waiting));
+    };
+    std::vector<std::size_t> safe;
+    for (std::vector<std::size_t> variants : policies) {
+      std::erase_if(variants, [&](std::size_t i) { return made_.tried[i].placement.loses_pods; });
+      if (!variants.empty()) safe.push_back(*std::ranges::min_element(variants, {}, pending));
     }
-    step.nodes = mean_of(after.values(MeasureId::kNodeHours)) * loop::kHour /
-                 static_cast<double>(period->duration);
-    step.evictions = mean_of(after.values(MeasureId::kEvictions));
-    if (before != nullptr) step.evictions_before = mean_of(before->values(MeasureId::kEvictions));
-    return step;
+    return safe;
   }
 
-  void add_steps(Choice choice) {
-    plans_.extend({&plan({})}, next_look(0));
-    // Packing that pays only with the higher threshold comes after it.
-    const bool raises_first =
-        choice.raises && !(choice.packs && judge_candidate(made_.lead, false).is_chosen());
-    const Choice between = {choice.packs && !raises_first, raises_first};
-    Recommendation packing;
-    if (has_contender_) packing = judge_candidate(made_.lead, raises_first);
-    const Recommendation raising = raised_ ? judge_threshold(between.packs) : Recommendation();
-    made_.runs = std::min({plan({}).runs(), plan(between).runs(), plan(choice).runs()});
-    made_.total = saving_of(nullptr, plan(choice));
-    made_.of_settings = saving_of(&plan({}), plan(choice));
-
-    std::vector<Step>& steps = made_.steps;
-    steps.push_back(step_to(Step::Kind::kAutoscaler, nullptr, plan({})));
-    const std::vector<std::int64_t> unchanged(made_.runs, cost_today());
-    steps[0].verdict.saving = weigh_costs(unchanged, plan({}).costs(), input_.scene.node_count());
-    const bool saves = steps[0].verdict.saving.verdict == Saving::Verdict::kSaves;
-    if (saves) steps[0].verdict.reason = Recommendation::Reason::kSaves;
-    steps[0].is_taken = saves || made_.has_autoscaler || choice.raises ||
-                        (choice.packs && packing.reason == Recommendation::Reason::kSaves);
-
-    steps.push_back(has_contender_ ? step_to(Step::Kind::kScheduler, &plan({false, raises_first}),
-                                             plan({true, raises_first}))
-                                   : Step{.kind = Step::Kind::kScheduler});
-    steps[1].is_taken = choice.packs;
-    steps[1].verdict = packing;
-    if (!raised_) return;
-    steps.push_back(step_to(Step::Kind::kThreshold, &plan({between.packs, false}),
-                            plan({between.packs, true})));
-    steps[2].is_taken = choice.raises;
-    steps[2].verdict = raising;
-    if (raises_first) std::swap(steps[1], steps[2]);
-    if (raises_first && !choice.packs && has_contender_ &&
-        judge_candidate(made_.lead, false).is_chosen()) {
-      made_.without_threshold = saving_of(&plan({}), plan({true, false}));
-    }
+  bool packs(std::size_t candidate) const {
+    return made_.tried[candidate].candidate.policy != "default";
   }
 
-  void add_risks(const Plan& chosen) {
-    const loop::ClusterState& state = input_.cluster.state;
-    const Troubles today(state);
-    for (const auto& [kind, member] :
-         {std::pair(Risk::Kind::kShortOfPods, &Troubles::short_of_pods),
-          std::pair(Risk::Kind::kStalled, &Troubles::stalled),
-          std::pair(Risk::Kind::kOnOneNode, &Troubles::on_one_node),
-          std::pair(Risk::Kind::kInOneZone, &Troubles::in_one_zone)}) {
-      Risk risk{kind, {}, 0, 0};
-      std::map<loop::WorkloadIndex, int> counts;
-      for (const Troubles& run : std::span(chosen.troubles).first(made_.runs)) {
-        std::size_t hit = 0;
-        for (const loop::WorkloadIndex index : run.*member) {
-          // One that cannot roll out today has Pending pods already.
-          const loop::LiveWorkload& workload = state.workload(index);
-          if ((today.*member).contains(index) ||
-              (kind == Risk::Kind::kStalled && workload.running < workload.replicas)) {
-            continue;
-          }
-          ++counts[index];
-          ++hit;
+  bool is_worth_a_forecast(std::size_t candidate) const {
+    const PlacementVerdict& placement = made_.tried[candidate].placement;
+    // GKE's profile also changes the autoscaler, so it may pay where packing alone does not.
+    const bool is_gke_profile = options_.provider == Provider::kGke && raised_ &&
+                                made_.tried[candidate].candidate.route == Route::kPackingProfile;
+    return is_gke_profile || placement.places_more() ||
+           (packs(candidate) && (placement.frees_capacity || placement.is_too_full));
+  }
+
+  // Returns the best of the contenders. A later one has to be clearly better than an earlier one.
+  // Those that come close, or take less effort, are added to `rivals`.
+  std::size_t choose_lead(const std::vector<std::size_t>& contenders,
+                          std::vector<std::size_t>& rivals) {
+    // All at once, to keep the processors busy.
+    const std::size_t first_runs = is_large(input_) ? 1 : made_.forecaster->default_runs() / 3;
+    std::vector<Plan*> all = {&plan_of(0)};
+    for (const std::size_t each : contenders) all.push_back(&plan_of(each));
+    plans_.extend(all, first_runs);
+    const auto early_cost = [&](std::size_t candidate) {
+      const std::vector<std::int64_t> costs = plan_of(candidate).costs();
+      return mean_of(std::span(costs).first(std::min(costs.size(), first_runs)));
+    };
+    std::size_t lead = contenders.front();
+    for (const std::size_t other : std::span(contenders).subspan(1)) {
+      const Recommendation held = judge_candidate(lead);
+      const bool places_more = made_.tried[other].placement.places_more();
+      if (!held.is_harmful() && (held.is_chosen() || !places_more)) {
+        const int further_effort =
+            effort_of(made_.tried[other].candidate) - effort_of(made_.tried[lead].candidate);
+        const bool is_cheaper = early_cost(other) <= early_cost(lead) * (1 - kWorthwhile);
+        if (!is_cheaper || !plans_.judge(plan_of(lead), plan_of(other)).is_chosen()) {
+          if (further_effort < 0 || (is_cheaper && further_effort > 0)) rivals.push_back(other);
+          continue;
         }
-        risk.most = std::max(risk.most, hit);
-        risk.runs += hit > 0 ? 1 : 0;
       }
-      std::vector<std::pair<loop::WorkloadIndex, int>> ranked(counts.begin(), counts.end());
-      std::ranges::stable_sort(ranked, {}, [](const auto& each) { return -each.second; });
-      risk.workloads.reserve(ranked.size());
-      for (const auto& each : ranked) {
-        risk.workloads.push_back(state.workload(each.first).facts->title);
-      }
-      if (risk.runs > 0) made_.risks.push_back(std::move(risk));
+      if (judge_candidate(other).is_chosen()) rivals.push_back(std::exchange(lead, other));
     }
-    if (!made_.forecaster->scenario().period) return;
-    made_.longest_wait = std::ranges::max(chosen.values(MeasureId::kLongestWaitSeconds));
-    const Budgets budgets(input_.scene.snapshot());
-    for (const loop::WorkloadIndex index : restartable_workloads(state, options_.today)) {
-      const loop::LiveWorkload& workload = state.workload(index);
-      if (workload.running != 1) continue;
-      const SnapshotPod& pod = *state.pod(workload.pods.front()).source;
-      if (protecting_annotation(pod).empty() && can_evict(budgets.matching(pod))) {
-        made_.single_replicas.push_back(workload.facts->title);
-      }
+    judge_candidate(lead);
+    return lead;
+  }
+
+  // A threshold that frees no node of today's scheduler hardly frees one of a scheduler that packs.
+  // Only in a large cluster would the forecast of both take long.
+  bool may_gain_by_threshold() {
+    return !is_large(input_) ||
+           plans_.weigh(plan_of(0), plan_of(0, true)).verdict != Saving::Verdict::kNone;
+  }
+
+  void add_options(const Policies& policies, OptionJudge& judge) {
+    std::vector<std::size_t> contenders = safe_variants(policies);
+    const auto packing = std::ranges::find_if(contenders, [&](std::size_t i) { return packs(i); });
+    const bool is_safe = packing != contenders.end();
+    std::size_t lead = is_safe ? *packing : policies.front().front();
+    std::erase_if(contenders, [&](std::size_t i) { return !is_worth_a_forecast(i); });
+    std::vector<std::size_t> shown;
+    if (!contenders.empty()) lead = choose_lead(contenders, shown);
+    made_.leads.push_back(lead);
+    if (made_.lead == 0 && (is_safe || !contenders.empty())) made_.lead = lead;
+    if (contenders.empty()) return;
+
+    shown.push_back(lead);
+    std::ranges::sort(shown);
+    for (const std::size_t each : shown) {
+      judge.add({.candidate = each}, effort_of(made_.tried[each].candidate), plan_of(each));
+    }
+    if (!may_raise_ || !may_gain_by_threshold()) return;
+    for (const std::size_t each : shown) {
+      const int effort = effort_of(made_.tried[each].candidate);
+      if (each != lead && effort >= effort_of(made_.tried[lead].candidate)) continue;
+      judge.add({.raises_threshold = true, .candidate = each}, effort + kThresholdEffort,
+                plan_of(each, true));
+    }
+  }
+
+  void summarize() {
+    made_.best = made_.chosen().changes.candidate;
+    if (made_.best != 0) made_.lead = made_.best;
+    const std::vector<std::int64_t> forecast = plan_of(0).costs();
+    const auto today = static_cast<double>(cost_today());
+    made_.with_todays_settings =
+        estimate_difference(std::vector(forecast.size(), cost_today()), forecast, today);
+    const std::vector<std::int64_t>& baseline = made_.options.front().costs;
+    made_.baseline_monthly =
+        today > 0 ? static_cast<double>(made_.monthly) * mean_of(baseline) / today : 0;
+  }
+
+  // Google does not publish the threshold of its profile, so a higher one is tried too.
+  void bound_gke_profile() {
+    const auto profile = std::ranges::find_if(made_.options, [&](const Option& each) {
+      return each.changes.candidate != 0 &&
+             made_.tried[each.changes.candidate].candidate.route == Route::kPackingProfile;
+    });
+    if (!raised_ || options_.provider != Provider::kGke || profile == made_.options.end()) return;
+    Plan& eager = plan_of(profile->changes.candidate, true);
+    plans_.extend({&eager}, profile->costs.size());
+    const std::vector<std::int64_t>& baseline = made_.options.front().costs;
+    const Estimate saving = estimate_difference(baseline, eager.costs(), mean_of(baseline));
+    made_.profile_with_threshold = saving;
+    const Option& chosen = made_.chosen();
+    const bool keeps_up = chosen.verdict.reason != Recommendation::Reason::kPlacesMore &&
+                          saving.mean + kWorthwhile > chosen.verdict.saving.share.mean;
+    if (&*profile == &chosen || profile->verdict.is_harmful() || saving.mean < kWorthwhile ||
+        !keeps_up) {
+      return;
+    }
+    made_.profile_to_try = static_cast<std::size_t>(profile - made_.options.begin());
+  }
+
+  void add_risks(const Plan& plan, Option& option) const {
+    option.risks = find_forecast_risks(plan);
+    if (const std::size_t candidate = option.changes.candidate; candidate != 0) {
+      option.risks.packing = find_packing_risks(input_.placement, placed_[0], placed_[candidate]);
     }
   }
 
   const SuggestionInput& input_;
   const SuggestionOptions& options_;
   Suggestion& made_;
-  std::optional<Forecaster> raised_;  // with kHigherThreshold, if that may be tried
+  std::optional<Forecaster> raised_;  // with kHigherThreshold, if today's is lower
+  bool may_raise_ = false;            // the user can set that threshold
   Plans plans_;
-  bool has_contender_ = false;  // Suggestion::lead is worth a forecast
+  std::vector<Placements> placed_;  // by candidate
+  std::map<std::pair<std::size_t, std::size_t>, PlacementVerdict> placings_;
 };
+
+// Adds the candidates of all routes to Suggestion::tried, and returns their places by route. A
+// policy that an easier route offers is not tried again.
+std::vector<Policies> add_candidates(const SuggestionInput& input, const SuggestionOptions& options,
+                                     Suggestion& made) {
+  std::vector<Policies> routes;
+  for (const Route route : options.routes) {
+    auto candidates = make_candidates(input.scene.snapshot(), made.by_nodes, input.placement.sets(),
+                                      options.today, route, options.semantics);
+    if (!candidates.ok()) {
+      made.scheduler_problem = candidates.status();
+      continue;
+    }
+    const auto earlier = static_cast<std::ptrdiff_t>(made.tried.size());
+    Policies policies;
+    for (std::vector<Candidate>& variants : candidates.value()) {
+      const auto is_same = [&](const TriedCandidate& each) {
+        return each.candidate.policy == variants.front().policy;
+      };
+      if (std::any_of(made.tried.begin() + 1, made.tried.begin() + earlier, is_same)) continue;
+      policies.emplace_back();
+      for (Candidate& candidate : variants) {
+        policies.back().push_back(made.tried.size());
+        made.tried.push_back({std::move(candidate)});
+      }
+    }
+    if (!policies.empty()) routes.push_back(std::move(policies));
+  }
+  return routes;
+}
 
 }  // namespace
 
@@ -326,52 +347,36 @@ SuggestionInput::SuggestionInput(const Snapshot& snapshot, const Prices& prices,
       groups(scene, prices, {}),
       placement(snapshot) {}
 
-const Step* Suggestion::find(Step::Kind kind) const {
-  const auto found = std::ranges::find(steps, kind, &Step::kind);
-  return found != steps.end() ? &*found : nullptr;
+const Option* Suggestion::find(std::size_t candidate, bool raises_threshold) const {
+  // Without a node autoscaler, today's settings are those of the baseline and of a later option.
+  const auto found = std::find_if(options.rbegin(), options.rend(), [&](const Option& each) {
+    return each.changes.candidate == candidate && each.changes.raises_threshold == raises_threshold;
+  });
+  return found != options.rend() ? &*found : nullptr;
 }
 
 Result<Suggestion, std::string> make_suggestion(const SuggestionInput& input,
                                                 const SuggestionOptions& options) {
   const Snapshot& snapshot = input.scene.snapshot();
-  const TargetKind target = options.target.kind;
-  Suggestion made{target, suggest_policy(snapshot)};
-  const auto candidates = make_candidates(made.by_nodes, input.placement.sets(), target);
+  Suggestion made{suggest_policy(snapshot)};
+  made.tried.push_back({unchanged_candidate(
+      options.today, options.routes.empty() ? Route::kSchedulerFile : options.routes.front())});
+  const std::vector<Policies> routes = add_candidates(input, options, made);
   if (input.placement.measurer().scene().asked_count() == 0) {
-    made.tried.push_back({candidates.front().front()});
+    if (!routes.empty()) made.tried.erase(made.tried.begin());
+    made.tried.erase(made.tried.begin() + 1, made.tried.end());
     return made;
-  }
-  made.tried.push_back({default_candidate(target), options.today});
-  const SchedulerNames served = served_names(snapshot, {&options.today, 1});
-  std::vector<std::vector<std::size_t>> policies;
-  policies.reserve(candidates.size());
-  for (const std::vector<Candidate>& variants : candidates) {
-    policies.emplace_back();
-    for (const Candidate& candidate : variants) {
-      const std::vector<EmbeddedConfig> inner = find_embedded_configs(candidate.text);
-      SchedulerConfig loaded = load_scheduler_config(inner.empty() ? candidate.text : inner[0].text,
-                                                     options.target.semantics);
-      if (!loaded.findings.empty()) {
-        return fmt::format("the input's names do not fit into {}: {}", candidate.name(),
-                           field_and_message(loaded.findings.front()));
-      }
-      policies.back().push_back(made.tried.size());
-      Configuration own{candidate.name(), std::move(loaded.profiles), true};
-      assign_other_names(snapshot, served, own);
-      made.tried.push_back({candidate, std::move(own)});
-    }
   }
 
   made.forecaster = std::make_unique<Forecaster>(input.measurer, input.cluster, input.groups,
                                                  scenario_for(input, options));
   if (const Status status = check_scenario(*made.forecaster); !status.ok()) return status.message;
-  made.has_autoscaler = made.forecaster->scenario().period && !options.autoscaling.is_assumed();
   Int128 monthly = 0;
   for (const SnapshotNode& node : snapshot.nodes) {
     monthly += monthly_cost(input.measurer.prices(), node);
   }
   made.monthly = saturated(monthly);
-  Search(input, options, made).run(policies);
+  Search(input, options, made).run(routes);
   return made;
 }
 
@@ -379,8 +384,9 @@ BlockedNodes find_blocked_nodes(const SuggestionInput& input, const SuggestionOp
                                 const Suggestion& suggestion) {
   if (!suggestion.forecaster || !suggestion.forecaster->scenario().period) return {};
   NodeAutoscaling autoscaling = options.autoscaling;
-  if (suggestion.takes(Step::Kind::kThreshold)) autoscaling.flags.threshold = kHigherThreshold;
-  ScaleDownAnswer answer = forecast_scale_down(input.scene, options.today, autoscaling);
+  if (suggestion.chosen().changes.raises_threshold) autoscaling.flags.threshold = kHigherThreshold;
+  ScaleDownAnswer answer =
+      forecast_scale_down(input.scene, options.today.configuration, autoscaling);
   BlockedNodes blocked{std::move(answer.workloads), answer.blocked.size(), 0};
   for (const SnapshotNode* node : answer.blocked) {
     blocked.share += static_cast<double>(monthly_cost(input.measurer.prices(), *node)) /

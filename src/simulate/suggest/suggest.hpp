@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// Finds what a cluster can save, and by which changes. Candidates are first placed afresh, which is
-// cheap. Those that lose no pods are forecast, with and without a higher threshold of the node
-// autoscaler, and every change must pay by recommend() with the others in place.
+// Finds what a cluster can save, and by which changes. Candidates for the scheduler are first
+// placed afresh, which is cheap. Those that lose no pods become options, with and without a higher
+// threshold of the node autoscaler, and an OptionJudge chooses among them.
 #pragma once
 
 #include <memory>
@@ -9,10 +9,12 @@
 #include <string>
 #include <vector>
 
+#include "cluster/provider.hpp"
 #include "disruption/autoscaler/scale_down.hpp"
 #include "simulate/forecast/forecast.hpp"
 #include "simulate/forecast/recommendation.hpp"
 #include "simulate/suggest/candidates.hpp"
+#include "simulate/suggest/options.hpp"
 
 namespace tightfit {
 
@@ -30,8 +32,10 @@ struct SuggestionInput {
 };
 
 struct SuggestionOptions {
-  Target target;
-  Configuration today;
+  Provider provider = Provider::kSelfManaged;
+  Semantics semantics = kDefaultSemantics;
+  TodaysScheduler today;
+  std::vector<Route> routes;  // by which the scheduler may change, the least effort first
   NodeAutoscaling autoscaling;
   bool has_fixed_nodes = false;  // no node autoscaler could be there
   bool keeps_threshold = false;
@@ -47,66 +51,53 @@ struct SuggestionOptions {
 
 struct TriedCandidate {
   Candidate candidate;
-  Configuration configuration{};
   ComparedConfiguration placed{};
   PlacementVerdict placement{};  // against today's configuration
   bool harms = false;            // in the forecast
 };
 
-// One change, on top of the steps before it that are taken.
-struct Step {
-  enum class Kind : std::uint8_t { kAutoscaler, kScheduler, kThreshold };
-  Kind kind = Kind::kAutoscaler;
-  bool is_taken = false;  // of an autoscaler that is there: always
-  Recommendation verdict{};
-  Estimate saving{};  // as a share of today's cost
-  // Means over the runs. Evictions are those of the whole period.
-  double nodes = 0;
-  double evictions = 0;
-  double evictions_before = 0;
-};
-
-// Trouble that workloads have at the end of some runs with all changes, and not today.
-struct Risk {
-  enum class Kind : std::uint8_t { kShortOfPods, kStalled, kOnOneNode, kInOneZone };
-  Kind kind = Kind::kShortOfPods;
-  std::vector<std::string> workloads;  // titles, the most frequent first
-  std::size_t most = 0;                // in one run
-  std::size_t runs = 0;
+// What "change nothing" is taken to mean.
+enum class Baseline : std::uint8_t {
+  kAutoscaler,  // the forecast with the node autoscaler that the input shows
+  // The input shows none, but one would add nodes for Pending pods. Today's cost is that of fewer
+  // pods, so options cannot be measured against it.
+  kAssumedAutoscaler,
+  kTodaysNodes,  // nothing removes nodes, so every option that saves has to
 };
 
 // Refers to the input.
 struct Suggestion {
-  TargetKind target = TargetKind::kTightFit;
   PolicySuggestion by_nodes;
   // Today's configuration first. Without pods to place, one candidate and nothing below.
   std::vector<TriedCandidate> tried{};
-  std::size_t lead = 0;  // the best candidate, also if it is not worth it; 0: all lose pods
-  std::size_t best = 0;  // what to apply: `lead` or 0
+  // For each route that has candidates, the one that does best, also if it is not worth a change.
+  std::vector<std::size_t> leads{};
+  std::size_t lead = 0;  // the first of these, or the one that is chosen; 0: all lose pods
+  std::size_t best = 0;  // the candidate of the chosen option
+  std::string scheduler_problem{};  // why no candidate could be made, in one line; else ""
 
   std::unique_ptr<Forecaster> forecaster{};  // with today's threshold
-  std::size_t runs = 0;                      // of the steps that are taken
-  bool has_autoscaler = false;               // the input shows one
-  std::vector<Step> steps{};                 // those that are taken first
-  // Shares of today's cost: what all steps save, and those after the autoscaler's.
-  Estimate total{};
-  Estimate of_settings{};
-  // What `lead` would save without the higher threshold, if only that makes it needless.
-  std::optional<Estimate> without_threshold{};
-  Money monthly = 0;  // today's cost; without prices, by capacity_cost()
+  Baseline baseline = Baseline::kAutoscaler;
+  std::vector<Option> options{};  // the baseline first
+  OptionChoice choice{};
+  // What the node autoscaler, or the removal of empty nodes, saves with today's settings, as a
+  // share of today's cost.
+  Estimate with_todays_settings{};
+  // What GKE's profile would save if its threshold, which is not published, were kHigherThreshold.
+  std::optional<Estimate> profile_with_threshold{};
+  // The option with that profile, if it is not chosen but may so save as much; else 0.
+  std::size_t profile_to_try = 0;
+  // Without prices these are by capacity_cost().
+  Money monthly = 0;  // today's cost
+  double baseline_monthly = 0;
 
-  std::vector<Risk> risks{};
-  std::vector<std::string> single_replicas{};  // workloads that an eviction takes down
-  std::int64_t longest_wait = 0;               // of a pod for a new node, in seconds
-
-  // The candidate whose files are of use; 0: none.
-  std::size_t to_write() const { return without_threshold ? lead : best; }
-  const Step* find(Step::Kind kind) const;
-  bool takes(Step::Kind kind) const { return find(kind) != nullptr && find(kind)->is_taken; }
+  const Option& chosen() const { return options[choice.chosen]; }
+  // Returns the option with these settings, or null.
+  const Option* find(std::size_t candidate, bool raises_threshold) const;
 };
 
-// Fails, in one line, if the cluster's names make a candidate invalid, or if the forecast is beyond
-// its limits. The result does not depend on the number of threads. Thread-safe.
+// Fails, in one line, if the forecast is beyond its limits. The result does not depend on the
+// number of threads. Thread-safe.
 Result<Suggestion, std::string> make_suggestion(const SuggestionInput& input,
                                                 const SuggestionOptions& options);
 

@@ -1,4 +1,5 @@
 # pack-nodes, by tightfit suggest.
+# If your scheduler has a configuration, add these settings to that one.
 apiVersion: kubescheduler.config.k8s.io/v1
 kind: KubeSchedulerConfiguration
 percentageOfNodesToScore: 100

@@ -5,6 +5,7 @@ routing:
 clusterSize:
   nodes: 8
   pods: 24
+cycle: native
 config:
   apiVersion: kubescheduler.config.k8s.io/v1
   kind: KubeSchedulerConfiguration

@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "cluster/provider.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "cluster/predicates.hpp"
+#include "cluster/workloads.hpp"
+
+namespace tightfit {
+namespace {
+
+constexpr ProviderRules kProviders[] = {
+    // The last four columns: the threshold, a second scheduler, a hidden autoscaler, and billing by
+    // requests.
+    {Provider::kSelfManaged, "self-managed", "a self-managed cluster", SchedulerAccess::kFile, "",
+     "", true, true, false, false},
+    {Provider::kEks, "eks", "EKS", SchedulerAccess::kEksSetting, "", "", true, true, false, false},
+    {Provider::kAks, "aks", "AKS", SchedulerAccess::kAksObject, "", "", true, true, true, false},
+    {Provider::kGke, "gke", "GKE", SchedulerAccess::kPackingProfile, "optimize-utilization",
+     "gcloud container clusters update CLUSTER --autoscaling-profile optimize-utilization", false,
+     true, true, false},
+    {Provider::kGkeAutopilot, "gke-autopilot", "GKE Autopilot", SchedulerAccess::kNone,
+     "optimize-utilization", "", false, false, true, true},
+    {Provider::kOpenShift, "openshift", "OpenShift", SchedulerAccess::kPackingProfile,
+     "HighNodeUtilization",
+     R"(oc patch scheduler cluster --type merge -p '{"spec":{"profile":"HighNodeUtilization"}}')",
+     true, true, false, false},
+    {Provider::kK3s, "k3s", "k3s", SchedulerAccess::kFile, "", "", true, true, false, false},
+};
+
+struct ProviderSign {
+  Provider provider;
+  std::string_view label_prefix;
+  std::string_view in_version;  // of the kubelet; "": the version tells nothing
+};
+
+// Distributions come first, because they also run on the machines of a cloud.
+constexpr ProviderSign kProviderSigns[] = {
+    {Provider::kOpenShift, "node.openshift.io/", ""},
+    {Provider::kK3s, "k3s.io/", "+k3s"},
+    {Provider::kGke, "cloud.google.com/gke-nodepool", "-gke."},
+    {Provider::kAks, "kubernetes.azure.com/", ""},
+    {Provider::kEks, "eks.amazonaws.com/", "-eks-"},
+    {Provider::kEks, "alpha.eksctl.io/", ""},
+};
+
+// Returns what the node has of the sign, or "".
+std::string sign_on(const SnapshotNode& node, const ProviderSign& sign) {
+  for (const schedule::Label& label : node.labels) {
+    if (label.key.starts_with(sign.label_prefix)) return "the label " + label.key;
+  }
+  if (!sign.in_version.empty() && node.kubelet_version.find(sign.in_version) != std::string::npos) {
+    return "the version " + visible_text(node.kubelet_version);
+  }
+  return sign.provider == Provider::kK3s && node.has_k3s_id ? "a providerID of k3s" : "";
+}
+
+}  // namespace
+
+const ProviderRules& provider_rules(Provider provider) {
+  return *std::ranges::find(kProviders, provider, &ProviderRules::provider);
+}
+
+std::optional<Provider> parse_provider(std::string_view name) {
+  const auto* const found = std::ranges::find(kProviders, name, &ProviderRules::name);
+  return found != std::end(kProviders) ? std::optional(found->provider) : std::nullopt;
+}
+
+std::vector<std::string> provider_names() {
+  std::vector<std::string> names;
+  for (const ProviderRules& rules : kProviders) names.emplace_back(rules.name);
+  return names;
+}
+
+DetectedProvider detect_provider(const Snapshot& snapshot) {
+  if (const std::optional<Provider> stored = parse_provider(snapshot.record.provider)) {
+    return {*stored, "the snapshot says so"};
+  }
+  for (const ProviderSign& sign : kProviderSigns) {
+    for (const SnapshotNode& node : snapshot.nodes) {
+      const std::string found = sign_on(node, sign);
+      if (found.empty()) continue;
+      // The nodes of a Standard cluster have names that begin with gke-.
+      const auto is_autopilot = [](const SnapshotNode& each) {
+        return each.name.starts_with("gk3-");
+      };
+      if (sign.provider == Provider::kGke && std::ranges::all_of(snapshot.nodes, is_autopilot)) {
+        return {Provider::kGkeAutopilot, "the names of all nodes begin with gk3-"};
+      }
+      return {sign.provider, fmt::format("node {} has {}", node.name, found)};
+    }
+  }
+  return {};
+}
+
+std::string packing_profile_evidence(const Snapshot& snapshot, Provider provider) {
+  if (provider == Provider::kGkeAutopilot) return "Autopilot always uses it";
+  if (provider != Provider::kGke) return "";
+  const auto found = std::ranges::find_if(snapshot.pods, [](const SnapshotPod& pod) {
+    return is_reschedulable(pod) && pod.scheduler_name == kGkePackingScheduler;
+  });
+  if (found == snapshot.pods.end()) return "";
+  return fmt::format("pod {} has the schedulerName {}", pod_title(*found), kGkePackingScheduler);
+}
+
+}  // namespace tightfit

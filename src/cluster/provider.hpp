@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+// Who runs a cluster's control plane, and what they let its users change. docs/managed-clusters.md
+// has the sources. All functions only read.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "kube/objects/snapshot.hpp"
+
+namespace tightfit {
+
+enum class Provider : std::uint8_t {
+  kSelfManaged,
+  kEks,
+  kAks,
+  kGke,
+  kGkeAutopilot,
+  kOpenShift,
+  kK3s,
+};
+
+// What the cluster's own scheduler takes.
+enum class SchedulerAccess : std::uint8_t {
+  kFile,            // any KubeSchedulerConfiguration
+  kEksSetting,      // a scoring strategy
+  kAksObject,       // a KubeSchedulerConfiguration with in-tree plugins, within an object
+  kPackingProfile,  // a switch for the provider's own profile
+  kNone,
+};
+
+struct ProviderRules {
+  Provider provider;
+  std::string_view name;   // for --target and in JSON
+  std::string_view title;  // in sentences
+  SchedulerAccess scheduler;
+  std::string_view packing_profile;  // "" if the provider has none
+  std::string_view packing_command;  // a line of a shell that turns that profile on; may be ""
+  bool allows_threshold;             // cluster-autoscaler's scale-down-utilization-threshold
+  bool allows_second_scheduler;
+  bool hides_autoscaler;  // it runs in the control plane, so no pod shows whether it is on
+  bool bills_requests;    // it bills what pods request, so fewer nodes save nothing
+};
+
+const ProviderRules& provider_rules(Provider provider);
+// By ProviderRules::name.
+std::optional<Provider> parse_provider(std::string_view name);
+std::vector<std::string> provider_names();
+
+struct DetectedProvider {
+  Provider provider = Provider::kSelfManaged;
+  // A clause, such as "node n1 has the label cloud.google.com/gke-nodepool"; "" for kSelfManaged.
+  std::string evidence{};
+};
+
+// Goes by the labels, names, versions and providerIDs of the nodes. A cloud alone tells nothing,
+// because kops and kubeadm run there too.
+DetectedProvider detect_provider(const Snapshot& snapshot);
+
+// The schedulerName that GKE gives pods while its profile optimize-utilization is on.
+inline constexpr std::string_view kGkePackingScheduler = "gke.io/optimize-utilization-scheduler";
+
+// Returns a clause on why the provider's packing profile is on already, or "" if nothing shows it.
+// Only GKE's profile shows in nodes and pods.
+std::string packing_profile_evidence(const Snapshot& snapshot, Provider provider);
+
+}  // namespace tightfit

@@ -1,0 +1,271 @@
+// SPDX-License-Identifier: Apache-2.0
+// The commands that apply an option. Each is one that the provider allows.
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "base/shell_word.hpp"
+#include "cluster/workloads.hpp"
+#include "report/forecast/forecast_report.hpp"
+#include "report/suggest/suggest_words.hpp"
+
+namespace tightfit {
+namespace {
+
+// Refers to its arguments.
+class NextSteps {
+ public:
+  NextSteps(const SuggestView& view, SuggestWords& words) : view_(view), words_(words) {}
+
+  void write() {
+    ask_for_input();
+    try_provider_profile();
+    if (!view_.has_options() || view_.suggestion.choice.chosen == 0) return;
+    const Option& chosen = view_.suggestion.chosen();
+    if (!words_.recommends()) comment("Take the steps below only if the doubt does not apply.");
+    if (view_.folder.empty() && !view_.files.empty()) {
+      comment("Run this without --no-files to get the files.");
+    }
+    change_autoscaler(chosen.changes);
+    change_scheduler(chosen);
+    if (chosen.changes.removes_nodes && (chosen.changes.candidate == 0 || !view_.period())) {
+      comment(chosen.changes.candidate == 0
+                  ? "See which nodes could go right now."
+                  : "After the workloads have restarted, see which nodes can go.");
+      add(fmt::format("{} drain{}", view_.program, view_.flags));
+    }
+    offer_alternative();
+  }
+
+ private:
+  void add(std::string line) { words_.next.push_back(std::move(line)); }
+  void comment(const std::string& sentence) {
+    constexpr std::size_t kWidth = 76;
+    for (const std::string& line : folded(sentence, kWidth, " ")) add("# " + line);
+  }
+
+  // Returns null if the candidate's files were not made.
+  const std::vector<SuggestedFile>* files_of(std::size_t candidate) const {
+    const auto found = std::ranges::find(view_.files, candidate, &CandidateFiles::candidate);
+    return found != view_.files.end() ? &found->files : nullptr;
+  }
+  std::string path(const SuggestedFile& file) const {
+    return shell_word((view_.folder.empty() ? "" : view_.folder + "/") + file.name);
+  }
+
+  void ask_for_input();
+  void try_provider_profile();
+  void change_autoscaler(const OptionChanges& changes);
+  void start_autoscaler();
+  void compare(const Option& option, const std::string& configuration);
+  void change_file(const Candidate& candidate, const std::vector<SuggestedFile>& files);
+  void install_chart(const SuggestedFile& values, bool is_other_way);
+  void change_scheduler(const Option& option);
+  void offer_alternative();
+
+  const SuggestView& view_;
+  SuggestWords& words_;
+};
+
+void NextSteps::ask_for_input() {
+  if (std::ranges::any_of(view_.caveats, [](const Caveat& each) {
+        return each.decides() &&
+               (each.kind == CaveatKind::kIncompleteInput || each.kind == CaveatKind::kNotInInput);
+      })) {
+    comment(!view_.lacks_most_pods
+                ? "Make a complete dump and ask again. If nothing is missing, pass "
+                  "--assume-complete."
+                : "Make a complete dump and ask again.");
+    add(std::string(kDumpCommand));
+  }
+  const TodaysScheduler& today = view_.options.today;
+  if (!view_.has_options() || today.source != TodaysScheduler::Source::kReleaseAssumed) return;
+  comment("Save the configuration of the release, and ask again with -c today.yaml.");
+  add(fmt::format("kubectl get configmap -n {} {} -o yaml > today.yaml",
+                  shell_word(today.release->namespace_name),
+                  shell_word(today.release->name + "-config")));
+}
+
+void NextSteps::try_provider_profile() {
+  const Suggestion& suggestion = view_.suggestion;
+  if (suggestion.profile_to_try == 0) return;
+  const bool has_more = suggestion.choice.chosen != 0;
+  comment(fmt::format(
+      "Try the profile of GKE, which needs the autoscaler on each node pool.{}",
+      has_more ? " If it saves too little, set it back to balanced, and go on below." : ""));
+  add(std::string(view_.provider().packing_command));
+  if (has_more) add("");
+}
+
+void NextSteps::start_autoscaler() {
+  switch (view_.options.provider) {
+    case Provider::kGke:
+      comment("Turn on the autoscaler for each node pool that does not have it.");
+      return add(
+          "gcloud container clusters update CLUSTER --enable-autoscaling --node-pool POOL "
+          "--min-nodes MIN --max-nodes MAX");
+    case Provider::kAks:
+      comment("Turn on the autoscaler for each node pool that does not have it.");
+      return add(
+          "az aks nodepool update -g GROUP --cluster-name CLUSTER -n POOL "
+          "--enable-cluster-autoscaler --min-count MIN --max-count MAX");
+    case Provider::kOpenShift:
+      return comment(
+          "Create the ClusterAutoscaler named default with scaleDown enabled, and a "
+          "MachineAutoscaler for each machine set.");
+    default:
+      return comment("Start cluster-autoscaler.");
+  }
+}
+
+void NextSteps::change_autoscaler(const OptionChanges& changes) {
+  if (!view_.period()) return;
+  const Provider provider = view_.options.provider;
+  const bool is_managed = provider == Provider::kAks || provider == Provider::kOpenShift;
+  if (changes.removes_nodes && (is_managed || !changes.raises_threshold)) start_autoscaler();
+  if (!changes.raises_threshold) return;
+  const std::string flag = fmt::format("scale-down-utilization-threshold={}", kHigherThreshold);
+  const SnapshotPod* const pod = view_.options.autoscaling.pod;
+  if (is_managed) {
+    comment("Raise the autoscaler's threshold.");
+    add(provider == Provider::kAks
+            ? "az aks update -g GROUP -n CLUSTER --cluster-autoscaler-profile " + flag
+            : fmt::format("oc patch clusterautoscaler default --type merge -p "
+                          R"('{{"spec":{{"scaleDown":{{"utilizationThreshold":"{}"}}}}}}')",
+                          kHigherThreshold));
+  } else if (pod != nullptr && workload_name(*pod).kind == "Deployment") {
+    comment(fmt::format("Give cluster-autoscaler the flag --{}.", flag));
+    add(fmt::format("kubectl edit -n {} {}", shell_word(pod->namespace_name),
+                    shell_word(fmt::format("deployment/{}", workload_name(*pod).name))));
+  } else {
+    comment(fmt::format("Start cluster-autoscaler with --{}.", flag));
+  }
+}
+
+void NextSteps::compare(const Option& option, const std::string& configuration) {
+  using Source = TodaysScheduler::Source;
+  const Source source = view_.options.today.source;
+  // No argument of `compare` names the configuration of a release or of a provider.
+  if (source == Source::kRelease || source == Source::kPackingProfile) return;
+  // `compare` goes by the saving alone, and another option may be offered for its evictions.
+  if (&option != &view_.suggestion.chosen() && !option.scheduler_pays) return;
+  std::string command =
+      fmt::format("{} compare {} {}{}", view_.program,
+                  view_.today.empty() ? "default" : view_.today, configuration, view_.flags);
+  if (!view_.period()) {
+    command +=
+        fmt::format(" --rollouts {}", view_.suggestion.forecaster->scenario().restarts.rounds);
+  } else {
+    command += " --duration " + period_text(view_.period()->duration);
+    const bool is_karpenter = view_.options.has_karpenter();
+    if (is_karpenter || option.changes.raises_threshold) {
+      command += fmt::format(" --autoscaler-flag scale-down-utilization-threshold={}",
+                             is_karpenter ? 1 : kHigherThreshold);
+    }
+  }
+  comment("See the runs of both scheduler configurations side by side.");
+  add(std::move(command));
+}
+
+void NextSteps::install_chart(const SuggestedFile& values, bool is_other_way) {
+  comment(fmt::format("{} a second scheduler{}", is_other_way ? "Or run" : "Run",
+                      can_route(view_.options.semantics)
+                          ? ", which gets all new pods."
+                          : ". Before Kubernetes 1.36, Kyverno must route pods to it."));
+  add(
+      fmt::format("helm install tightfit-scheduler configs/deploy/chart -n kube-system -f {} --set "
+                  "image.repository=REGISTRY/tightfit-scheduler",
+                  path(values)));
+}
+
+void NextSteps::change_file(const Candidate& candidate, const std::vector<SuggestedFile>& files) {
+  const char* const reader = candidate.needs_plugin ? "tightfit-scheduler" : "kube-scheduler";
+  if (candidate.lines_to_add.empty()) {
+    comment(fmt::format(
+        "The new file differs from today's only in the scoring. Check it, and give it to {} "
+        "(docs/tasks/roll-out.md).",
+        reader));
+    add(fmt::format("{} validate {}", view_.program, path(files.front())));
+  } else {
+    comment(fmt::format(
+        "Add the lines above to the scheduler's configuration{} (docs/tasks/roll-out.md). With -c "
+        "and today's file, suggest makes the edit for you.",
+        candidate.needs_plugin ? ", and run tightfit-scheduler with it" : ""));
+  }
+  if (files.size() > 1 && !view_.options.today.release) install_chart(files.back(), true);
+}
+
+void NextSteps::change_scheduler(const Option& option) {
+  if (option.changes.candidate == 0) return;
+  const Candidate& candidate = view_.tried(option).candidate;
+  if (candidate.route == Route::kPackingProfile) {
+    comment(fmt::format("Let {} pack.", view_.provider().title));
+    return add(std::string(view_.provider().packing_command));
+  }
+  const std::vector<SuggestedFile>& files = *files_of(option.changes.candidate);
+  const std::string first = path(files.front());
+  compare(option, first);
+  if (!candidate.lines_to_add.empty() && candidate.route != Route::kRelease) {
+    const auto place = static_cast<std::size_t>(&option - view_.suggestion.options.data());
+    words_.lines_to_add = candidate.lines_to_add;
+    words_.lines_heading = fmt::format("Lines to add to the scheduler's configuration for \"{}\"",
+                                       words_.rows[place].name);
+  }
+  switch (candidate.route) {
+    case Route::kEksSetting:
+      comment("Let EKS pack.");
+      return add(fmt::format(
+          "aws eks update-cluster-config --name CLUSTER --kube-scheduler-config \"$(cat {})\"",
+          first));
+    case Route::kAksObject:
+      comment("Let AKS take a scheduler configuration.");
+      add("az aks update -g GROUP -n CLUSTER --enable-upstream-kubescheduler-user-configuration");
+      if (candidate.lines_to_add.empty()) return add("kubectl apply -f " + first);
+      // Unlike apply, create never replaces a configuration that we have not seen.
+      comment("If the object exists already, add the lines above to its rawConfig instead.");
+      return add("kubectl create -f " + first);
+    case Route::kSecondScheduler:
+      return install_chart(files.back(), false);
+    case Route::kRelease:
+      comment("Change the scoring of the release, and keep its other values.");
+      return add(fmt::format("helm upgrade {} configs/deploy/chart -n {} --reuse-values -f {}",
+                             shell_word(view_.options.today.release->name),
+                             shell_word(view_.options.today.release->namespace_name),
+                             path(files.back())));
+    default:
+      return change_file(candidate, files);
+  }
+}
+
+void NextSteps::offer_alternative() {
+  const Suggestion& suggestion = view_.suggestion;
+  const std::size_t place = suggestion.choice.alternative;
+  if (place == 0 || place == suggestion.profile_to_try) return;
+  const Option& other = view_.option(place);
+  const OptionChanges& chosen = suggestion.chosen().changes;
+  const std::size_t candidate = other.changes.candidate;
+  const bool has_new_scheduler = candidate != 0 && candidate != chosen.candidate;
+  // Its files may have the names of those of the chosen option.
+  if (has_new_scheduler && view_.tried(other).candidate.route != Route::kPackingProfile &&
+      files_of(candidate) == nullptr) {
+    return;
+  }
+  const bool adds = other.changes.includes(chosen);
+  add("");
+  comment(fmt::format("For the option \"{}\", take these steps {}.", words_.rows[place].name,
+                      adds ? "as well" : "instead"));
+  if (!adds) {
+    change_autoscaler(other.changes);
+  } else if (other.changes.raises_threshold && !chosen.raises_threshold) {
+    change_autoscaler({.raises_threshold = true});
+  }
+  if (has_new_scheduler) change_scheduler(other);
+}
+
+}  // namespace
+
+void add_next_steps(const SuggestView& view, SuggestWords& words) {
+  NextSteps(view, words).write();
+}
+
+}  // namespace tightfit

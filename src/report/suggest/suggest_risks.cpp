@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+// The risks of an option, each with its remedy.
+#include <fmt/format.h>
+
+#include "report/crowding_text.hpp"
+#include "report/explain_words.hpp"
+#include "report/forecast/recommendation_words.hpp"
+#include "report/suggest/suggest_words.hpp"
+
+namespace tightfit {
+namespace {
+
+constexpr std::size_t kNamedAtRisk = 3;
+
+std::string trouble_sentence(const SuggestView& view, const Risk& risk, std::size_t runs) {
+  using enum Risk::Kind;
+  const std::string workloads =
+      (risk.most > 1 ? "up to " : "") + counted(static_cast<std::int64_t>(risk.most), "workload");
+  const std::string what = risk.kind == kShortOfPods ? "Pods of " + workloads + " stay Pending"
+                           : risk.kind == kStalled
+                               ? "The rollout of " + workloads + " stalls"
+                               : fmt::format("All replicas of {} come to share one {}", workloads,
+                                             risk.kind == kOnOneNode ? "node" : "zone");
+  return fmt::format(
+      "{} ({} of {}): {}. {}", what, risk.runs, counted(static_cast<std::int64_t>(runs), "run"),
+      listed_names(risk.workloads, kNamedAtRisk),
+      risk.kind >= kOnOneNode ? "A topology spread constraint keeps replicas apart."
+                              : fmt::format("`{} compare` shows the cause.", view.program));
+}
+
+void add_packing_risks(const PackingRisks& risks, std::vector<std::string>& all) {
+  for (const CrowdedGroup& group : risks.crowded) {
+    all.push_back(fmt::format(
+        "{} can run only on {}, and packing puts {} there. During a restart, other pods can take "
+        "the room that such a workload needs. Taint those nodes, or give the workload a higher "
+        "priority.",
+        listed_names(group.workloads, kNamedAtRisk), group.nodes->text(),
+        counted(group.other_pods, "other pod")));
+  }
+  if (!risks.daemon_sets) return;
+  const DaemonSetRoom& room = *risks.daemon_sets;
+  all.push_back(fmt::format(
+      "A new DaemonSet that requests {} of cpu and {} of memory would find no room on {} (today: "
+      "{}).{} Give DaemonSets a priority class, so that their pods preempt others.",
+      amount_text(kCpu, room.milli_cpu), amount_text(kMemory, room.memory),
+      counted(room.full_nodes, "node"), room.full_nodes_today,
+      room.daemon_sets.empty()
+          ? ""
+          : fmt::format(" Such nodes also lack room for a surge, or for higher requests, of {}.",
+                        listed_names(room.daemon_sets, kNamedAtRisk))));
+}
+
+}  // namespace
+
+std::vector<std::string> risk_sentences(const SuggestView& view, const Option& option) {
+  std::vector<std::string> all;
+  const OptionRisks& risks = option.risks;
+  const TriedCandidate& tried = view.tried(option);
+  // Pods that lack room with either configuration get new nodes.
+  if (tried.placement.loss.exists() && !tried.placement.is_too_full) {
+    all.push_back(fmt::format("{} {}.", policy_name(tried.candidate), loss_text(tried.placement)));
+  }
+  bool has_node_risk = false;
+  for (const Risk& risk : risks.troubles) {
+    // Who may lose a node may lose a zone all the more, and one remedy serves both.
+    if (risk.kind == Risk::Kind::kInOneZone && has_node_risk) continue;
+    has_node_risk = risk.kind == Risk::Kind::kOnOneNode;
+    all.push_back(trouble_sentence(view, risk, risks.runs));
+  }
+  add_packing_risks(risks.packing, all);
+  if (!view.period()) return all;
+  const std::vector<std::string>& single = risks.single_replicas;
+  if (!single.empty() && (option.changes.removes_nodes || option.changes.raises_threshold)) {
+    all.push_back(
+        fmt::format("An eviction takes down {} with one replica: {}. A second replica avoids that.",
+                    counted(static_cast<std::int64_t>(single.size()), "workload"),
+                    listed_names(single, kNamedAtRisk)));
+  }
+  const bool has_autoscaler =
+      option.changes.removes_nodes || view.suggestion.baseline != Baseline::kTodaysNodes;
+  if (has_autoscaler && risks.longest_wait >= 60) {
+    all.push_back(fmt::format(
+        "With less room to spare, a new pod may wait {} for a node to boot. Placeholder pods of "
+        "a low priority keep room free.",
+        spelled_period(view.period()->boot)));
+  }
+  return all;
+}
+
+}  // namespace tightfit

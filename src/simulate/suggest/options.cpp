@@ -1,0 +1,227 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "simulate/suggest/options.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <tuple>
+#include <utility>
+
+namespace tightfit {
+namespace {
+
+// Whether the option has significantly less of the measure, and at least a fifth less.
+bool has_clearly_less(const Plan& option, const Plan& than, MeasureId id) {
+  constexpr double kAtMost = 0.8;
+  if (!option.forecaster->find(id)) return false;
+  const std::vector<std::int64_t> own = option.values(id);
+  const std::vector<std::int64_t> other = than.values(id);
+  return excess_of(own, other).is_significant && mean_of(own) <= kAtMost * mean_of(other);
+}
+
+}  // namespace
+
+bool is_marginal(const Estimate& saving) {
+  return (saving.low < kWorthwhile && kWorthwhile <= saving.high) ||
+         std::abs(saving.mean - kWorthwhile) < kWorthwhile / 2;
+}
+
+OptionJudge::OptionJudge(Plans& plans, Plan& reference, std::optional<std::int64_t> todays_cost,
+                         Placing placing)
+    : plans_(plans),
+      reference_(reference),
+      todays_cost_(todays_cost),
+      placing_(std::move(placing)) {
+  add({}, 0, reference);
+}
+
+void OptionJudge::add(OptionChanges changes, int effort, Plan& plan) {
+  options_.push_back({changes, effort});
+  plans_of_.push_back(&plan);
+}
+
+void OptionJudge::extend_all(std::size_t runs) { plans_.extend(plans_of_, runs); }
+
+std::size_t OptionJudge::all_runs() const {
+  std::size_t runs = 0;
+  for (const Plan* plan : plans_of_) runs += plan->runs();
+  return runs;
+}
+
+void OptionJudge::assess(std::size_t option) {
+  using enum Recommendation::Reason;
+  Option& own = options_[option];
+  Plan& plan = *plans_of_[option];
+  const std::size_t candidate = own.changes.candidate;
+  const PlacementVerdict placement = candidate == 0 ? PlacementVerdict() : placing_(0, candidate);
+  if (&plan != &reference_) own.verdict = plans_.judge(reference_, plan, placement);
+  own.scheduler_pays = candidate != 0 && !own.changes.raises_threshold && own.verdict.is_chosen();
+  if (!todays_cost_) return;
+
+  const bool only_places_more = own.scheduler_pays && placement.places_more();
+  own.verdict.saving = plans_.weigh(*todays_cost_, plan);
+  own.changes.removes_nodes = true;
+  if (own.verdict.is_harmful()) return;
+  const Saving::Verdict saving = own.verdict.saving.verdict;
+  own.verdict.reason = saving == Saving::Verdict::kSaves     ? kSaves
+                       : only_places_more                    ? kPlacesMore
+                       : saving == Saving::Verdict::kUnclear ? kUnclear
+                                                             : kNoGain;
+  if (own.verdict.reason != kPlacesMore) return;
+  // More pods fit on today's nodes, so nobody has to remove any.
+  own.changes.removes_nodes = false;
+  own.verdict.saving = {.runs = plan.runs()};
+}
+
+void OptionJudge::measure(std::size_t option) {
+  Option& own = options_[option];
+  const Plan& plan = *plans_of_[option];
+  if (todays_cost_ && !own.changes.removes_nodes) {
+    own.costs.assign(plan.runs(), *todays_cost_);
+    own.nodes = static_cast<double>(plan.forecaster->measurer().scene().node_count());
+    own.evictions = 0;
+    return;
+  }
+  own.costs = plan.costs();
+  const std::optional<Period>& period = plan.forecaster->scenario().period;
+  if (!period) {
+    own.nodes = mean_of(plan.values(MeasureId::kNodesUsed));
+    return;
+  }
+  own.nodes = mean_of(plan.values(MeasureId::kNodeHours)) * loop::kHour /
+              static_cast<double>(period->duration);
+  own.evictions = mean_of(plan.values(MeasureId::kEvictions));
+}
+
+bool OptionJudge::places_more(std::size_t option, std::size_t than) const {
+  const std::size_t own = options_[option].changes.candidate;
+  const std::size_t other = options_[than].changes.candidate;
+  return own != 0 && own != other && placing_(0, own).places_more() &&
+         placing_(other, own).places_more();
+}
+
+Saving OptionJudge::saving_between(std::size_t before, std::size_t after) {
+  const auto keeps_nodes = [&](std::size_t option) {
+    return todays_cost_ && !options_[option].changes.removes_nodes;
+  };
+  if (keeps_nodes(after)) return {};
+  if (keeps_nodes(before)) return options_[after].verdict.saving;
+  return plans_.weigh(*plans_of_[before], *plans_of_[after]);
+}
+
+// To give more pods a node counts before any saving.
+std::size_t OptionJudge::find_best() const {
+  std::size_t best = 0;
+  for (std::size_t option = 1; option < options_.size(); ++option) {
+    if (!options_[option].verdict.is_chosen()) continue;
+    const auto rank = [&](std::size_t own, std::size_t other) {
+      return std::pair(places_more(own, other), options_[own].verdict.saving.share.mean);
+    };
+    if (best == 0 || rank(option, best) > rank(best, option)) best = option;
+  }
+  return best;
+}
+
+bool OptionJudge::is_clearly_better(std::size_t option, std::size_t than) {
+  return places_more(option, than) ||
+         saving_between(than, option).verdict == Saving::Verdict::kSaves;
+}
+
+// Runs that scatter widely hide every difference. So if the best option beats the same changes
+// without another scheduler configuration, this option has to beat them too.
+bool OptionJudge::keeps_up(std::size_t option, std::size_t best) {
+  if (is_clearly_better(best, option)) return false;
+  const OptionChanges& changes = options_[option].changes;
+  for (std::size_t part = 1; part < options_.size() && changes.candidate != 0; ++part) {
+    const OptionChanges& without = options_[part].changes;
+    if (without.candidate != 0 || without.raises_threshold != changes.raises_threshold ||
+        part == best)
+      continue;
+    if (is_clearly_better(best, part) && !is_clearly_better(option, part)) return false;
+  }
+  return true;
+}
+
+void OptionJudge::compare_with_chosen(OptionChoice& choice) {
+  const Option& chosen = options_[choice.chosen];
+  const auto rank = [&](std::size_t option) {
+    const Option& own = options_[option];
+    return std::tuple(!own.is_as_good, own.changes.includes(chosen.changes), own.effort);
+  };
+  for (std::size_t option = 1; option < options_.size(); ++option) {
+    Option& own = options_[option];
+    if (option == choice.chosen || !own.verdict.is_chosen()) continue;
+    own.evicts_fewer = has_clearly_less(plan(option), plan(choice.chosen), MeasureId::kEvictions);
+    own.exposes_fewer =
+        has_clearly_less(plan(option), plan(choice.chosen), MeasureId::kDownIfNodeFails);
+    // To do the same and more is an alternative only if it is better at something.
+    const bool has_a_use =
+        own.changes.includes(chosen.changes)
+            ? own.is_as_good && (own.evicts_fewer || own.exposes_fewer)
+            : own.is_as_good || (own.scheduler_pays && !chosen.changes.includes(own.changes) &&
+                                 (chosen.changes.candidate == 0 || own.effort < chosen.effort));
+    if (has_a_use && (choice.alternative == 0 || rank(option) < rank(choice.alternative))) {
+      choice.alternative = option;
+    }
+  }
+}
+
+void OptionJudge::find_margins(std::size_t best, OptionChoice& choice) {
+  const Option& chosen = options_[choice.chosen];
+  const auto share = [&](std::size_t option) { return options_[option].verdict.saving.share; };
+  if (chosen.verdict.reason == Recommendation::Reason::kSaves &&
+      is_marginal(share(choice.chosen))) {
+    choice.marginal = choice.chosen;
+  }
+  for (std::size_t option = 1; option < options_.size(); ++option) {
+    const Option& own = options_[option];
+    if (option == choice.chosen || own.verdict.is_harmful()) continue;
+    if (choice.chosen == 0) {
+      const bool is_close =
+          is_marginal(share(option)) || own.verdict.reason == Recommendation::Reason::kUnclear;
+      if (is_close && (choice.marginal == 0 || share(option).mean > share(choice.marginal).mean)) {
+        choice.marginal = option;
+      }
+    } else if (choice.close_rival == 0 && own.effort <= chosen.effort && option != best &&
+               !places_more(best, option)) {
+      // With a little more saving, this option would have been as good as the best.
+      const Saving lead = saving_between(option, best);
+      const bool may_be_worth_it = own.verdict.is_chosen() || is_marginal(share(option));
+      const bool may_keep_up = is_marginal(lead.share) || lead.verdict != Saving::Verdict::kSaves;
+      if (may_be_worth_it && may_keep_up && !own.is_as_good) choice.close_rival = option;
+    }
+  }
+  if (choice.chosen == 0 || choice.chosen == best || choice.close_rival != 0) return;
+  const Saving lead = saving_between(choice.chosen, best);
+  if (is_marginal(lead.share) || lead.verdict == Saving::Verdict::kUnclear) {
+    choice.close_rival = best;
+  }
+}
+
+OptionChoice OptionJudge::choose_once() {
+  for (std::size_t option = 1; option < options_.size(); ++option) assess(option);
+  const std::size_t best = find_best();
+  OptionChoice choice;
+  for (std::size_t option = 1; option < options_.size(); ++option) {
+    Option& own = options_[option];
+    own.is_as_good = own.verdict.is_chosen() && (option == best || keeps_up(option, best));
+    if (own.is_as_good && (choice.chosen == 0 || own.effort < options_[choice.chosen].effort)) {
+      choice.chosen = option;
+    }
+  }
+  if (choice.chosen != 0) compare_with_chosen(choice);
+  find_margins(best, choice);
+  return choice;
+}
+
+OptionChoice OptionJudge::choose() {
+  // A run that one comparison asks for also sharpens the others.
+  for (;;) {
+    const std::size_t runs = all_runs();
+    const OptionChoice choice = choose_once();
+    if (all_runs() != runs) continue;
+    for (std::size_t option = 0; option < options_.size(); ++option) measure(option);
+    return choice;
+  }
+}
+
+}  // namespace tightfit
