@@ -228,6 +228,8 @@ TIGHTFIT_API tightfit_status tightfit_policy_new_all(tightfit_semantics semantic
  *             memory belong to them for every pod, as in its pod_request.
  * annotation: the value of the pod's annotation tightfit.dev/strategy; may be empty.
  * Errors:     TIGHTFIT_NOT_FOUND if none applies, which cannot be with all policies of a profile.
+ *             TIGHTFIT_INVALID_ARGUMENT if a labelSelector or an ownerKind would decide. A
+ *             tightfit_scorer takes those into account.
  */
 TIGHTFIT_API tightfit_status tightfit_policy_choose(const tightfit_policy* const* policies,
                                                     size_t policy_count, const char* requests,
@@ -434,8 +436,14 @@ TIGHTFIT_API tightfit_status tightfit_pod_add(tightfit_pod* pod, tightfit_pod_pa
                                               const tightfit_amount* requests, size_t request_count,
                                               tightfit_error* error) TIGHTFIT_NOEXCEPT;
 
-/* The rules of TightFitArgs can choose a pod by its namespace and by its annotation
- * tightfit.dev/strategy. Other annotations are accepted and change nothing. */
+/* The rules of TightFitArgs can choose a pod by its namespace, its labels, the kind of its
+ * controller, and its annotation tightfit.dev/strategy. Other annotations are accepted and change
+ * nothing. A second value for a key replaces the first. */
+TIGHTFIT_API tightfit_status tightfit_pod_set_label(tightfit_pod* pod, const char* key,
+                                                    const char* value,
+                                                    tightfit_error* error) TIGHTFIT_NOEXCEPT;
+TIGHTFIT_API tightfit_status tightfit_pod_set_owner_kind(tightfit_pod* pod, const char* kind,
+                                                         tightfit_error* error) TIGHTFIT_NOEXCEPT;
 TIGHTFIT_API tightfit_status tightfit_pod_set_namespace(tightfit_pod* pod, const char* name,
                                                         tightfit_error* error) TIGHTFIT_NOEXCEPT;
 TIGHTFIT_API tightfit_status tightfit_pod_set_annotation(tightfit_pod* pod, const char* key,

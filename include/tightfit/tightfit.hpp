@@ -167,9 +167,12 @@ struct PodSpec {
   Amounts overhead{};                            // spec.overhead
   Amounts pod_level_requests{};                  // spec.resources.requests
   // These matter only if the configuration has TightFitArgs, the arguments of tightfit's own
-  // plugin. Their rules look at the namespace and at the annotation tightfit.dev/strategy.
+  // plugin. Their rules look at these fields, but at no other annotation than
+  // tightfit.dev/strategy.
   std::string namespace_name = "default";
   std::map<std::string, std::string> annotations{};
+  std::map<std::string, std::string> labels{};
+  std::string owner_kind{};  // of the ownerReference that is the controller, such as "Job"
 };
 
 // A pod whose requests are parsed and added up. As in kube-scheduler, a container that does not
@@ -238,7 +241,8 @@ class Node {
   // Counts the pod's requests on this node, whether the pod fits or not.
   void add_pod(const Pod& pod);
   // Subtracts the pod's requests. Returns false, and changes nothing, if a sum would become
-  // negative. A node keeps only sums, so it cannot tell whether this very pod was added.
+  // negative. A node keeps only sums, so it cannot tell whether this very pod was added. The sums
+  // for scoring have the defaults of 100m and 200Mi, so remove only a pod that add_pod() has added.
   [[nodiscard]] bool remove_pod(const Pod& pod);
 
   // Both are 0 for a resource that was never named, except that a node without a limit on "pods"
@@ -398,8 +402,9 @@ class Scorer {
   std::shared_ptr<const tightfit_scorer> handle_;
 };
 
-// Returns all the reasons why kube-scheduler would refuse this text, in any of its profiles. The
-// command `tightfit validate` also finds mistakes that it accepts, such as a misspelt plugin.
+// Returns the reasons why kube-scheduler would refuse this text, in any of its profiles: at most
+// 100, and of the points of a shape that are out of order only the first. The command `tightfit
+// validate` also finds mistakes that it accepts, such as a misspelt plugin.
 inline std::vector<Finding> check_config(std::string_view text,
                                          KubernetesVersion version = KubernetesVersion::kDefault);
 
@@ -620,6 +625,10 @@ inline std::optional<Pod> Pod::try_make(const PodSpec& spec, Error* error) {
     return detail::refuse(error, "pod_level_requests", why);
   }
   detail::call(tightfit_pod_set_namespace, handle, detail::c_text(spec.namespace_name));
+  detail::call(tightfit_pod_set_owner_kind, handle, detail::c_text(spec.owner_kind));
+  for (const auto& [key, value] : spec.labels) {
+    detail::call(tightfit_pod_set_label, handle, detail::c_text(key), detail::c_text(value));
+  }
   for (const auto& [key, value] : spec.annotations) {
     detail::call(tightfit_pod_set_annotation, handle, detail::c_text(key), detail::c_text(value));
   }

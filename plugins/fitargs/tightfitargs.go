@@ -14,6 +14,7 @@ import (
 	v1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
 	utilerrors "k8s.io/apimachinery/pkg/util/errors"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 	configv1 "k8s.io/kube-scheduler/config/v1"
@@ -66,6 +67,9 @@ type PodChoice struct {
 	Requests   string `json:"requests,omitempty"`   // a resource, or a pattern that ends in *
 	Annotation string `json:"annotation,omitempty"` // the value of StrategyAnnotation
 	Namespace  string `json:"namespace,omitempty"`  // or a pattern
+	// LabelSelector is that of all Kubernetes objects: an empty one selects every pod.
+	LabelSelector *metav1.LabelSelector `json:"labelSelector,omitempty"`
+	OwnerKind     string                `json:"ownerKind,omitempty"` // the kind of the pod's controller, such as Job
 }
 
 // StrategyAnnotation is the annotation with which a pod chooses a rule.
@@ -133,7 +137,10 @@ func (a *TightFitArgs) strategies(path *field.Path) ([][]capi.ScoredResource, fi
 	for i, rule := range a.Rules {
 		at := path.Child("rules").Index(i)
 		if rule.PodChoice == (PodChoice{}) {
-			problems = append(problems, field.Required(at, "must say which pods it applies to, by requests, annotation or namespace"))
+			problems = append(problems, field.Required(at, "must say which pods it applies to, by requests, annotation, namespace, labelSelector or ownerKind"))
+		}
+		if _, err := metav1.LabelSelectorAsSelector(rule.LabelSelector); err != nil {
+			problems = append(problems, field.Invalid(at.Child("labelSelector"), field.OmitValueType{}, err.Error()))
 		}
 		if rule.ScoringStrategy == nil {
 			problems = append(problems, field.Required(at.Child("scoringStrategy"), ""))
@@ -336,11 +343,28 @@ func Matches(name, resource string) bool {
 	return name == resource || pattern && strings.HasPrefix(resource, prefix)
 }
 
-// IsFor reports whether a rule applies to a pod with these requests.
+// OwnerKind returns the kind of the pod's controller, or "" if it has none. It is safe for concurrent use.
+func OwnerKind(pod *v1.Pod) string {
+	if owner := metav1.GetControllerOfNoCopy(pod); owner != nil {
+		return owner.Kind
+	}
+	return ""
+}
+
+// IsFor reports whether a rule applies to a pod with these requests. An invalid selector applies to no pod.
 func (c PodChoice) IsFor(pod *v1.Pod, requests v1.ResourceList) bool {
 	if c.Annotation != "" && pod.Annotations[StrategyAnnotation] != c.Annotation ||
 		c.Namespace != "" && !Matches(c.Namespace, pod.Namespace) {
 		return false
+	}
+	if c.OwnerKind != "" && OwnerKind(pod) != c.OwnerKind {
+		return false
+	}
+	if c.LabelSelector != nil {
+		selector, err := metav1.LabelSelectorAsSelector(c.LabelSelector)
+		if err != nil || !selector.Matches(labels.Set(pod.Labels)) {
+			return false
+		}
 	}
 	for name, amount := range requests {
 		if c.Requests != "" && amount.Sign() > 0 && Matches(c.Requests, string(name)) {

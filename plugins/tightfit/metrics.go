@@ -72,7 +72,11 @@ func recordPolicy(handle fwk.Handle, strategies []*strategy, classes []fitargs.D
 		}
 		text = append(text, policy...)
 		if s.pods != (fitargs.PodChoice{}) {
-			text = fmt.Appendf(text, "%q", s.pods)
+			text = fmt.Appendf(text, "{%q %q %q}", s.pods.Requests, s.pods.Annotation, s.pods.Namespace)
+		}
+		// Apart, so that a configuration without these fields keeps its fingerprint.
+		if s.pods.LabelSelector != nil || s.pods.OwnerKind != "" {
+			text = fmt.Appendf(text, "%q %q", s.pods.LabelSelector.String(), s.pods.OwnerKind)
 		}
 	}
 	if len(classes) > 0 {

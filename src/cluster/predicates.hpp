@@ -67,6 +67,12 @@ inline bool is_reschedulable(const SnapshotPod& pod) {
          !belongs_to_node(pod);
 }
 
+// Whether the pod ends by itself. The runners of CI systems, Spark's executors and the steps of
+// workflows have no Job, but they are not restarted either.
+inline bool ends_by_itself(const SnapshotPod& pod) {
+  return !belongs_to_node(pod) && (!pod.is_restarted || is_owned_by_built_in(pod, "Job"));
+}
+
 // Whether `a` started before `b`. Pods that have not started come last.
 inline bool starts_before(const SnapshotPod& a, const SnapshotPod& b) {
   return a.start_time != 0 && (b.start_time == 0 || a.start_time < b.start_time);

@@ -5,6 +5,7 @@
 #include <string>
 #include <string_view>
 
+#include "api/label_selector.hpp"
 #include "api/resource_list.hpp"
 #include "base/names.hpp"
 #include "config/fit_args.hpp"
@@ -95,12 +96,20 @@ void check_weights(const RuleInput& input, const FitArgs& fit, const TightFitSco
   }
 }
 
+bool same_or_no_selector(const PodChoice& first, const PodChoice& second) {
+  const schedule::LabelSelector all;
+  return same_requirements(first.selector.value_or(all), all) ||
+         same_requirements(*first.selector, second.selector.value_or(all));
+}
+
 // Whether the first choice applies to all pods of the second.
 bool covers(const PodChoice& first, const PodChoice& second) {
   // Containers count as if they requested cpu and memory.
   const bool any_request = first.requests.empty() || matches_name(first.requests, kCpu) ||
                            matches_name(first.requests, kMemory);
   return (any_request || matches_name(first.requests, second.requests)) &&
+         (first.owner_kind.empty() || first.owner_kind == second.owner_kind) &&
+         same_or_no_selector(first, second) &&
          (first.strategy.empty() || first.strategy == second.strategy) &&
          (first.namespace_name.empty() ||
           matches_name(first.namespace_name, second.namespace_name));

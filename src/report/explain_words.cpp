@@ -5,6 +5,7 @@
 #include <cstdlib>
 #include <string_view>
 
+#include "api/label_selector.hpp"
 #include "base/text.hpp"
 #include "core/policy.hpp"
 #include "explain/causes.hpp"
@@ -153,6 +154,11 @@ std::string strategy_text(ScoringStrategyType strategy,
 
 std::string pods_text(const PodChoice& pods) {
   std::string text = "pods";
+  if (!pods.owner_kind.empty()) text += " of the owner kind " + pods.owner_kind;
+  if (const std::string labels = pods.selector ? selector_query(*pods.selector) : "";
+      !labels.empty()) {
+    text += " with the labels " + labels;
+  }
   if (!pods.namespace_name.empty()) text += " in the namespace " + pods.namespace_name;
   if (!pods.strategy.empty()) {
     text += " with " + std::string(schedule::kStrategyAnnotation) + ": " + pods.strategy;

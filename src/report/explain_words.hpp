@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "api/pod_choice.hpp"
 #include "cluster/workloads.hpp"
 #include "explain/pod_answer.hpp"
 #include "report/render/table.hpp"

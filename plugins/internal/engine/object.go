@@ -135,6 +135,7 @@ func (f *flat) askingPod(pod *v1.Pod, features []string, selector labels.Selecto
 	f.texts(volumes)
 	f.texts(features)
 	f.text(pod.Annotations[fitargs.StrategyAnnotation])
+	f.text(fitargs.OwnerKind(pod))
 	list(f, volumeNodes, func(terms *nodeSelector) { list(f, *terms, f.nodeTerm) })
 }
 

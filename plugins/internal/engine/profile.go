@@ -162,6 +162,8 @@ func (f *flat) profile(plugins *config.Plugins, args profileArgs) {
 		f.text(rule.Requests)
 		f.text(rule.Annotation)
 		f.text(rule.Namespace)
+		f.labelSelector(rule.LabelSelector, nil, nil)
+		f.text(rule.OwnerKind)
 	})
 	list(f, args.balanced.Resources, func(resource *config.ResourceSpec) { f.text(resource.Name) })
 	f.nodeAffinity(args.nodes.AddedAffinity)

@@ -34,6 +34,10 @@ class CreationSchema {
         note(security::kOwnUsers, flag(value) == false);
       } else if (key == "os") {
         pod.os = text(value, {"name"});
+      } else if (key == "restartPolicy") {
+        pod.is_restarted = !fields_.if_it_matters(value, [&](const Node& policy) {
+          return text(policy) == "Never" || text(policy) == "OnFailure";
+        });
       } else if (key == "serviceAccountName") {
         pod.service_account = text(value);
       } else if (key == "readinessGates") {

@@ -51,28 +51,6 @@ std::string requirement_problem(const SelectorRequirement& requirement) {
   return "";
 }
 
-bool is_met(const SelectorRequirement& requirement, const Labels& labels) {
-  const auto label = std::find_if(labels.begin(), labels.end(), [&](const schedule::Label& each) {
-    return each.key == requirement.key;
-  });
-  const bool there = label != labels.end();
-  const auto& values = requirement.values;
-  const bool listed =
-      there && std::find(values.begin(), values.end(), label->value) != values.end();
-  switch (requirement.op) {
-    case SelectorOperator::kIn:
-      return listed;
-    case SelectorOperator::kNotIn:
-      return !listed;
-    case SelectorOperator::kExists:
-      return there;
-    case SelectorOperator::kDoesNotExist:
-      return !there;
-    default:
-      return false;
-  }
-}
-
 }  // namespace
 
 std::string operator_text(const SelectorRequirement& requirement) {
@@ -88,17 +66,6 @@ std::string selector_problem(const LabelSelector& selector) {
     if (!problem.empty()) return problem;
   }
   return "";
-}
-
-bool selects(const LabelSelector& selector, const Labels& labels) {
-  const auto has = [&](const schedule::Label& label) {
-    return std::find(labels.begin(), labels.end(), label) != labels.end();
-  };
-  const auto met = [&](const SelectorRequirement& requirement) {
-    return is_met(requirement, labels);
-  };
-  return std::all_of(selector.match_labels.begin(), selector.match_labels.end(), has) &&
-         std::all_of(selector.match_expressions.begin(), selector.match_expressions.end(), met);
 }
 
 bool same_requirements(const LabelSelector& a, const LabelSelector& b) {

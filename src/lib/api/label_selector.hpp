@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -38,9 +39,42 @@ std::string operator_text(const schedule::SelectorRequirement& requirement);
 // Source: LabelSelectorAsSelector of k8s.io/apimachinery pkg/apis/meta/v1.
 std::string selector_problem(const schedule::LabelSelector& selector);
 
+// Whether the labels meet the requirement. Gt and Lt are never met.
+inline bool is_met_by(const schedule::SelectorRequirement& requirement,
+                      const schedule::Labels& labels) {
+  const auto label = std::find_if(labels.begin(), labels.end(), [&](const schedule::Label& each) {
+    return each.key == requirement.key;
+  });
+  const bool there = label != labels.end();
+  const auto& values = requirement.values;
+  const bool listed =
+      there && std::find(values.begin(), values.end(), label->value) != values.end();
+  switch (requirement.op) {
+    case schedule::SelectorOperator::kIn:
+      return listed;
+    case schedule::SelectorOperator::kNotIn:
+      return !listed;
+    case schedule::SelectorOperator::kExists:
+      return there;
+    case schedule::SelectorOperator::kDoesNotExist:
+      return !there;
+    default:
+      return false;
+  }
+}
+
 // Whether the labels meet all requirements of the selector, which must be valid. An empty selector
-// selects everything.
-bool selects(const schedule::LabelSelector& selector, const schedule::Labels& labels);
+// selects everything. It is inline, because the scheduler compiles nothing else of this file.
+inline bool selects(const schedule::LabelSelector& selector, const schedule::Labels& labels) {
+  const auto has = [&](const schedule::Label& label) {
+    return std::find(labels.begin(), labels.end(), label) != labels.end();
+  };
+  const auto met = [&](const schedule::SelectorRequirement& requirement) {
+    return is_met_by(requirement, labels);
+  };
+  return std::all_of(selector.match_labels.begin(), selector.match_labels.end(), has) &&
+         std::all_of(selector.match_expressions.begin(), selector.match_expressions.end(), met);
+}
 
 // Whether two selectors have the same requirements, in any order. An entry of matchLabels equals
 // the operator In with one value.

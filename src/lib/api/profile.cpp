@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 
+#include "api/label_selector.hpp"
 #include "base/names.hpp"
 
 namespace tightfit::schedule {
@@ -32,6 +33,13 @@ bool requests(const Pod& pod, std::string_view resource) {
              [&](const ScalarAmount& scalar) { return matches(scalar.name, scalar.amount); });
 }
 
+bool applies_to(const PodChoice& pods, const Pod& pod) {
+  return (pods.owner_kind.empty() || (pod.controller && pod.controller->kind == pods.owner_kind)) &&
+         (!pods.selector || selects(*pods.selector, pod.labels)) &&
+         matches_names(pods, pod.strategy, pod.namespace_name,
+                       [&pod](std::string_view resource) { return requests(pod, resource); });
+}
+
 }  // namespace
 
 std::string_view plugin_name(Plugin plugin) noexcept {
@@ -47,10 +55,7 @@ std::optional<Plugin> parse_plugin(std::string_view name) noexcept {
 
 const FitRule* fit_rule(const Profile& profile, const Pod& pod) noexcept {
   for (const FitRule& rule : profile.fit_rules) {
-    if (is_for(rule.pods, pod.strategy, pod.namespace_name,
-               [&pod](std::string_view resource) { return requests(pod, resource); })) {
-      return &rule;
-    }
+    if (applies_to(rule.pods, pod)) return &rule;
   }
   return nullptr;
 }

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "api/model.hpp"
+#include "api/pod_choice.hpp"
 #include "core/policy.hpp"
 #include "core/semantics.hpp"
 
@@ -125,6 +126,11 @@ const FitRule* fit_rule(const Profile& profile, const Pod& pod) noexcept;
 
 // The policy for the pod: that of fit_rule(), or Profile::fit.
 const Policy& fit_policy(const Profile& profile, const Pod& pod) noexcept;
+
+// The policies are numbered from 0 to fit_rules.size(): one for each rule, then Profile::fit.
+inline const Policy& numbered_policy(const Profile& profile, std::size_t number) noexcept {
+  return number < profile.fit_rules.size() ? profile.fit_rules[number].policy : profile.fit;
+}
 
 // The plugin's weight, or nothing if it does not score.
 std::optional<std::int64_t> score_weight(const Profile& profile, Plugin plugin) noexcept;

@@ -64,9 +64,16 @@ void SinglePod::set_spec(Pod spec) {
   spec_ = std::move(spec);
 }
 
-void SinglePod::set_text(std::string schedule::Pod::*field, std::string_view text) {
-  std::vector<std::string> copies(releases_.size(), std::string(text));
-  for (std::size_t i = 0; i < copies.size(); ++i) releases_[i].*field = std::move(copies[i]);
+void SinglePod::set_label(std::string_view key, std::string_view value) {
+  schedule::Labels labels = releases_.front().labels;
+  std::erase_if(labels, [&](const schedule::Label& label) { return label.key == key; });
+  labels.push_back({std::string(key), std::string(value)});
+  set_everywhere(&schedule::Pod::labels, labels);
+}
+
+void SinglePod::set_owner_kind(std::string_view kind) {
+  set_everywhere(&schedule::Pod::controller,
+                 std::optional(schedule::ControllerReference{"", std::string(kind), ""}));
 }
 
 std::int64_t SinglePod::request(std::string_view name) const noexcept {

@@ -33,8 +33,14 @@ class SinglePod {
 
   const Pod& spec() const noexcept { return spec_; }
   void set_spec(Pod spec);
-  void set_namespace(std::string_view name) { set_text(&schedule::Pod::namespace_name, name); }
-  void set_strategy(std::string_view strategy) { set_text(&schedule::Pod::strategy, strategy); }
+  void set_namespace(std::string_view name) {
+    set_everywhere(&schedule::Pod::namespace_name, std::string(name));
+  }
+  void set_strategy(std::string_view strategy) {
+    set_everywhere(&schedule::Pod::strategy, std::string(strategy));
+  }
+  void set_label(std::string_view key, std::string_view value);
+  void set_owner_kind(std::string_view kind);
 
   const schedule::Pod& in(Semantics semantics) const noexcept {
     return releases_[releases_.size() == 1 ? 0 : static_cast<std::size_t>(semantics)];
@@ -46,7 +52,11 @@ class SinglePod {
   std::int64_t column(const Policy& policy, std::size_t i, Semantics semantics) const;
 
  private:
-  void set_text(std::string schedule::Pod::*field, std::string_view text);
+  template <typename Owner, typename Field>
+  void set_everywhere(Field Owner::*field, const Field& value) {
+    std::vector<Field> copies(releases_.size(), value);
+    for (std::size_t i = 0; i < copies.size(); ++i) releases_[i].*field = std::move(copies[i]);
+  }
 
   Pod spec_;
   std::vector<schedule::Pod> releases_;  // by Semantics; only one if the releases agree

@@ -148,6 +148,26 @@ tightfit_status tightfit_pod_set_namespace(tightfit_pod* pod, const char* name,
   });
 }
 
+tightfit_status tightfit_pod_set_label(tightfit_pod* pod, const char* key, const char* value,
+                                       tightfit_error* error) noexcept {
+  return guarded(error, [&]() -> tightfit_status {
+    if (!is_pod(pod)) return invalid_argument(error, "pod is not a pod handle");
+    if (key == nullptr || value == nullptr) return invalid_argument(error, "key or value is NULL");
+    pod->pod.set_label(key, value);
+    return TIGHTFIT_OK;
+  });
+}
+
+tightfit_status tightfit_pod_set_owner_kind(tightfit_pod* pod, const char* kind,
+                                            tightfit_error* error) noexcept {
+  return guarded(error, [&]() -> tightfit_status {
+    if (!is_pod(pod)) return invalid_argument(error, "pod is not a pod handle");
+    if (kind == nullptr) return invalid_argument(error, "kind is NULL");
+    pod->pod.set_owner_kind(kind);
+    return TIGHTFIT_OK;
+  });
+}
+
 tightfit_status tightfit_pod_set_annotation(tightfit_pod* pod, const char* key, const char* value,
                                             tightfit_error* error) noexcept {
   return guarded(error, [&]() -> tightfit_status {

@@ -66,13 +66,6 @@ Result<tightfit::SchedulerConfig> load(tightfit_semantics semantics, const char*
   return tightfit::load_scheduler_config(std::string_view(text, text_length), *release);
 }
 
-// The profile's policies: one for each rule, then that of all other pods.
-std::vector<tightfit::schedule::FitRule> all_rules(const tightfit::schedule::Profile& profile) {
-  std::vector<tightfit::schedule::FitRule> all = profile.fit_rules;
-  all.push_back({{}, profile.fit});
-  return all;
-}
-
 // The named profile of a valid configuration, if the library can score with it.
 Result<tightfit::schedule::Profile> read_scoring_profile(tightfit_semantics semantics,
                                                          const char* text, size_t text_length,
@@ -97,11 +90,12 @@ Result<tightfit::schedule::Profile> read_scoring_profile(tightfit_semantics sema
                   "profile " + tightfit::quoted(found.scheduler_name) +
                       " does not score with NodeResourcesFit"};
   }
-  for (const tightfit::schedule::FitRule& each : all_rules(found)) {
-    if (each.policy.resources.size() <= tightfit::capi::kMaxResources) continue;
+  for (std::size_t number = 0; number <= found.fit_rules.size(); ++number) {
+    const std::size_t resources = numbered_policy(found, number).resources.size();
+    if (resources <= tightfit::capi::kMaxResources) continue;
     return Status{StatusCode::kInvalidConfig, 0, 0,
                   "scoringStrategy.resources: expected at most 1024 resources, got " +
-                      std::to_string(each.policy.resources.size())};
+                      std::to_string(resources)};
   }
   return found;
 }
@@ -111,12 +105,13 @@ tightfit_status read_policies(tightfit_semantics semantics, const char* text, si
                               tightfit_error* error) {
   const auto found = read_scoring_profile(semantics, text, text_length, profile, profile_length);
   if (!found.ok()) return fail(error, found.status());
-  for (tightfit::schedule::FitRule& each : all_rules(found.value())) {
-    std::unique_ptr<tightfit_policy> policy(
-        new tightfit_policy{.policy = std::move(each.policy),
-                            .pods = std::move(each.pods),
-                            .semantics = found.value().semantics,
-                            .live = {}});
+  const std::vector<tightfit::schedule::FitRule>& rules = found.value().fit_rules;
+  for (std::size_t number = 0; number <= rules.size(); ++number) {
+    std::unique_ptr<tightfit_policy> policy(new tightfit_policy{
+        .policy = numbered_policy(found.value(), number),
+        .pods = number < rules.size() ? rules[number].pods : tightfit::PodChoice(),
+        .semantics = found.value().semantics,
+        .live = {}});
     policies.push_back(std::move(policy));
   }
   return TIGHTFIT_OK;

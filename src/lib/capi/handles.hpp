@@ -5,6 +5,7 @@
 #include <atomic>
 #include <cstdint>
 
+#include "api/pod_choice.hpp"
 #include "core/policy.hpp"
 #include "core/semantics.hpp"
 #include "table/node_table.hpp"

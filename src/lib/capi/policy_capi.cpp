@@ -120,8 +120,12 @@ tightfit_status tightfit_policy_choose(const tightfit_policy* const* policies, s
     for (size_t i = 0; i < policy_count; ++i) {
       if (!is_policy(policies[i]))
         return invalid_argument(error, "a policy is not a policy handle");
-      if (is_for(policies[i]->pods, {annotation, annotation_length},
-                 {namespace_name, namespace_length}, is_requested)) {
+      if (matches_names(policies[i]->pods, {annotation, annotation_length},
+                        {namespace_name, namespace_length}, is_requested)) {
+        if (policies[i]->pods.reads_metadata()) {
+          return invalid_argument(
+              error, "a rule has a labelSelector or an ownerKind: use tightfit_scorer_new");
+        }
         *out_index = i;
         return TIGHTFIT_OK;
       }

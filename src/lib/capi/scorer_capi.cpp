@@ -30,10 +30,6 @@ std::size_t policy_number(const Profile& profile, const SinglePod& pod) noexcept
                          : static_cast<std::size_t>(rule - profile.fit_rules.data());
 }
 
-const Policy& numbered_policy(const Profile& profile, std::size_t number) noexcept {
-  return number < profile.fit_rules.size() ? profile.fit_rules[number].policy : profile.fit;
-}
-
 struct PodRow {
   PodRow(const Profile& profile, const SinglePod& pod)
       : number(policy_number(profile, pod)), policy(numbered_policy(profile, number)) {

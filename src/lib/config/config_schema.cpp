@@ -165,11 +165,19 @@ constexpr Field kOwnStrategy[] = {
 };
 constexpr Type kOwnStrategyType = struct_of(kOwnStrategy);
 
+constexpr Field kRequirement[] = {
+    {"key", &kStringType}, {"operator", &kStringType}, {"values", &kStringListType}};
+constexpr Type kRequirementType = struct_of(kRequirement);
+constexpr Type kRequirementListType = list_of(kRequirementType);
+
+constexpr Field kLabelSelector[] = {{"matchLabels", &kStringMapType},
+                                    {"matchExpressions", &kRequirementListType}};
+constexpr Type kLabelSelectorType = struct_of(kLabelSelector);
+
 constexpr Field kRule[] = {
-    {"requests", &kStringType},
-    {"annotation", &kStringType},
-    {"namespace", &kStringType},
-    {"scoringStrategy", &kOwnStrategyType},
+    {"requests", &kStringType},  {"annotation", &kStringType},
+    {"namespace", &kStringType}, {"labelSelector", &kLabelSelectorType},
+    {"ownerKind", &kStringType}, {"scoringStrategy", &kOwnStrategyType},
 };
 constexpr Type kRuleType = struct_of(kRule);
 constexpr Type kRuleListType = list_of(kRuleType);
@@ -230,15 +238,6 @@ constexpr Field kDynamicResources[] = {
 constexpr Type kDynamicResourcesType = struct_of(kDynamicResources);
 
 // Label and node selectors: both have requirements of the same three fields.
-constexpr Field kRequirement[] = {
-    {"key", &kStringType}, {"operator", &kStringType}, {"values", &kStringListType}};
-constexpr Type kRequirementType = struct_of(kRequirement);
-constexpr Type kRequirementListType = list_of(kRequirementType);
-
-constexpr Field kLabelSelector[] = {{"matchLabels", &kStringMapType},
-                                    {"matchExpressions", &kRequirementListType}};
-constexpr Type kLabelSelectorType = struct_of(kLabelSelector);
-
 constexpr Field kSpreadConstraint[] = {
     {"maxSkew", &kInt32Type},
     {"topologyKey", &kStringType},

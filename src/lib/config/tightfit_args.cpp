@@ -7,6 +7,7 @@
 #include <utility>
 #include <variant>
 
+#include "api/label_selector.hpp"
 #include "api/quantity.hpp"
 #include "base/names.hpp"
 #include "base/text.hpp"
@@ -104,6 +105,30 @@ void validate_resource(const ResourceSpec& spec, const Value& item, const FieldP
   }
 }
 
+// Returns nothing if the rule has no labelSelector.
+std::optional<schedule::LabelSelector> read_rule_selector(const Value* rule,
+                                                          const Findings& findings) {
+  const Value* const value = field(rule, "labelSelector", findings);
+  if (value == nullptr) return std::nullopt;
+  schedule::LabelSelector selector;
+  if (const Value* const labels = field(value, "matchLabels", findings)) {
+    for (const Member& member : labels->members) {
+      if (!member.shadowed) selector.match_labels.push_back({member.key, member.value->text});
+    }
+  }
+  for (const Value* item : list_field(value, "matchExpressions", findings)) {
+    schedule::SelectorRequirement& requirement = selector.match_expressions.emplace_back();
+    requirement.key = string_field(item, "key", "", findings).value_or("");
+    const std::string_view name = string_field(item, "operator", "", findings).value_or("");
+    requirement.op = selector_operator(name);
+    if (requirement.op == schedule::SelectorOperator::kUnknown) requirement.unknown_op = name;
+    for (const Value* each : list_field(item, "values", findings)) {
+      requirement.values.push_back(each->text);
+    }
+  }
+  return selector;
+}
+
 class Validator {
  public:
   Validator(Semantics semantics, Findings& findings) : semantics_(semantics), findings_(findings) {}
@@ -147,9 +172,16 @@ class Validator {
     const auto says = [&](std::string_view name) {
       return !string_field(&rule, name, "", findings_).value_or("?").empty();
     };
-    if (!says("requests") && !says("annotation") && !says("namespace")) {
+    const std::optional<schedule::LabelSelector> selector = read_rule_selector(&rule, findings_);
+    if (!says("requests") && !says("annotation") && !says("namespace") && !says("ownerKind") &&
+        !selector && !findings_.is_bad(rule.find("labelSelector"))) {
       findings_.add(rule.offset, path, Stage::kPluginInit, Kind::kRequired,
-                    "must say which pods it applies to, by requests, annotation or namespace");
+                    "must say which pods it applies to, by requests, annotation, namespace, "
+                    "labelSelector or ownerKind");
+    }
+    if (std::string problem = selector ? selector_problem(*selector) : ""; !problem.empty()) {
+      findings_.add(field_offset(rule, "labelSelector"), path.child("labelSelector"),
+                    Stage::kPluginInit, Kind::kInvalid, std::move(problem));
     }
     const FieldPath at = path.child("scoringStrategy");
     if (const Value* const strategy = field(&rule, "scoringStrategy", findings_)) {
@@ -279,7 +311,8 @@ TightFitScoring read_tightfit_args(const Value& args, Semantics semantics,
       return std::string(string_field(rule, name, "", findings).value_or(""));
     };
     scoring.rules.push_back(
-        {{text("requests"), text("annotation"), text("namespace")},
+        {{text("requests"), text("annotation"), text("namespace"),
+          read_rule_selector(rule, findings), text("ownerKind")},
          read_policy(field(rule, "scoringStrategy", findings), args, semantics, findings)});
   }
   for (const Value* item : list_field(&args, "deviceClasses", findings)) {

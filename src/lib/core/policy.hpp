@@ -146,21 +146,4 @@ Policy make_policy(std::vector<ResourceSpec> resources);
 // longest matching pattern or name wins, separately among scarce resources and among all others.
 bool stands_for(const Policy& policy, std::size_t i, std::string_view name);
 
-// The pods that a rule of TightFitArgs applies to. All fields that are set must match.
-struct PodChoice {
-  std::string requests;        // a resource, or a pattern that ends in *
-  std::string strategy;        // the value of the pod's annotation tightfit.dev/strategy
-  std::string namespace_name;  // or a pattern
-};
-
-// Whether a rule applies to a pod. `requests` tells whether it requests a resource by this name or
-// pattern.
-template <typename Requests>
-bool is_for(const PodChoice& pods, std::string_view strategy, std::string_view namespace_name,
-            const Requests& requests) {
-  return (pods.strategy.empty() || pods.strategy == strategy) &&
-         (pods.namespace_name.empty() || matches_name(pods.namespace_name, namespace_name)) &&
-         (pods.requests.empty() || requests(pods.requests));
-}
-
 }  // namespace tightfit

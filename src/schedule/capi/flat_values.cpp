@@ -143,6 +143,8 @@ schedule::Profile read_profile(FlatReader& reader) {
     rule.pods.requests = reader.text();
     rule.pods.strategy = reader.text();
     rule.pods.namespace_name = reader.text();
+    rule.pods.selector = read_selector(reader);
+    rule.pods.owner_kind = reader.text();
     return rule;
   });
   profile.balanced_resources = reader.texts();
@@ -248,6 +250,8 @@ schedule::Pod read_asking_pod(FlatReader& reader) {
   pod.volume_images = reader.texts();
   pod.required_features = reader.texts();
   pod.strategy = reader.text();
+  // Only rules read the controller: the caller has found the default selector already.
+  if (std::string kind(reader.text()); !kind.empty()) pod.controller = {"", std::move(kind), ""};
   pod.volume_node_selectors =
       reader.list([&] { return reader.list([&] { return read_node_term(reader); }); });
   return pod;

@@ -252,7 +252,7 @@ Scheduler::Kind* Scheduler::make_kind(const Cycle& cycle, std::uint32_t requirem
   if (cycle.pod.devices != 0) with_devices = pod_of_kind(cycle);
   const Policy& policy = fit_policy(profile_, with_devices ? *with_devices : cycle.pod);
   for (const auto& kind : kinds) {
-    // Pods with the same requirements are scored the same way, except for rules by namespace.
+    // Pods with the same requirements are scored the same way, except for rules by metadata.
     if (kind->relations == *relations && &fit_policy(profile_, kind->pod) == &policy) {
       return kind.get();
     }
