@@ -22,10 +22,13 @@ DetectedProvider choose_provider(const std::string& target, const Snapshot& snap
   return {named, "--target says so"};
 }
 
-std::vector<Route> choose_routes(const SuggestOptions& flags, const SuggestionOptions& options) {
+std::vector<Route> choose_routes(const SuggestOptions& flags, const SuggestionOptions& options,
+                                 const Snapshot& snapshot) {
   std::vector<Route> routes =
       allowed_routes(options.provider, options.today, names_a_release(flags.target));
   if (flags.wants_one_file && routes.size() > 1) routes.resize(1);
+  if (!flags.wants_one_file && is_too_old_for_configuration(snapshot, options.provider))
+    std::erase(routes, Route::kAksObject);
   return routes;
 }
 
@@ -61,7 +64,7 @@ Result<const SuggestionRun*, Failure> SuggestOptions::search(const Snapshot& sna
                  .has_fixed_nodes = has_fixed_nodes,
                  .keeps_threshold = keeps_threshold,
                  .runs = static_cast<std::size_t>(orders)};
-  run.options.routes = choose_routes(*this, run.options);
+  run.options.routes = choose_routes(*this, run.options, snapshot);
   if (!wants_one_file &&
       (gap_of_most_pods(invocation.input) != nullptr || provider_rules(provider).bills_requests)) {
     return &run;

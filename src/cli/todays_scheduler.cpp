@@ -35,15 +35,18 @@ void doubt_routing(const Snapshot& snapshot, TodaysScheduler& today) {
        kMayDiffer});
 }
 
-// Returns whether the release's own configuration counts, and not that of -c.
+// Whether the configuration has a profile of the release.
+bool serves_release(const TodaysScheduler& today) {
+  return today.release && std::ranges::any_of(today.configuration.profiles, [&](const auto& each) {
+           return std::ranges::count(today.release->scheduler_names, each.scheduler_name) > 0;
+         });
+}
+
+// Returns whether the release's own configuration counts, and not that of -c. Beside a known
+// release, a file without its profiles is that of the cluster's own scheduler.
 bool starts_from_release(const std::string& file, const TodaysScheduler& today) {
-  if (!today.release) return false;
-  if (file.empty()) return true;
-  const bool is_served = std::ranges::any_of(today.configuration.profiles, [&](const auto& each) {
-    return std::ranges::count(today.release->scheduler_names, each.scheduler_name) > 0;
-  });
-  // Beside a known release, a file without its profiles is that of the cluster's own scheduler.
-  return !is_served && !today.release->config.empty();
+  return today.release &&
+         (file.empty() || (!serves_release(today) && !today.release->config.empty()));
 }
 
 }  // namespace
@@ -75,6 +78,15 @@ Result<TodaysScheduler, Failure> load_todays_scheduler(const std::string& file,
     add_release_profiles(snapshot, today.configuration);
     assign_other_names(snapshot, served_names(snapshot), today.configuration);
     today.configuration.name = "the release " + visible_text(today.release->title());
+    doubt_routing(snapshot, today);
+    return today;
+  }
+  // The cluster's own scheduler goes on beside the release whose file this is.
+  std::vector<schedule::Profile>& profiles = today.configuration.profiles;
+  if (serves_release(today) && !today.configuration.takes_all &&
+      std::ranges::count(profiles, kDefaultScheduler, &schedule::Profile::scheduler_name) == 0) {
+    profiles.insert(profiles.begin(), load_scheduler_config("", semantics).profiles.front());
+    assign_other_names(snapshot, served_names(snapshot), today.configuration);
     doubt_routing(snapshot, today);
     return today;
   }

@@ -95,6 +95,13 @@ DetectedProvider detect_provider(const Snapshot& snapshot) {
   return {};
 }
 
+bool is_too_old_for_configuration(const Snapshot& snapshot, Provider provider) {
+  const std::string_view version = snapshot.record.version;
+  return provider == Provider::kAks && !version.empty() &&
+         std::pair(version.size(), version) <
+             std::pair(kFirstConfigurableAks.size(), kFirstConfigurableAks);
+}
+
 std::string packing_profile_evidence(const Snapshot& snapshot, Provider provider) {
   if (provider == Provider::kGkeAutopilot) return "Autopilot always uses it";
   if (provider != Provider::kGke) return "";

@@ -60,6 +60,11 @@ struct DetectedProvider {
 // because kops and kubeadm run there too.
 DetectedProvider detect_provider(const Snapshot& snapshot);
 
+// Whether the cluster is known to run AKS in a release before the first one whose scheduler takes
+// a configuration.
+inline constexpr std::string_view kFirstConfigurableAks = "1.33";
+bool is_too_old_for_configuration(const Snapshot& snapshot, Provider provider);
+
 // The schedulerName that GKE gives pods while its profile optimize-utilization is on.
 inline constexpr std::string_view kGkePackingScheduler = "gke.io/optimize-utilization-scheduler";
 

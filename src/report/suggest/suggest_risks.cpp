@@ -22,7 +22,8 @@ std::string trouble_sentence(const SuggestView& view, const Risk& risk, std::siz
                                : fmt::format("All replicas of {} come to share one {}", workloads,
                                              risk.kind == kOnOneNode ? "node" : "zone");
   return fmt::format(
-      "{} ({} of {}): {}. {}", what, risk.runs, counted(static_cast<std::int64_t>(runs), "run"),
+      "{} in {} of {}{} {}. {}", what, risk.runs, counted(static_cast<std::int64_t>(runs), "run"),
+      risk.workloads.size() > risk.most ? ". Over all runs, this happens to" : ":",
       listed_names(risk.workloads, kNamedAtRisk),
       risk.kind >= kOnOneNode ? "A topology spread constraint keeps replicas apart."
                               : fmt::format("`{} compare` shows the cause.", view.program));
@@ -78,7 +79,8 @@ std::vector<std::string> risk_sentences(const SuggestView& view, const Option& o
   }
   const bool has_autoscaler =
       option.changes.removes_nodes || view.suggestion.baseline != Baseline::kTodaysNodes;
-  if (has_autoscaler && risks.longest_wait >= 60) {
+  // Placeholders wait for new nodes in place of other pods.
+  if (has_autoscaler && risks.longest_wait >= 60 && view.idle.placeholders.empty()) {
     all.push_back(fmt::format(
         "With less room to spare, a new pod may wait {} for a node to boot. Placeholder pods of "
         "a low priority keep room free.",

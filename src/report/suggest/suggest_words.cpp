@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <cctype>
 #include <cmath>
+#include <map>
 
 #include "base/shell_word.hpp"
 #include "base/time.hpp"
@@ -38,7 +39,31 @@ std::string provider_sentence(const SuggestView& view) {
   if (view.has_options() && view.period() && !rules.allows_threshold) {
     text += fmt::format(" {} does not let you set the autoscaler's threshold.", rules.title);
   }
+  if (is_too_old_for_configuration(view.input.scene.snapshot(), rules.provider)) {
+    text += fmt::format(" AKS takes a scheduler configuration only from Kubernetes {} on.",
+                        kFirstConfigurableAks);
+  }
   return text;
+}
+
+// Returns "" if no node group is at its least size.
+std::string minimum_sentence(const SuggestView& view) {
+  const loop::ClusterState& state = view.input.cluster.state;
+  std::map<std::string, std::int64_t> sizes;
+  for (schedule::NodeId id = 0; id < state.nodes().size(); ++id) {
+    ++sizes[view.input.groups.group_of(id, state.nodes()[id])];
+  }
+  std::vector<std::string> groups;
+  for (const auto& [group, least] : view.options.autoscaling.flags.min_sizes) {
+    if (least > 1 && sizes[group] > 0 && sizes[group] <= least) {
+      groups.push_back(fmt::format("{} ({} nodes)", group, least));
+    }
+  }
+  if (groups.empty() || !view.period()) return "";
+  return fmt::format(
+      "No option can shrink a node group that is at its minimum: {}. --autoscaler-flag "
+      "nodes=MIN:MAX:GROUP tries a lower one.",
+      listed_names(groups));
 }
 
 void withhold_saving(const SuggestView& view, SuggestWords& words) {
@@ -253,10 +278,13 @@ std::string OptionWriter::candidate_detail(std::size_t option) const {
     sentences.push_back(
         fmt::format("Without {} it {}.", candidate.addition, loss_text(plain.placement)));
   }
-  if (!candidate.kept_profiles.empty()) {
-    sentences.push_back(fmt::format("The scoring changes for {}, and stays as it is for {}.",
-                                    listed_names(candidate.changed_profiles),
-                                    listed_names(candidate.kept_profiles)));
+  if (candidate.changed_profiles.size() + candidate.kept_profiles.size() > 1) {
+    const std::string kept =
+        candidate.kept_profiles.empty()
+            ? ""
+            : ", and stays as it is for " + listed_names(candidate.kept_profiles);
+    sentences.push_back(fmt::format("The scoring changes for {}{}.",
+                                    listed_names(candidate.changed_profiles), kept));
   }
   return fmt::format("{}", fmt::join(sentences, " "));
 }
@@ -289,7 +317,7 @@ std::string OptionWriter::row_detail(std::size_t option) const {
 
 void OptionWriter::write_details() {
   std::vector<std::string>& details = words_.details;
-  details.push_back(provider_sentence(view_));
+  details = {minimum_sentence(view_), provider_sentence(view_)};
   const TodaysScheduler& today = view_.options.today;
   if (today.source == Source::kAssumed && view_.options.provider != Provider::kGke) {
     details.emplace_back(

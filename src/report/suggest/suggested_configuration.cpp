@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <algorithm>
 
+#include "base/text.hpp"
+#include "lint/edits.hpp"
 #include "report/crowding_text.hpp"
 #include "report/explain_words.hpp"
 #include "report/suggest/suggest_report.hpp"
@@ -23,6 +25,12 @@ std::size_t written_candidate(const Suggestion& suggestion) {
   if (suggestion.by_nodes.device.empty() || suggestion.lead == 0) return suggestion.best;
   const std::size_t lead = suggestion.leads.front();
   return suggestion.tried[lead].harms ? suggestion.best : lead;
+}
+
+// JSON has no comments, a byte order mark must come first, and line ends must not be mixed.
+bool takes_comments_above(std::string_view file) {
+  return !file.starts_with(kByteOrderMark) && line_break(file) == "\n" &&
+         !trimmed(file, " \t\n").starts_with('{');
 }
 
 Table candidates_table(const Measurer& measurer, const Suggestion& suggestion) {
@@ -65,6 +73,10 @@ Answer suggested_configuration(const SuggestionInput& input, const TodaysSchedul
   const bool is_simulated = scene.asked_count() > 0;
   const Candidate& candidate = chosen.candidate;
   Answer out{.file = candidate.outer_file.empty() ? candidate.text : candidate.outer_file};
+  if (today.has_file() && !takes_comments_above(*out.file)) {
+    out.caveats = {{CaveatKind::kAssumption, "this file has the scoring of " + candidate.name()}};
+    return out;
+  }
   if (!is_simulated) out.say("Not simulated: the input has no pods to place.");
   out.say(is_simulated && written == 0
               ? candidate.name() + ": no policy does better on this cluster without losing pods"

@@ -5,6 +5,7 @@
 #include <map>
 #include <utility>
 
+#include "cluster/placeholders.hpp"
 #include "cluster/protection.hpp"
 
 namespace tightfit {
@@ -21,6 +22,7 @@ Risk count_trouble(const Plan& plan, const Troubles& today, Risk::Kind kind,
       // A workload that cannot roll out today has Pending pods already.
       const loop::LiveWorkload& workload = state.workload(index);
       if ((today.*member).contains(index) ||
+          is_placeholder(*workload.revisions[workload.current].source) ||
           (kind == Risk::Kind::kStalled && workload.running < workload.replicas)) {
         continue;
       }
@@ -57,7 +59,8 @@ OptionRisks find_forecast_risks(const Plan& plan) {
     const loop::LiveWorkload& workload = state.workload(index);
     if (workload.running != 1) continue;
     const SnapshotPod& pod = *state.pod(workload.pods.front()).source;
-    if (protecting_annotation(pod).empty() && can_evict(budgets.matching(pod))) {
+    if (!is_placeholder(pod) && protecting_annotation(pod).empty() &&
+        can_evict(budgets.matching(pod))) {
       risks.single_replicas.push_back(workload.facts->title);
     }
   }

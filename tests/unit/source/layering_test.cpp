@@ -60,7 +60,8 @@ std::optional<std::size_t> layer_of(const std::string& folder) {
 // Where a header that is not of the C++ standard may be included: folders, or single files.
 const std::vector<std::pair<std::regex, std::vector<std::string>>> kThirdParty = {
     {std::regex("yaml[.]h"), {"lib/document/", "report/render/"}},
-    {std::regex("nlohmann/.*"), {"lib/document/", "kube/", "report/", "cli/"}},
+    {std::regex("nlohmann/.*"),
+     {"lib/document/", "kube/", "lint/", "simulate/suggest/", "report/", "cli/"}},
     {std::regex("fmt/.*"),
      {"kube/", "hpa/", "lint/", "cluster/", "prices/", "explain/", "disruption/", "simulate/",
       "report/", "cli/"}},
