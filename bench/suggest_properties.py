@@ -144,7 +144,8 @@ def check_repetition(asker: Asker, case: Case, answer: Object) -> Iterator[str]:
 
 def check_stability(asker: Asker, case: Case, answer: Object) -> Iterator[str]:
     def verdict(of: Object) -> tuple[object, ...]:
-        return advised(of, ("do", "check")), of["certain"]
+        # A verdict names the policy, and not the terms that come with it.
+        return [(kind, name.split(" + ")[0]) for kind, name in advised(of, ("do", "check"))], of["certain"]
 
     renamed = asker.document(dataclasses.replace(case, is_renamed=True))
     if verdict(renamed) != verdict(answer):

@@ -51,7 +51,7 @@ class CompareCommand final : public Command {
                ->type_name("NAME")
                ->group("Configuration"));
     study_.scene.define(app);
-    study_.scene.define_trace(app);
+    study_.scene.trace_options.define(app);
     between(app.add_option("--orders", study_.orders,
                            "How many orders of arrival to try: the real one, then shuffled ones. "
                            "Default: 1; a forecast makes 3 to 101 runs, by the size of the cluster")

@@ -13,7 +13,6 @@ namespace tightfit::cli {
 namespace {
 
 constexpr loop::Millis kDayMillis = 24 * loop::kHour;
-constexpr loop::Millis kLongestPeriod = 92 * kDayMillis;
 
 Failure bad_flag(std::string_view flag, const std::string& problem) {
   return {ExitCode::kUsage, {fmt::format("{}: {}", flag, problem)}};
@@ -145,10 +144,9 @@ Result<Scenario, Failure> ForecastOptions::make_scenario(const Scene& scene,
                     "auto has no use over time, where cluster-autoscaler adds nodes");
   }
   Period& period = scenario.period.emplace();
-  if (trace) {
-    period.duration = trace->trace->changes.back().time - trace->trace->changes.front().time;
-  }
+  if (trace) period.duration = trace->trace->end - trace->trace->begin;
   period.trace = std::move(trace);
+  if (period.history() != nullptr) period.duration = std::max(period.duration, loop::kMinute);
   RETURN_IF_FAILED(read_span("--duration", duration_, loop::kMinute, kLongestPeriod,
                              "from 1m to 92d", period.duration));
   if (period.duration < loop::kMinute || period.duration > kLongestPeriod) {

@@ -47,7 +47,7 @@ class SimulateCommand final : public Command {
     app.add_flag("--from-empty", study_.from_empty,
                  "Also place running pods again, as if the cluster were new")
         ->group("Input");
-    study_.scene.define_trace(app);
+    study_.scene.trace_options.define(app);
     between(app.add_option("--seed", study_.seed,
                            "Shuffle the pods first; a number always gives the same order. Default: "
                            "the order in which they came")

@@ -14,6 +14,7 @@
 #include "cli/time_format_option.hpp"
 #include "hpa/input/replica_bounds.hpp"
 #include "kube/source/input_gaps.hpp"
+#include "kube/source/object_stream.hpp"
 #include "prices/price_text.hpp"
 
 namespace tightfit::cli {
@@ -41,13 +42,36 @@ void SceneInputs::define(CLI::App& app) {
           1, kMostPods);
 }
 
-void SceneInputs::define_trace(CLI::App& app) {
-  filled(app.add_option("--trace", trace_file,
-                        "Replicas over time: CSV with time,workload,replicas, or the JSON of hpa "
-                        "replay")
+void TraceOptions::define(CLI::App& app) {
+  filled(app.add_option("--trace", file,
+                        "A history of jobs: the output of kubectl get pods --watch -o json, or CSV "
+                        "with name,start,end,cpu,memory. Or replicas over time: CSV with "
+                        "time,workload,replicas, or the JSON of hpa replay")
              ->type_name("FILE")
              ->group("Input"));
   add_time_format(app, time_format);
+}
+
+Result<std::optional<Trace>, Failure> TraceOptions::read(const Snapshot& snapshot) const {
+  std::optional<Trace> trace;
+  if (file.empty()) return trace;
+  std::vector<Finding> errors;
+  for_each_input({file}, false, errors, [&](ByteSource& source, const std::string& name) {
+    if (trace)
+      return errors.push_back({{file, 0, 0}, "--trace takes one file; join the files with cat"});
+    std::ranges::move(read_trace(*unpacked(source), name, snapshot, trace.emplace(), time_format),
+                      std::back_inserter(errors));
+  });
+  if (errors.empty() && !trace) errors.push_back({{file, 0, 0}, "--trace takes a file"});
+  RETURN_IF_FAILED(unreadable(errors));
+  return trace;
+}
+
+Result<ClusterTrace, Failure> TraceOptions::match(const loop::LoadedCluster& cluster,
+                                                  const Trace& trace) const {
+  Result<ClusterTrace> matched = match_trace(cluster, trace);
+  if (matched.ok()) return std::move(matched.value());
+  return Failure{ExitCode::kUnreadable, {file + ": " + matched.status().message}};
 }
 
 Result<const Scene*, Failure> SceneInputs::read(Invocation& invocation, bool taken,
@@ -73,12 +97,8 @@ Result<const Scene*, Failure> SceneInputs::read(Invocation& invocation, bool tak
                    {"-n is for manifests that name no namespace; it does not select running pods"}};
   }
   options.manifests = manifests;
-  if (!trace_file.empty()) {
-    const FileText table = read_file(trace_file, kMostTableBytes);
-    if (!table.problem.empty()) return Failure{ExitCode::kUnreadable, {table.problem}};
-    trace.emplace();
-    RETURN_IF_FAILED(unreadable(read_trace(table.text, trace_file, *trace, time_format)));
-  }
+  ASSIGN_OR_RETURN(traced, trace_options.read(snapshot));
+  trace = std::move(traced);
   if (replicas > 0) options.replicas = replicas;
   const bool updates = !manifests.empty() && !from_empty &&
                        (!replaced_pods(snapshot, options).empty() ||

@@ -62,11 +62,8 @@ class StudyAnswer {
     const loop::LoadedCluster& cluster = keep_until_exit(
         loop::LoadedCluster(scene_, inputs.options, measurer_.prices(), invocation_.semantics));
     if (!inputs.trace) return forecast(cluster, std::nullopt);
-    const Result<ClusterTrace> trace = match_trace(cluster, *inputs.trace);
-    if (!trace.ok()) {
-      return Failure{ExitCode::kUnreadable, {inputs.trace_file + ": " + trace.status().message}};
-    }
-    return flags_.is_forecast() ? forecast(cluster, trace.value()) : follow(cluster, trace.value());
+    ASSIGN_OR_RETURN(trace, inputs.trace_options.match(cluster, *inputs.trace));
+    return flags_.is_forecast() ? forecast(cluster, trace) : follow(cluster, trace);
   }
 
  private:

@@ -26,9 +26,10 @@ struct StudyOptions {
   // Prices, formats besides the usual ones, and --fail-on.
   void define_output(CLI::App& app, const std::vector<std::string>& formats);
 
-  // Both need the scene to be read. simulate follows a trace alone on fixed nodes.
+  // Both need the scene to be read. simulate follows a trace of replicas alone on fixed nodes.
   bool is_forecast() const {
-    return forecast.given() || (scene.over_time && (compares || !scene.trace));
+    return forecast.given() ||
+           (scene.over_time && (compares || !scene.trace || !scene.trace->jobs.empty()));
   }
   Outcome answer(const Measurer& measurer, std::vector<Configuration> configurations,
                  Invocation& invocation) const;

@@ -76,6 +76,9 @@ class SuggestCommand final : public Command {
         "# From saved objects, in money, and from today's scheduler configuration.\n"
         "{tightfit} suggest -f cluster.json --prices prices.csv -c scheduler.yaml\n"
         "\n"
+        "# For a cluster that runs jobs, from a recorded day.\n"
+        "{tightfit} suggest --trace day.json\n"
+        "\n"
         "# As a page to share.\n"
         "{tightfit} suggest -f cluster.json -o html > saving.html\n",
         ""};
@@ -107,9 +110,11 @@ class SuggestCommand final : public Command {
              ->type_name("TARGET")
              ->group("Configuration"),
          targets, [](std::string_view name) { return parse_target(name).has_value(); });
+    search_.trace.define(app);
     search_.autoscaler.define(app);
     app.add_flag("--fixed-nodes", search_.has_fixed_nodes,
                  "No node autoscaler can run: count the nodes that restarts leave empty")
+        ->excludes("--trace")
         ->excludes("--autoscaler")
         ->excludes("--autoscaler-flag")
         ->group("Node autoscaler");
@@ -145,7 +150,7 @@ class SuggestCommand final : public Command {
     if (cluster.objects.nodes.empty()) return no_nodes(cluster_.inputs);
     ASSIGN_OR_RETURN(found, search_.search(cluster.objects, prices, invocation));
     const Suggestion& suggestion = found->suggestion;
-    if (found->input->placement.measurer().scene().asked_count() == 0) {
+    if (found->input->placement.measurer().scene().asked_count() == 0 && !found->trace) {
       return Failure{ExitCode::kUnreadable,
                      {with_dump_command("the input has no pods that could move")}};
     }
@@ -208,8 +213,9 @@ class SuggestCommand final : public Command {
   std::string shared_flags() const {
     std::string words;
     for (const std::string flag :
-         {"-f", "--context", "--kubeconfig", "--autoscaler-flag", "--price", "--prices",
-          "--price-column", "--price-period", "--price-filter", "--price-label", "--currency"}) {
+         {"-f", "--context", "--kubeconfig", "--trace", "--time-format", "--autoscaler-flag",
+          "--price", "--prices", "--price-column", "--price-period", "--price-filter",
+          "--price-label", "--currency"}) {
       for (const std::string& value : app_->get_option(flag)->results()) {
         words += fmt::format(" {} {}", flag, shell_word(value));
       }

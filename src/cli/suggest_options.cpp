@@ -64,6 +64,12 @@ Result<const SuggestionRun*, Failure> SuggestOptions::search(const Snapshot& sna
                  .has_fixed_nodes = has_fixed_nodes,
                  .keeps_threshold = keeps_threshold,
                  .runs = static_cast<std::size_t>(orders)};
+  ASSIGN_OR_RETURN(traced, trace.read(snapshot));
+  run.trace = std::move(traced);
+  if (run.trace) {
+    ASSIGN_OR_RETURN(matched, trace.match(run.input->cluster, *run.trace));
+    run.options.trace = std::move(matched);
+  }
   run.options.routes = choose_routes(*this, run.options, snapshot);
   if (!wants_one_file &&
       (gap_of_most_pods(invocation.input) != nullptr || provider_rules(provider).bills_requests)) {
@@ -74,7 +80,13 @@ Result<const SuggestionRun*, Failure> SuggestOptions::search(const Snapshot& sna
   auto made = make_suggestion(*run.input, run.options);
   run.options.progress = nullptr;
   if (!made.ok()) return Failure{ExitCode::kUnreadable, {made.status()}};
-  run.suggestion = std::move(made.value());
+  Suggestion& suggestion = run.suggestion = std::move(made.value());
+  // That more pods get a node can be told without a history.
+  if (!wants_one_file && suggestion.needs_history &&
+      !suggestion.tried[suggestion.best].placement.places_more()) {
+    suggestion.options.clear();
+    suggestion.choice = {};
+  }
   return &run;
 }
 

@@ -6,6 +6,7 @@
 #include <string>
 
 #include "cli/node_autoscaler_options.hpp"
+#include "cli/simulate_options.hpp"
 #include "report/suggest/suggest_report.hpp"
 
 namespace tightfit::cli {
@@ -13,6 +14,7 @@ namespace tightfit::cli {
 // A search with all that its result refers to, except for the snapshot.
 struct SuggestionRun {
   std::unique_ptr<SuggestionInput> input;
+  std::optional<Trace> trace;
   SuggestionOptions options;
   std::string provider_evidence;  // as in SuggestView
   Suggestion suggestion;
@@ -22,6 +24,7 @@ struct SuggestOptions {
   std::string target;  // a name that parse_provider() or parse_target() reads, or ""
   std::string today;   // a configuration; "": what the input shows, or kube-scheduler's defaults
   NodeAutoscalerOptions autoscaler;
+  TraceOptions trace;
   bool has_fixed_nodes = false;
   bool keeps_threshold = false;
   std::int64_t orders = 0;

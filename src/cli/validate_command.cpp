@@ -15,6 +15,7 @@
 #include "kube/source/byte_source.hpp"
 #include "lint/lint.hpp"
 #include "lint/migrate.hpp"
+#include "report/forecast/job_words.hpp"
 #include "report/lint_report.hpp"
 #include "report/policy_migration.hpp"
 
@@ -46,7 +47,7 @@ class ValidateCommand final : public Command {
             "# Also whether the cluster has the resources that it scores.\n"
             "kubectl get nodes,pods -A -o json | {tightfit} validate scheduler.yaml -f -\n"
             "\n"
-            "# The same file with the scoring that does best in a simulation of the cluster.\n"
+            "# The same file with the scoring that does best on the cluster.\n"
             "{tightfit} validate --suggest scheduler.yaml -f cluster.json > new.yaml\n"
             "\n"
             "# Fix what can be fixed safely.\n"
@@ -146,6 +147,7 @@ class ValidateCommand final : public Command {
     }
     const TodaysScheduler& today = found->options.today;
     add_caveats(invocation.caveats, today.caveats);
+    add_caveats(invocation.caveats, snapshot_of_jobs_caveats(snapshot));
     if (writes_default(suggestion)) {
       log_note(today.source == TodaysScheduler::Source::kAssumed
                    ? "no policy does better, so this is kube-scheduler's default"

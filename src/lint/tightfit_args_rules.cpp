@@ -8,6 +8,7 @@
 #include "api/label_selector.hpp"
 #include "api/resource_list.hpp"
 #include "base/names.hpp"
+#include "base/text.hpp"
 #include "config/fit_args.hpp"
 #include "core/node_score.hpp"
 #include "document/findings.hpp"
@@ -115,6 +116,17 @@ bool covers(const PodChoice& first, const PodChoice& second) {
           matches_name(first.namespace_name, second.namespace_name));
 }
 
+// Returns the kind that the pods of such a workload have as their controller.
+std::string_view owner_kind_of_pods(std::string_view kind) {
+  constexpr std::pair<std::string_view, std::string_view> kOwners[] = {{"deployment", "ReplicaSet"},
+                                                                       {"replicaset", "ReplicaSet"},
+                                                                       {"cronjob", "Job"},
+                                                                       {"job", "Job"}};
+  const auto* const found =
+      std::ranges::find(kOwners, lower_case(kind), [](const auto& each) { return each.first; });
+  return found != std::end(kOwners) ? found->second : kind;
+}
+
 // Rules and strategies for pods that all have an earlier rule.
 void check_rules(const RuleInput& input, const FitArgs& fit, const TightFitScoring& scoring) {
   const FieldPath list = fit.path.child("rules");
@@ -128,8 +140,16 @@ void check_rules(const RuleInput& input, const FitArgs& fit, const TightFitScori
       return;
     }
   };
-  for (std::size_t i = 1; i < items.size(); ++i) {
-    check(scoring.rules[i].pods, i, items[i]->offset, list.index(i).str());
+  for (std::size_t i = 0; i < items.size(); ++i) {
+    const FieldPath rule = list.index(i);
+    const std::string& kind = scoring.rules[i].pods.owner_kind;
+    if (const std::string_view meant = owner_kind_of_pods(kind); meant != kind) {
+      input.problems.add(
+          rules::kRuleWithoutEffect, field_offset(*items[i], "ownerKind"),
+          rule.child("ownerKind").str(),
+          "no pod has a controller of the kind " + quoted(kind) + "; write " + std::string(meant));
+    }
+    check(scoring.rules[i].pods, i, items[i]->offset, rule.str());
   }
   if (fit.strategy != nullptr) {
     check({}, items.size(), field_offset(fit.args, "scoringStrategy"),

@@ -56,8 +56,10 @@ constexpr MeasureTraits kMeasureTraits[] = {
     {"evictions", "evictions"},
     {"waitMinutes", "minutes that pods wait"},
     {"longestWaitSeconds", "longest wait in seconds"},
+    {"meanJobWaitSeconds", "mean wait of jobs in seconds"},
+    {"p95JobWaitSeconds", "95th percentile of that wait"},
 };
-static_assert(std::ssize(kMeasureTraits) == static_cast<int>(MeasureId::kLongestWaitSeconds) + 1);
+static_assert(std::ssize(kMeasureTraits) == static_cast<int>(MeasureId::kP95JobWaitSeconds) + 1);
 
 }  // namespace
 

@@ -52,6 +52,8 @@ enum class MeasureId : std::uint8_t {
   kEvictions,    // by cluster-autoscaler
   kWaitMinutes,  // of pods that get a node in the end
   kLongestWaitSeconds,
+  kMeanJobWaitSeconds,  // of the pods of a history, for a node
+  kP95JobWaitSeconds,
 };
 
 // A number by which placements are compared.

@@ -10,6 +10,7 @@
 #include <unordered_map>
 #include <utility>
 
+#include "base/hash.hpp"
 #include "base/text.hpp"
 #include "base/time.hpp"
 #include "document/document.hpp"
@@ -120,8 +121,10 @@ class Reader {
       const auto workload = find_column(row, "workload");
       const auto replicas = find_column(row, "replicas");
       if (!time || !workload || !replicas) {
-        return refuse(row.front(), "expected a heading with time, workload and replicas, got " +
-                                       quoted(text_of(row)));
+        return refuse(row.front(),
+                      "expected a heading with time, workload and replicas, or for jobs one with "
+                      "name, start, end or duration, and requests such as cpu, got " +
+                          quoted(text_of(row)));
       }
       columns = {*time, *workload, *replicas};
       width_ = row.size();
@@ -138,7 +141,8 @@ class Reader {
                     *document.error);
     }
     if (text_in(*document.root, "kind") != "HPAReplay") {
-      return refuse(1, "expected CSV, or the JSON of tightfit hpa replay");
+      return refuse(
+          1, "expected CSV, or the JSON of tightfit hpa replay or of kubectl get pods --watch");
     }
     constexpr std::string_view kKnownVersion = "tightfit.dev/v1alpha1";
     if (const Value* version = document.root->find("apiVersion");
@@ -234,19 +238,62 @@ class Reader {
   std::vector<Finding> findings_;
 };
 
+// `is_json`: the text is no table.
+std::vector<Finding> read_replicas(TextBlocks& blocks, bool is_json, const std::string& file,
+                                   Trace& trace, std::string_view time_format) {
+  while (blocks.text.size() <= kReplayLimits.text_bytes && blocks.read_more()) {
+  }
+  if (!blocks.error().empty()) return {{{file, 0, 0}, blocks.error()}};
+  if (blocks.text.size() > kReplayLimits.text_bytes)
+    return {{{file, 0, 0}, "must not be longer than 256 MiB"}};
+  Reader reader(file, trace);
+  if (is_json) {
+    reader.read_replay(blocks.text);
+  } else {
+    reader.read_table(blocks.text, time_format);
+  }
+  std::vector<Finding> findings = reader.finish();
+  if (!findings.empty()) return findings;
+  trace.begin = trace.changes.front().time;
+  trace.end = trace.changes.back().time;
+  return {};
+}
+
 }  // namespace
 
-std::vector<Finding> read_trace(std::string_view text, const std::string& file, Trace& trace,
+std::vector<Finding> read_trace(ByteSource& source, const std::string& file,
+                                const Snapshot& snapshot, Trace& trace,
                                 std::string_view time_format) {
-  Reader reader(file, trace);
-  std::string_view start = text;
-  if (start.starts_with(kByteOrderMark)) start.remove_prefix(kByteOrderMark.size());
-  if (trimmed(start, " \t\r\n").starts_with('{')) {
-    reader.read_replay(start);
-  } else {
-    reader.read_table(text, time_format);
-  }
-  return reader.finish();
+  TextBlocks blocks(source);
+  blocks.read_more();
+  std::string& text = blocks.text;
+  if (text.starts_with(kByteOrderMark)) text.erase(0, kByteOrderMark.size());
+  const bool is_json = trimmed(text, " \t\r\n").starts_with('{');
+  const bool has_jobs = is_json ? text.find(R"("Pod")") < text.find(R"("HPAReplay")")
+                                : has_job_heading(text) &&
+                                      !is_trace_heading(TableText(text, is_trace_heading).next());
+  if (!has_jobs) return read_replicas(blocks, is_json, file, trace, time_format);
+  std::vector<Finding> findings =
+      is_json ? read_pod_recording(blocks, file, snapshot, trace.jobs)
+              : read_job_table(blocks, file, snapshot, time_format, trace.jobs);
+  if (!findings.empty()) return findings;
+  // The order of the rows must not matter. Equal jobs of one moment come together, as the pods of a
+  // Job do, but not by their duration, which no scheduler knows.
+  std::ranges::stable_sort(trace.jobs.runs, {}, [&](const JobRun& run) {
+    const schedule::Resources& request = trace.jobs.kinds[run.kind].filter_request;
+    const auto mix = [](std::uint64_t hash, std::int64_t value) {
+      return schedule::mix(hash, static_cast<std::uint64_t>(value));
+    };
+    return std::pair(run.start, mix(mix(mix(0, run.duration), request.milli_cpu), request.memory));
+  });
+  const JobTotals totals(trace.jobs);
+  trace.begin = totals.begin;
+  // After its last start, a history lacks the jobs that would follow, and nodes would run empty too
+  // easily. Only a batch that starts early and runs long is followed to its end.
+  const std::int64_t last_start = trace.jobs.runs.back().start;
+  trace.end =
+      2 * (last_start - totals.begin) >= totals.end - totals.begin ? last_start : totals.end;
+  return {};
 }
 
 }  // namespace tightfit

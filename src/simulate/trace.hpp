@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The number of replicas of workloads over time.
+// The number of replicas of workloads over time, or the jobs that have run.
 #pragma once
 
 #include <cstdint>
@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "kube/objects/snapshot.hpp"
+#include "simulate/history/job_history.hpp"
 
 namespace tightfit {
 
@@ -23,15 +24,21 @@ struct ScaleChange {
   std::int64_t replicas = 0;
 };
 
+// It has either changes or jobs.
 struct Trace {
   std::vector<std::string> workloads;  // "NAMESPACE/NAME" or "NAMESPACE/KIND/NAME"
   std::vector<ScaleChange> changes;    // in the order of time
+  JobHistory jobs;
+  // Of the first and the last change, or of the first start and the last end; in ms since 1970.
+  std::int64_t begin = 0;
+  std::int64_t end = 0;
 };
 
-// Reads a table with the columns time, workload and replicas, or what `tightfit hpa replay -o json`
-// prints. Returns the errors; if there are any, do not use `trace`. `time_format`: as TimeColumn
-// takes it.
-std::vector<Finding> read_trace(std::string_view text, const std::string& file, Trace& trace,
+// Reads a table with the columns time, workload and replicas, what `tightfit hpa replay -o json`
+// prints, or a history of jobs for the cluster `snapshot`. Returns the errors; if there are any, do
+// not use `trace`. `time_format`: as TimeColumn takes it.
+std::vector<Finding> read_trace(ByteSource& source, const std::string& file,
+                                const Snapshot& snapshot, Trace& trace,
                                 std::string_view time_format = {});
 
 }  // namespace tightfit

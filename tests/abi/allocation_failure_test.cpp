@@ -380,6 +380,10 @@ TEST(AllocationFailure, ChangesByName) {
   fail_each_allocation_of_change(
       [&] { return tightfit_pod_set_namespace(made.pod, "shop", nullptr); }, request);
   fail_each_allocation_of_change(
+      [&] { return tightfit_pod_set_label(made.pod, "tier", "batch", nullptr); }, request);
+  fail_each_allocation_of_change(
+      [&] { return tightfit_pod_set_owner_kind(made.pod, "Job", nullptr); }, request);
+  fail_each_allocation_of_change(
       [&] { return tightfit_pod_set_annotation(made.pod, "tightfit.dev/strategy", "a", nullptr); },
       request);
   fail_each_allocation_of_change(

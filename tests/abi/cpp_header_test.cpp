@@ -110,6 +110,23 @@ TEST(CppHeader, RulesChooseByRequestsNamespaceAndAnnotation) {
   EXPECT_EQ(rule(), 0);
 }
 
+TEST(CppHeader, RulesChooseByLabelsAndOwner) {
+  const Scorer scorer = own_scorer(R"(rules:
+- {ownerKind: Job, labelSelector: {matchLabels: {tier: batch}}, scoringStrategy: {type: MostAllocated}}
+- {ownerKind: Job, scoringStrategy: {type: MostAllocated}})");
+  PodSpec spec;
+  spec.containers = {{{"cpu", "1"}}};
+  const auto rule = [&] {
+    return scorer.explain(Pod(spec), Node(Allocatable{{"cpu", "10"}})).rule;
+  };
+  spec.labels["tier"] = "batch";
+  EXPECT_EQ(rule(), std::nullopt);
+  spec.owner_kind = "Job";
+  EXPECT_EQ(rule(), 0);
+  spec.labels["tier"] = "web";
+  EXPECT_EQ(rule(), 1);
+}
+
 TEST(CppHeader, AWildcardSumsWhatNoLongerNameTakes) {
   const Scorer scorer = own_scorer(
       "scoringStrategy: {type: MostAllocated, resources: [{name: a.io/*}, {name: a.io/z}]}");

@@ -99,6 +99,13 @@ class Suggest(unittest.TestCase):
             self.assertNotIn("do not replace", done.stdout)
         self.assertIn("do not replace it", suggest(HALF_FULL))
 
+    def test_a_file_that_takes_no_comments_above_it_keeps_its_form(self):
+        today = "apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\n"
+        for text in "\ufeff" + today, json.dumps(dict(line.split(": ") for line in today.splitlines())):
+            done = run(HALF_FULL, "validate", "--suggest", "today", today=text)
+            self.assertEqual((done.stdout[:11], done.stdout.count("MostAllocated")), (text[:11], 1))
+            self.assertEqual(run(HALF_FULL, "validate", "new", new=done.stdout).returncode, 0)
+
     def test_an_accelerator_is_what_pods_request(self):
         for resource, on, is_requested, policy in (("example.com/chip", 2, True, "pack-gpus"), ("example.com/chip", 2, False, "pack-nodes"),
                                                    ("vpc.amazonaws.com/pod-eni", 4, True, "pack-nodes"), ("nvidia.com/gpu", 4, True, "pack-gpus")):
@@ -203,6 +210,15 @@ class Options(unittest.TestCase):
         items = aks + HALF_FULL[8::3]
         self.assertRegex(said(items, "suggest", "--assume-complete"), "^Not sure: no object shows whether the autoscaler of AKS is on")
         self.assertNotIn("Not sure", said(items, "suggest", "--assume-complete", "--autoscaler=cluster-autoscaler"))
+
+    def test_it_says_what_keeps_an_option_away(self):
+        old = [zoned(f"n{i}", **{"kubernetes.azure.com/agentpool": "main"}) for i in range(8)]
+        for each in old:
+            each["status"]["nodeInfo"] = {"kubeletVersion": "v1.32.4"}
+        answer = said(old + HALF_FULL[8:], "suggest", "--assume-complete", "--autoscaler-flag=nodes=8:20:main")
+        self.assertIn("AKS takes a scheduler configuration only from Kubernetes 1.33 on", answer)
+        self.assertNotIn("AKS setting", answer)
+        self.assertIn("at its minimum: main (8 nodes)", answer)
 
     def test_the_six_properties_hold_on_seeded_clusters(self):
         command = [sys.executable, "bench/suggest.py", pathlib.Path(sys.argv[1], "tightfit").resolve(), "properties", "--clusters=30"]

@@ -56,7 +56,7 @@ func TestPolicyByName(t *testing.T) {
 		edits          []string
 	}{
 		{policy: "pack-nodes"}, {policy: "headroom-80"}, {policy: "best-fit"}, {policy: "pack-gpus"}, {policy: "pack-gpus-spread-cpu"},
-		{policy: "pack-nodes-scale-in"},
+		{policy: "pack-nodes-scale-in"}, {policy: "pack-jobs"},
 		{"best-fit", "largestNode: {cpu: 1500m, memory: 1Ti, gpu: 4}", []string{"Node: 64", "Node: 1500m", "256Gi", "1Ti"}},
 		{"pack-gpus", "largestNode: {gpu: 4}", []string{"Node: 8", "Node: 4"}},
 		{"pack-gpus", "gpuResource: amd.com/gpu\nlargestNode: {cpu: 128, gpu: 4}",

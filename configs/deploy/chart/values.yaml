@@ -23,7 +23,7 @@ routing:
   # For `resources`: also pods with a resource claim, whatever its devices are.
   resourceClaims: false
 
-# A ready-made policy for the first profile of `config`: pack-nodes, pack-nodes-scale-in, best-fit,
+# A ready-made policy for the first profile of `config`: pack-nodes, pack-nodes-scale-in, pack-jobs, best-fit,
 # headroom-80, pack-gpus or pack-gpus-spread-cpu.
 policy: ""
 # The name of that profile. If empty: as in `config`. Each release needs its own.

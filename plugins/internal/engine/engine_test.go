@@ -263,6 +263,32 @@ func TestScoresByTheRulesOfTightFitArgs(t *testing.T) {
 	}
 }
 
+// Pods that differ only in a label or in their owner get different nodes.
+func TestRulesMatchLabelsAndOwners(t *testing.T) {
+	c := newConfig(t)
+	c.Plugins.Score.Enabled = []config.Plugin{{Name: "TightFit", Weight: 1}}
+	c.Plugins.PreScore.Enabled = c.Plugins.Score.Enabled
+	c.Args["TightFit"] = &runtime.Unknown{Raw: []byte(`{"apiVersion": "tightfit.dev/v1alpha1", "kind": "TightFitArgs", "rules": [
+		{"ownerKind": "Job", "labelSelector": {"matchExpressions": [{"key": "tier", "operator": "NotIn", "values": ["web"]}]},
+		 "scoringStrategy": {"type": "MostAllocated"}}]}`)}
+	e := newEngine(t, c)
+	e.SetNode(0, newNode(0, "1"))
+	e.SetNode(1, newNode(1, "1"))
+	e.AddPod(0, 1, infoOf(t, newPod("old", "web")))
+	for _, test := range []struct {
+		tier, owner string
+		controls    bool
+		want        uint32
+	}{{"batch", "Job", true, 1}, {"web", "Job", true, 0}, {"batch", "Workflow", true, 0}, {"batch", "Job", false, 0}, {"other", "Job", true, 1}} {
+		pod := newPod("new", "web")
+		pod.Labels = map[string]string{"tier": test.tier}
+		pod.OwnerReferences = []metav1.OwnerReference{{Kind: test.owner, Name: "owner", Controller: &test.controls}}
+		if got, err := e.Decide(pod); err != nil || got.Node != test.want || got.Tied != 1 {
+			t.Errorf("%+v: %+v, %v", test, got, err)
+		}
+	}
+}
+
 func TestRefusesWhatIsNotModelled(t *testing.T) {
 	c := newConfig(t)
 	c.Plugins.Filter.Enabled = append(c.Plugins.Filter.Enabled, config.Plugin{Name: "Coscheduling"})

@@ -29,6 +29,7 @@ func readyMadePolicies(t *testing.T, by choice) {
 		"pack-gpus-spread-cpu": {web: 30, train: 3, webNodes: 4, trainNodes: 1},
 		"pack-gpus":            {web: 30, train: 3, webNodes: 4, trainNodes: 1},
 		"pack-nodes":           {web: 10, webNodes: 2, mixed: true},
+		"pack-jobs":            {web: 10, webNodes: 2, mixed: true},
 		"best-fit":             {web: 10, webNodes: 1, mixed: true},
 		"headroom-80":          {web: 16, webNodes: 3, mixed: true},
 	} {

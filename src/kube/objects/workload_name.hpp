@@ -58,7 +58,9 @@ inline WorkloadName workload_name(const SnapshotPod& pod) {
               own.name.substr(0, dash)};
     }
   }
-  const bool is_timed = own.kind == "Job" && end.find_first_not_of("0123456789") == end.npos;
+  // A CronJob appends the minutes since 1970, which have eight digits from 1989 to 2160.
+  const bool is_timed =
+      own.kind == "Job" && end.size() >= 8 && end.find_first_not_of("0123456789") == end.npos;
   return is_timed ? WorkloadName{own.namespace_name, "CronJob", own.name.substr(0, dash)} : own;
 }
 

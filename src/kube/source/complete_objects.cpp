@@ -272,6 +272,7 @@ void ObjectReader::add_pod(ReadObject&& object, bool listed) {
   const bool created = !is_template && (object.created || listed || !object.pod.node_name.empty());
   SnapshotPod& pod = snapshot_.pods.emplace_back(std::move(object.pod));
   pod.is_new = !created;
+  if (pod.workload_kind == "CronJob") pod.controller = {"batch/v1", "Job", pod.name};
   pod.runtime_class = object.admission.runtime_class;
   // Snapshots of earlier releases, and dumps that were cut down, do not show what a pod rules out.
   if ((created || object.created) && (pod.security & security::kTrimmed) != 0) {

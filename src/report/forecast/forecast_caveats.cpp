@@ -6,6 +6,8 @@
 #include "explain/scheduler_caveats.hpp"
 #include "report/explain_words.hpp"
 #include "report/forecast/forecast_report.hpp"
+#include "report/forecast/job_words.hpp"
+#include "simulate/forecast/ending_pods.hpp"
 
 namespace tightfit {
 namespace {
@@ -125,6 +127,13 @@ Caveats forecast_caveats(const Forecaster& forecaster,
     for (const Configuration& each : configurations) {
       add_caveats(caveats, scheduler_caveats(snapshot, pods, each));
     }
+  }
+  const bool judges = configurations.size() > 1;
+  if (const JobHistory* const history = scenario.history()) {
+    add_caveats(caveats, history_caveats(*history, judges));
+  } else if (lacks_history(forecaster) &&
+             (judges || (scenario.period && scenario.period->duration >= kPeriodThatEndsPods))) {
+    add_caveats(caveats, snapshot_of_jobs_caveats(forecaster.measurer().scene().snapshot()));
   }
   add_caveats(caveats, study_caveats(forecaster.measurer().scene(), pods, configurations));
   return caveats;

@@ -3,6 +3,7 @@
 
 #include "base/time.hpp"
 #include "report/forecast/forecast_report.hpp"
+#include "report/forecast/job_words.hpp"
 #include "report/forecast/loss_words.hpp"
 #include "report/scale_down_report.hpp"
 
@@ -119,6 +120,7 @@ Json forecast_json(const ForecastView& view) {
   json["runs"] = view.compared(0).runs.size();
   json["inputTime"] = taken > 0 ? Json(time_text(taken * 1000)) : Json();
   json["currency"] = text_or_null(view.currency());
+  json["history"] = history_json(view.forecaster.scenario().period);
   return json;
 }
 

@@ -72,8 +72,8 @@ std::vector<Chart> forecast_charts(const ForecastView& view) {
   if (count == 0) return charts;
   const auto add = [&](std::string title, std::int64_t Sample::*member, double unit) {
     std::vector<std::int64_t> x;
-    const std::int64_t begin = period && period->trace ? period->trace->trace->changes.front().time
-                                                       : forecaster.cluster().taken * 1000;
+    const std::int64_t begin =
+        period && period->trace ? period->trace->trace->begin : forecaster.cluster().taken * 1000;
     x.reserve(static_cast<std::size_t>(count));
     for (std::int64_t i = 0; i < count; ++i) {
       x.push_back(period ? begin + period->duration * i / kPeriodSamples : i);

@@ -8,6 +8,7 @@
 #include "base/text.hpp"
 #include "hpa/autoscaler_model.hpp"
 #include "report/explain_words.hpp"
+#include "report/forecast/job_words.hpp"
 #include "report/forecast/loss_words.hpp"
 #include "report/forecast/recommendation_words.hpp"
 #include "report/scale_down_report.hpp"
@@ -302,6 +303,10 @@ class Story {
                                  : fmt::format("pods wait {} in all, up to {} each",
                                                range(MeasureId::kWaitMinutes).of("minute"),
                                                period_text(longest * loop::kSecond))));
+    if (scenario_.history() == nullptr) return;
+    say(fmt::format("A job waits {} for a node on average, and the 95th percentile is {}.",
+                    range(MeasureId::kMeanJobWaitSeconds).of("second"),
+                    range(MeasureId::kP95JobWaitSeconds).of("second")));
   }
 
   void tell_pods() {
@@ -423,11 +428,14 @@ void add_period_assumptions(const Forecaster& forecaster, std::vector<std::strin
       plain_number(flags.threshold), period_text(period.boot)));
   all.push_back(fmt::format("Node groups ({}): {} (--autoscaler-flag nodes=MIN:MAX:GROUP).",
                             listed_names(groups), fmt::join(limits, "; ")));
-  all.push_back(fmt::format("{} (--rollout-interval). Replicas {} (--trace), and Jobs never end.",
-                            period.rollout_interval == 0 ? "There are no rollouts"
-                                                         : "Each workload is rolled out every " +
-                                                               period_text(period.rollout_interval),
-                            period.trace ? "follow the trace" : "stay as they are"));
+  all.push_back(fmt::format(
+      "{} (--rollout-interval). Replicas {} (--trace).",
+      period.rollout_interval == 0
+          ? "There are no rollouts"
+          : "Each workload is rolled out every " + period_text(period.rollout_interval),
+      period.trace && period.history() == nullptr ? "follow the trace" : "stay as they are"));
+  for (std::string& each : job_assumptions(forecaster.measurer().scene().snapshot(), period))
+    all.push_back(std::move(each));
 }
 
 }  // namespace

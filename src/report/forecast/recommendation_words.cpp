@@ -9,6 +9,7 @@
 
 #include "report/crowding_text.hpp"
 #include "report/explain_words.hpp"
+#include "report/forecast/job_words.hpp"
 
 namespace tightfit {
 namespace {
@@ -43,6 +44,12 @@ std::vector<ForecastSentence> choice_sentences(const ForecastView& view, std::si
       {fmt::format("Choose {}: {}.", name,
                    verdict.reason == Reason::kSaves ? "it saves " + saving_text(view, verdict)
                                                     : gain_text(placement))}};
+  if (view.forecaster.scenario().history() != nullptr) {
+    sentences.push_back(
+        {fmt::format("With {}, {}.", name,
+                     wait_change_text(job_wait_of(view.forecaster, view.compared(0)),
+                                      job_wait_of(view.forecaster, view.compared(chosen))))});
+  }
   if (verdict.harm.exists()) {
     sentences.push_back({fmt::format("With {}, {}.", name, harm_text(verdict)), true});
   }
@@ -149,6 +156,10 @@ std::vector<ForecastSentence> recommendation_sentences(const ForecastView& view)
     if (rank(i) > rank(best)) best = i;
   }
 
+  if (lacks_history(forecaster) && !verdicts[best].is_harmful() &&
+      !placements[best].places_more()) {
+    return {{"No configuration is recommended without a full history of the jobs."}};
+  }
   std::vector<ForecastSentence> sentences;
   if (verdicts[best].is_chosen()) sentences = choice_sentences(view, best, verdicts[best]);
   for (std::size_t i = 1; sentences.empty() && i < view.count(); ++i) {

@@ -7,26 +7,13 @@
 
 #include "cluster/scheduler_names.hpp"
 #include "explain/not_considered.hpp"
+#include "report/explain_words.hpp"
+#include "report/forecast/job_words.hpp"
 #include "report/forecast/recommendation_words.hpp"
 #include "report/suggest/suggest_report.hpp"
 
 namespace tightfit {
 namespace {
-
-// Below this share of the requests, it matters little to a forecast when Jobs end.
-constexpr double kMuchOfRequests = 0.2;
-
-double share_of_jobs(const Snapshot& snapshot) {
-  double jobs = 0;
-  double all = 0;
-  for (const SnapshotPod& pod : snapshot.pods) {
-    if (!is_reschedulable(pod)) continue;
-    const auto cost = static_cast<double>(capacity_cost(pod.filter_request));
-    all += cost;
-    if (is_owned_by_built_in(pod, "Job")) jobs += cost;
-  }
-  return all > 0 ? jobs / all : 0;
-}
 
 // The caveats of the forecast over time, which the placement of all pods afresh does not have.
 Caveats caveats_over_time(const SuggestView& view) {
@@ -43,8 +30,11 @@ Caveats caveats_over_time(const SuggestView& view) {
   }
   if (suggestion.baseline == Baseline::kAssumedAutoscaler) {
     doubt(CaveatKind::kNodeAutoscaler,
-          "pods are Pending and the input shows no node autoscaler, but this assumes that "
-          "cluster-autoscaler adds nodes for them");
+          view.options.trace
+              ? "the input shows no node autoscaler, but this assumes that cluster-autoscaler adds "
+                "and removes nodes; if it does, pass --autoscaler cluster-autoscaler"
+              : "pods are Pending and the input shows no node autoscaler, but this assumes that "
+                "cluster-autoscaler adds nodes for them");
   }
   // If that autoscaler is on, a part of every option's saving belongs to the baseline.
   if (view.period() && suggestion.baseline == Baseline::kTodaysNodes &&
@@ -60,17 +50,17 @@ Caveats caveats_over_time(const SuggestView& view) {
           "cluster-autoscaler removes no node; --autoscaler-flag scale-down-enabled=true shows "
           "what it would save");
   }
+  if (const std::int64_t unplaced = view.option(0).unplaced_jobs; unplaced > 0) {
+    doubt(CaveatKind::kAssumption,
+          fmt::format("the figures leave out {} of the history for which no node can be found; `{} "
+                      "simulate` with this --trace gives the reasons",
+                      counted(unplaced, "pod"), view.program));
+  }
   const OptionRisks& risks = suggestion.chosen().risks;
   for (const Risk& risk : risks.troubles) {
     if (risk.kind != Risk::Kind::kShortOfPods || 2 * risk.runs <= risks.runs) continue;
     doubt(CaveatKind::kAssumption, "the figures count on the room of pods that stop running: " +
                                        listed_names(risk.workloads, 3));
-  }
-  if (const double jobs = share_of_jobs(view.input.scene.snapshot()); jobs >= kMuchOfRequests) {
-    doubt(CaveatKind::kAssumption,
-          fmt::format("pods of Jobs have {} of the requests, and the forecast does not model that "
-                      "Jobs end and others start",
-                      percent_text(jobs)));
   }
   return caveats;
 }
@@ -78,7 +68,11 @@ Caveats caveats_over_time(const SuggestView& view) {
 }  // namespace
 
 Caveats suggest_caveats(const SuggestView& view, bool trusts_input) {
-  if (!view.has_options()) return {};
+  if (!view.has_options()) {
+    return view.suggestion.needs_history
+               ? snapshot_of_jobs_caveats(view.input.scene.snapshot(), /*with_remedy=*/false)
+               : Caveats();
+  }
   const Suggestion& suggestion = view.suggestion;
   const Forecaster& forecaster = *suggestion.forecaster;
   const Configuration& today = view.options.today.configuration;

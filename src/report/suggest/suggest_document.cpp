@@ -7,6 +7,7 @@
 #include <cmath>
 #include <utility>
 
+#include "report/forecast/job_words.hpp"
 #include "report/suggest/suggest_words.hpp"
 
 namespace tightfit {
@@ -71,6 +72,8 @@ Json option_json(const SuggestView& view, const SuggestWords& words, std::size_t
                {"youChange", row.to_change},
                {"action", row.action},
                {"removesNodes", option.changes.removes_nodes}};
+  json["meanJobWaitSeconds"] = option.job_wait ? Json(option.job_wait->mean) : Json();
+  json["p95JobWaitSeconds"] = option.job_wait ? Json(option.job_wait->p95) : Json();
   add_settings(view, option.changes, json);
   json["detail"] = words.row_details[place];
   json["risks"] = words.risks[place];
@@ -192,20 +195,20 @@ void add_options(const SuggestView& view, const SuggestWords& words, Json& json)
 }  // namespace
 
 Json suggestion_json(const SuggestView& view, const SuggestWords& words) {
-  const OptionChoice& choice = view.suggestion.choice;
   Json json = make_document("Suggestion");
   json["certain"] = true;
   json["cluster"] = view.cluster_name;
   json["provider"] = view.provider().name;
   json["verdict"] = words.verdict();
   json["outcome"] = kOutcomeNames[static_cast<int>(words.outcome)];
-  json["marginal"] = choice.marginal != 0 || choice.close_rival != 0;
+  json["marginal"] = words.is_marginal;
   add_settings(view, view.has_options() ? view.suggestion.chosen().changes : OptionChanges(), json);
   json["nodes"] = view.input.scene.node_count();
   json["runs"] = 0;
   json["currency"] = text_or_null(view.prices().currency);
   json["saving"] = saving_json({});
   json["baseline"] = nullptr;
+  json["history"] = view.has_options() ? history_json(view.period()) : Json();
   for (const char* list : {"options", "steps", "risks", "blockingWorkloads", "idleRequests"}) {
     json[list] = Json::array();
   }

@@ -78,6 +78,13 @@ void NextSteps::ask_for_input() {
                 : "Make a complete dump and ask again.");
     add(std::string(kDumpCommand));
   }
+  if (view_.suggestion.needs_history) {
+    comment("Record the pods for a day. If the watch ends sooner, start it again.");
+    add(std::string(kRecordCommand));
+    comment("Then ask again.");
+    add(fmt::format("{} suggest{}{}{} --trace day.json", view_.program, view_.flags,
+                    view_.today.empty() ? "" : " -c ", view_.today));
+  }
   const TodaysScheduler& today = view_.options.today;
   if (!view_.has_options() || today.source != TodaysScheduler::Source::kReleaseAssumed) return;
   comment("Save the configuration of the release, and ask again with -c today.yaml.");
@@ -156,7 +163,7 @@ void NextSteps::compare(const Option& option, const std::string& configuration) 
     command +=
         fmt::format(" --rollouts {}", view_.suggestion.forecaster->scenario().restarts.rounds);
   } else {
-    command += " --duration " + period_text(view_.period()->duration);
+    if (!view_.options.trace) command += " --duration " + period_text(view_.period()->duration);
     const bool is_karpenter = view_.options.has_karpenter();
     if (is_karpenter || option.changes.raises_threshold) {
       command += fmt::format(" --autoscaler-flag scale-down-utilization-threshold={}",

@@ -20,16 +20,24 @@ bool is_recommended(const SuggestView& view, const SuggestWords& words, std::siz
   return words.recommends() && option == view.suggestion.choice.chosen;
 }
 
+// Leaves out the columns without any text, which a page would show.
+Table table_of_filled_columns(std::vector<TableColumn> columns,
+                              std::vector<std::vector<Cell>> rows) {
+  for (auto column = std::ssize(columns) - 1; column >= 0; --column) {
+    if (std::ranges::any_of(rows, [&](const auto& row) { return !row[column].text.empty(); }))
+      continue;
+    columns.erase(columns.begin() + column);
+    for (std::vector<Cell>& row : rows) row.erase(row.begin() + column);
+  }
+  Table table(std::move(columns));
+  for (std::vector<Cell>& row : rows) table.add(std::move(row));
+  return table;
+}
+
 Table options_table(const SuggestView& view, const SuggestWords& words) {
   const std::string& currency = view.prices().currency;
-  // A terminal of 80 columns has room either for the range or for money.
-  Table table({{"OPTION"},
-               {"SAVES", true},
-               {"RANGE", true, !view.prices().empty()},
-               {currency.empty() ? "A MONTH" : currency + "/MONTH", true, false, true},
-               {"NODES", true},
-               {"EVICTIONS", true, false, true},
-               {"YOU CHANGE"}});
+  const bool has_waits = view.has_options() && view.option(0).job_wait;
+  std::vector<std::vector<Cell>> rows;
   for (std::size_t option = 0; option < words.rows.size(); ++option) {
     const OptionRow& row = words.rows[option];
     const bool is_harmful = view.option(option).verdict.is_harmful();
@@ -37,15 +45,28 @@ Table options_table(const SuggestView& view, const SuggestWords& words) {
                             : is_harmful                        ? CellStyle::kBad
                                                                 : CellStyle::kPlain;
     const bool saves = option != 0;
-    table.add({{row.name, style},
-               {saves ? row.saving.percent_text() : "-", style},
-               {saves ? row.saving.range_text() : ""},
-               {saves ? row.saving.money : ""},
-               {row.nodes_text()},
-               {row.evictions ? std::to_string(*row.evictions) : ""},
-               {is_harmful ? "(does harm)" : row.to_change}});
+    const std::optional<JobWait>& wait = view.option(option).job_wait;
+    rows.push_back({{row.name, style},
+                    {saves ? row.saving.percent_text() : "-", style},
+                    {saves ? row.saving.range_text() : ""},
+                    {saves ? row.saving.money : ""},
+                    {row.nodes_text()},
+                    {row.evictions ? std::to_string(*row.evictions) : ""},
+                    {wait ? fmt::format("{}s", wait->mean) : ""},
+                    {wait ? fmt::format("{}s", wait->p95) : ""},
+                    {is_harmful ? "(does harm)" : row.to_change}});
   }
-  return table;
+  // A terminal of 80 columns has room for the range, for money or for the waits.
+  return table_of_filled_columns({{"OPTION"},
+                                  {"SAVES", true},
+                                  {"RANGE", true, has_waits || !view.prices().empty()},
+                                  {currency.empty() ? "A MONTH" : currency + "/MONTH", true},
+                                  {"NODES", true},
+                                  {"EVICTIONS", true},
+                                  {"MEAN WAIT", true},
+                                  {"P95 WAIT", true},
+                                  {"YOU CHANGE"}},
+                                 std::move(rows));
 }
 
 // Each bar is what the cluster costs with that option.

@@ -80,7 +80,8 @@ std::vector<std::string> risk_sentences(const SuggestView& view, const Option& o
   const bool has_autoscaler =
       option.changes.removes_nodes || view.suggestion.baseline != Baseline::kTodaysNodes;
   // Placeholders wait for new nodes in place of other pods.
-  if (has_autoscaler && risks.longest_wait >= 60 && view.idle.placeholders.empty()) {
+  if (has_autoscaler && risks.longest_wait >= 60 && view.idle.placeholders.empty() &&
+      !option.job_wait) {
     all.push_back(fmt::format(
         "With less room to spare, a new pod may wait {} for a node to boot. Placeholder pods of "
         "a low priority keep room free.",

@@ -14,6 +14,7 @@
 #include "base/time.hpp"
 #include "report/crowding_text.hpp"
 #include "report/explain_words.hpp"
+#include "report/forecast/job_words.hpp"
 #include "report/forecast/recommendation_words.hpp"
 
 namespace tightfit {
@@ -73,6 +74,12 @@ void withhold_saving(const SuggestView& view, SuggestWords& words) {
                         "If no pod is missing, pass --assume-complete."};
     return;
   }
+  if (view.suggestion.needs_history) {
+    words.headline = "No saving can be given without a history of the jobs.";
+    words.qualifiers = {
+        "Packing usually pays in such a cluster, because nodes then run empty as their jobs end."};
+    return;
+  }
   words.headline = fmt::format(
       "No saving can be given, because {} bills pods by their requests, and not by their nodes.",
       view.provider().title);
@@ -80,6 +87,15 @@ void withhold_saving(const SuggestView& view, SuggestWords& words) {
       "Fewer nodes would not lower that bill, but lower requests would.",
       "Pods that select their own hardware are billed by node, and were not judged."};
   words.details = {provider_sentence(view)};
+}
+
+// Whether a gain rests only on the pods that today's scheduler would lose if all were placed
+// afresh.
+bool only_keeps_todays_pods(const PlacementVerdict& placement) {
+  constexpr double kHalf = 0.5;
+  return placement.places_more() &&
+         (!placement.devices || placement.devices->after < placement.devices->today + kHalf) &&
+         (!placement.pending || placement.pending->after > placement.pending->today - kHalf);
 }
 
 // Fills in the words of an answer that has options. Refers to its arguments.
@@ -92,6 +108,7 @@ class OptionWriter {
     words_.rows = option_rows(view_);
     words_.baseline_cost = shown_saving(view_, {1, 1, 1}, suggestion_.baseline_monthly);
     write_headline();
+    write_job_wait();
     write_margins();
     if (choice_.chosen != 0) write_alternative();
     write_baseline();
@@ -112,7 +129,7 @@ class OptionWriter {
   std::string named(std::size_t option) const {
     return fmt::format("option \"{}\"", row(option).name);
   }
-  std::string span() const { return spelled_period(view_.period()->duration); }
+  std::string span() const { return rough_period(view_.period()->duration); }
   bool only_places_more(std::size_t option) const {
     return view_.option(option).verdict.reason == Recommendation::Reason::kPlacesMore;
   }
@@ -126,6 +143,7 @@ class OptionWriter {
 
   std::string unjudged_scheduler() const;
   void write_headline();
+  void write_job_wait();
   void write_margins();
   void write_alternative();
   void write_baseline();
@@ -196,8 +214,16 @@ void OptionWriter::write_headline() {
   if (!unjudged.empty()) words_.qualifiers.push_back(unjudged);
 }
 
+void OptionWriter::write_job_wait() {
+  const std::optional<JobWait>& then = suggestion_.chosen().job_wait;
+  if (choice_.chosen == 0 || !then) return;
+  words_.qualifiers.push_back(
+      fmt::format("With this change, {}.", wait_change_text(*view_.option(0).job_wait, *then)));
+}
+
 void OptionWriter::write_margins() {
   const std::size_t marginal = choice_.marginal;
+  words_.is_marginal = marginal != 0 || choice_.close_rival != 0;
   if (runs_disagree(marginal)) {
     words_.qualifiers.push_back(
         fmt::format("The result for the {} is marginal, because the runs disagree: it saves {}. "
@@ -207,6 +233,11 @@ void OptionWriter::write_margins() {
     words_.qualifiers.push_back(fmt::format(
         "The saving of the {} is marginal: it is {}, and a change is worth making from {} on.",
         named(marginal), row(marginal).saving.with_range(), percent_text(kWorthwhile)));
+  }
+  if (only_keeps_todays_pods(view_.tried(suggestion_.chosen()).placement)) {
+    words_.qualifiers.emplace_back(
+        "The gain in placed pods is marginal, because the cluster has placed as many today.");
+    words_.is_marginal = true;
   }
   if (const std::size_t rival = choice_.close_rival; rival != 0) {
     words_.qualifiers.push_back(
@@ -237,6 +268,13 @@ void OptionWriter::write_alternative() {
 void OptionWriter::write_baseline() {
   const Estimate& drift = suggestion_.with_todays_settings;
   if (suggestion_.baseline == Baseline::kTodaysNodes || std::abs(drift.mean) < kWorthwhile) return;
+  if (view_.options.trace) {
+    words_.baseline = fmt::format(
+        "If you change nothing, the cluster has {} nodes on average during the trace. Today it has "
+        "{}. All savings are measured from that average.",
+        row(0).nodes_text(), view_.input.scene.node_count());
+    return;
+  }
   const bool grows = drift.mean < 0;
   const std::int64_t pending = view_.input.cluster.state.counts().waiting;
   const std::string does = !grows        ? "should still remove nodes"
@@ -335,7 +373,7 @@ void OptionWriter::write_details() {
     details.push_back(
         fmt::format("The profile {} is on already: {}.", view_.provider().packing_profile, sign));
   }
-  if (view_.period() && suggestion_.baseline != Baseline::kAutoscaler) {
+  if (view_.period() && !view_.options.trace && suggestion_.baseline != Baseline::kAutoscaler) {
     details.push_back(fmt::format(
         "The input shows no node autoscaler{}. If your provider runs one, pass --autoscaler "
         "cluster-autoscaler. If none can run, pass --fixed-nodes.",
@@ -414,8 +452,13 @@ void OptionWriter::write_assumptions() {
                   "one with the least effort is chosen, unless the best one is clearly better.",
                   percent_text(kWorthwhile)),
       fmt::format("Today's scheduler configuration is {}.", view_.options.today.configuration.name),
-      "Replicas and requests stay as they are, and Jobs never end."};
+      view_.options.trace && period->history() == nullptr
+          ? "Replicas follow the trace, and requests stay as they are."
+          : "Replicas and requests stay as they are."};
   if (!period) return;
+  for (std::string& each : job_assumptions(view_.input.scene.snapshot(), *period)) {
+    (period->history() != nullptr ? words_.details : all).push_back(std::move(each));
+  }
   const bool has_limits = !period->autoscaling.flags.max_sizes.empty();
   all.push_back(
       fmt::format("Node groups {}. A node boots in {}.",

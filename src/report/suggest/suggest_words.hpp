@@ -31,6 +31,7 @@ struct SuggestWords {
   explicit SuggestWords(const SuggestView& view);
 
   SuggestOutcome outcome = SuggestOutcome::kNotJudged;
+  bool is_marginal = false;
   std::string headline;                 // one sentence
   std::vector<std::string> qualifiers;  // the sentences that follow it
   std::string baseline;                 // how "change nothing" differs from today; may be ""

@@ -189,6 +189,7 @@ Forecaster::Forecaster(const Measurer& measurer, const loop::LoadedCluster& clus
   add(period.has_value(), {kNodeHours});
   add(period && has_prices, {kTotalPrice});
   add(period.has_value(), {kEvictions, kWaitMinutes, kLongestWaitSeconds});
+  add(period && period->history() != nullptr, {kMeanJobWaitSeconds, kP95JobWaitSeconds});
 }
 
 std::set<std::size_t> Forecaster::alike_manifests() const {
@@ -214,12 +215,17 @@ std::vector<const SnapshotPod*> Forecaster::pods_to_place() const {
       if (pod.state == PodState::kBound && !belongs_to_node(pod)) pods.push_back(&pod);
     }
   }
+  if (const JobHistory* const history = scenario_.history()) {
+    for (const SnapshotPod& kind : history->kinds) pods.push_back(&kind);
+  }
   return pods;
 }
 
 std::size_t Forecaster::default_runs() const {
   const Scene& scene = measurer_.scene();
   std::size_t pods = scene.snapshot().pods.size() + scene.asked_count() + 1;
+  // A pod of the input is replaced several times in a period, and that of a job is created once.
+  if (const JobHistory* const history = scenario_.history()) pods += history->runs.size() / 5;
   if (scenario_.loss.kind == NodeLoss::Kind::kWorstNode) {
     pods *= std::min(scene.node_count(), most_nodes_tried(pods));
   }

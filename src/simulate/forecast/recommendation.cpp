@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "simulate/forecast/recommendation.hpp"
 
+#include <cmath>
 #include <tuple>
 
 #include "simulate/forecast/forecast.hpp"
@@ -38,6 +39,13 @@ std::optional<std::size_t> cost_place(const Forecaster& forecaster) {
   if (!scenario.period && scenario.pays_empty_nodes()) return std::nullopt;
   if (forecaster.counts_capacity()) return forecaster.value_count() - 1;
   return forecaster.find(scenario.period ? MeasureId::kTotalPrice : MeasureId::kMonthlyPrice);
+}
+
+JobWait job_wait_of(const Forecaster& forecaster, const ComparedConfiguration& runs) {
+  const auto mean = [&](MeasureId id) {
+    return std::llround(mean_of(runs.column(*forecaster.find(id))));
+  };
+  return {mean(MeasureId::kMeanJobWaitSeconds), mean(MeasureId::kP95JobWaitSeconds)};
 }
 
 Recommendation recommend(const Forecaster& forecaster, const ComparedConfiguration& before,

@@ -56,4 +56,12 @@ Recommendation recommend(const Forecaster& forecaster, const ComparedConfigurati
 std::vector<PlacementVerdict> check_placements(const Forecaster& forecaster,
                                                const std::vector<Configuration>& configurations);
 
+// How long the pods of a history wait for a node, in seconds.
+struct JobWait {
+  std::int64_t mean = 0;
+  std::int64_t p95 = 0;
+};
+// Returns the means over the runs. REQUIRES: the scenario has a history.
+JobWait job_wait_of(const Forecaster& forecaster, const ComparedConfiguration& runs);
+
 }  // namespace tightfit

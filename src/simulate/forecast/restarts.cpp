@@ -7,6 +7,7 @@
 #include <span>
 #include <utility>
 
+#include "simulate/forecast/ending_pods.hpp"
 #include "simulate/forecast/recommendation.hpp"
 #include "simulate/loop/controllers.hpp"
 
@@ -95,6 +96,7 @@ PeriodResult run_period(loop::EventLoop& events, const loop::NodeGroups& groups,
                         const Period& period, const std::vector<WorkloadIndex>& exempt) {
   loop::ClusterState& state = events.state();
   if (events.is_halted()) return idle_period(state, period.duration);
+  JobStarts jobs(state, period);
   loop::ClusterAutoscaler autoscaler(state, events.configuration(), groups, period.autoscaling,
                                      period.boot);
   events.set_periodic(&autoscaler);
@@ -115,7 +117,7 @@ PeriodResult run_period(loop::EventLoop& events, const loop::NodeGroups& groups,
   PeriodResult result;
   for (std::int64_t part = 0; part <= kPeriodSamples;) {
     const Millis sample = period.duration * part / kPeriodSamples;
-    Millis time = sample;
+    Millis time = std::min(sample, jobs.next());
     if (!rollouts.empty()) time = std::min(time, rollouts.top().first);
     if (!changes.empty()) time = std::min(time, changes.front().time - first_change);
     events.run_until(begin + time);
@@ -125,6 +127,7 @@ PeriodResult run_period(loop::EventLoop& events, const loop::NodeGroups& groups,
           {result.bill.nodes, result.bill.price, state.counts().waiting, capacity_of_nodes(state)});
       ++part;
     }
+    jobs.start_until(time);
     for (; !changes.empty() && changes.front().time - first_change == time;
          changes = changes.subspan(1)) {
       loop::scale_workload(state, period.trace->workloads[changes.front().workload],

@@ -36,12 +36,19 @@ struct Restarts {
   bool listed = false;  // in the order of `kubectl get deploy,sts -A`; otherwise shuffled
 };
 
+inline constexpr loop::Millis kLongestPeriod = loop::kHour * 24 * 92;
+
 struct Period {
   loop::Millis duration = 0;
   loop::Millis rollout_interval = 48 * loop::kHour;  // of each workload; 0: none
   loop::Millis boot = 3 * loop::kMinute;             // of a node
   NodeAutoscaling autoscaling;
   std::optional<ClusterTrace> trace;  // it begins with the period
+
+  // Returns null without a trace of jobs.
+  const JobHistory* history() const {
+    return trace && !trace->trace->jobs.empty() ? &trace->trace->jobs : nullptr;
+  }
 };
 
 struct Scenario {
@@ -57,6 +64,7 @@ struct Scenario {
   NodeLoss loss;
   std::optional<Period> period;
 
+  const JobHistory* history() const { return period ? period->history() : nullptr; }
   // Whether monthlyPrice counts all nodes. After restarts alone, the question is which could go.
   bool pays_empty_nodes() const {
     return restarts.rounds == 0 || period || loss.kind != NodeLoss::Kind::kNone;

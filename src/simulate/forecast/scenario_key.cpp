@@ -48,6 +48,15 @@ void add_period(Digest& digest, const Period& period) {
   for (const ScaleChange& change : period.trace->trace->changes) {
     digest.add(change.time, period.trace->workloads[change.workload], change.replicas);
   }
+  const JobHistory& jobs = period.trace->trace->jobs;
+  for (const JobRun& run : jobs.runs) digest.add(run.start, run.duration, run.kind, run.pods);
+  for (const SnapshotPod& kind : jobs.kinds) {
+    digest.add(kind.namespace_name, kind.filter_request.milli_cpu, kind.filter_request.memory);
+    for (const auto& [name, amount] : kind.filter_request.scalars) digest.add(name, amount);
+    for (const schedule::Labels* labels : {&kind.node_selector, &kind.annotations}) {
+      for (const auto& [key, value] : *labels) digest.add(key, value);
+    }
+  }
 }
 
 // Of the groups that manifests define. The snapshot's digest covers the others.

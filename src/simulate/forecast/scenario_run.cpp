@@ -5,6 +5,7 @@
 #include <map>
 
 #include "cluster/workloads.hpp"
+#include "simulate/forecast/ending_pods.hpp"
 #include "simulate/forecast/node_addition.hpp"
 #include "simulate/loop/live_measures.hpp"
 
@@ -50,6 +51,22 @@ class ValueSetter {
   void set_bill(const loop::Bill& bill) {
     set(MeasureId::kNodeHours, (bill.node_millis + loop::kHour / 2) / loop::kHour);
     set(MeasureId::kTotalPrice, bill.price_millis / loop::kHour);
+  }
+  // `waits`: the number of pods by their wait in seconds.
+  void set_job_waits(const std::map<std::int64_t, std::int64_t>& waits) {
+    Int128 pods = 0;
+    Int128 sum = 0;
+    for (const auto& [wait, count] : waits) {
+      pods += count;
+      sum += Int128{wait} * count;
+    }
+    Int128 below = 0;
+    for (const auto& [wait, count] : waits) {
+      below += count;
+      if (below * 100 < pods * 95) continue;
+      set(MeasureId::kMeanJobWaitSeconds, (sum + pods / 2) / pods);
+      return set(MeasureId::kP95JobWaitSeconds, wait);
+    }
   }
   std::vector<std::int64_t> take() { return std::move(values_); }
 
@@ -112,6 +129,7 @@ ScenarioRun::ScenarioRun(const Forecaster& forecaster, const Configuration& conf
     details_.preempted.push_back(
         {pod_title(*victim.source), std::string(node), pod_title(*by.source)});
   };
+  if (const auto& period = forecaster.scenario().period) drop_ending_pods(state, *period);
   state.start(timing_of(forecaster.scenario(), seed));
   for (const auto& [shape, nodes] : additions) {
     for (std::int64_t i = 0; i < nodes; ++i) loop::join_node(state, *shape);
@@ -221,8 +239,9 @@ std::vector<std::int64_t> ScenarioRun::values() {
   loop::Counts counts = events_.state().counts();
   for (const loop::LivePod& pod : events_.state().pods()) {
     if (pod.phase != loop::Phase::kPending || pod.in_input) continue;
-    counts.waited += events_.state().now() - pod.created;
-    counts.longest_wait = std::max(counts.longest_wait, events_.state().now() - pod.created);
+    // A job that never gets a node is among the pods without one, and would only hide the waits of
+    // the others.
+    counts.add_wait(events_.state().now() - pod.created, /*is_recorded=*/false);
   }
   ValueSetter setter(forecaster_, events_.state(), forecaster_.scenario().pays_empty_nodes());
   setter.set(MeasureId::kPodsPlaced, counts.placed);
@@ -242,6 +261,7 @@ std::vector<std::int64_t> ScenarioRun::values() {
   setter.set(MeasureId::kWaitMinutes, (counts.waited + loop::kMinute - 1) / loop::kMinute);
   setter.set(MeasureId::kLongestWaitSeconds,
              (counts.longest_wait + loop::kSecond - 1) / loop::kSecond);
+  setter.set_job_waits(counts.job_waits);
   std::vector<std::int64_t> all = setter.take();
   all.insert(all.end(), update_values_.begin(), update_values_.end());
   if (forecaster_.counts_capacity()) {

@@ -116,6 +116,14 @@ Result<ClusterTrace> match_trace(const loop::LoadedCluster& cluster, const Trace
     most_pods = std::max(most_pods, pods);
     if (i == 0 || trace.changes[i - 1].time != change.time) ++steps;
   }
+  if (!trace.jobs.empty()) {
+    const std::int64_t of_jobs = JobTotals(trace.jobs).pods;
+    if (of_jobs > kMostLivePods) {
+      return refuse(fmt::format("its jobs have {} pods, and the limit is {}; take fewer days",
+                                of_jobs, kMostLivePods));
+    }
+    matched.pod_events = 2 * of_jobs;
+  }
   if (matched.pod_events > kMostPodEvents) {
     return refuse(fmt::format("it creates and deletes {} pods, and the limit is {}; split it",
                               matched.pod_events, kMostPodEvents));

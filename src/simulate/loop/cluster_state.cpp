@@ -211,6 +211,10 @@ PodIndex ClusterState::create_pod(WorkloadIndex workload, std::uint32_t revision
   pod.revision = revision;
   pod.ordinal = ordinal;
   pod.created = now_;
+  if (!owner.run_times.empty()) {
+    pod.run_time = owner.run_times.back();
+    owner.run_times.pop_back();
+  }
   const auto vacated = owner.kind == WorkloadKind::kStatefulSet ? owner.vacated.find(ordinal)
                                                                 : owner.vacated.begin();
   if (vacated != owner.vacated.end()) {
@@ -276,9 +280,9 @@ void ClusterState::bind(PodIndex index, NodeId node, const schedule::Profile* pr
   indexes_[pod.id] = index;
   const Millis wait = now_ - std::max<Millis>(0, pod.created);
   ++counts_.bound;
-  counts_.waited += wait;
-  counts_.longest_wait = std::max(counts_.longest_wait, wait);
+  counts_.add_wait(wait, workloads_[pod.workload].is_recorded);
   set_phase(index, Phase::kStarting);
+  if (pod.run_time > 0) set_run_time(index, pod.run_time);
   changes_.moved.push_back(pod.spec);
   set_timer(index);
   if (cluster_.volumes().is_provisioning(*pod.spec)) provisioning_.emplace_back(pod.spec, node);
@@ -353,7 +357,9 @@ void ClusterState::advance(Millis time) {
     const Timer timer = timers_.top();
     timers_.pop();
     LivePod& pod = pods_[timer.pod];
-    if (pod.serial != timer.serial || pod.phase != timer.from) continue;
+    if (pod.serial != timer.serial) continue;
+    if (timer.from == Phase::kGone && pod.is_running()) complete(timer.pod);
+    if (timer.from == Phase::kGone || pod.phase != timer.from) continue;
     if (pod.phase == Phase::kTerminating) {
       erase(timer.pod);
     } else if (pod.phase == Phase::kStarting) {
@@ -408,6 +414,21 @@ void ClusterState::evict(PodIndex pod) {
   delete_pod(pod);
 }
 
+void ClusterState::complete(PodIndex index) {
+  LivePod& pod = pods_[index];
+  LiveWorkload& workload = workloads_[pod.workload];
+  pod.run_time = 0;
+  --workload.revisions[pod.revision].replicas;
+  set_replicas(pod.workload, workload.replicas - 1);
+  erase(index);
+}
+
+void ClusterState::set_run_time(PodIndex index, Millis run_time) {
+  LivePod& pod = pods_[index];
+  pod.run_time = run_time;
+  if (pod.is_running()) timers_.push({now_ + run_time, pod.serial, index, Phase::kGone});
+}
+
 void ClusterState::preempt(PodIndex victim, PodIndex by) {
   if (pods_[victim].is_active()) {
     ++counts_.preempted;
@@ -458,9 +479,10 @@ void ClusterState::erase(PodIndex index) {
   const bool existed = pod.phase != Phase::kRefused;
   changes_.dropped |= pod.phase == Phase::kPending;
   if (pod.phase == Phase::kPending && !pod.in_input) {  // it has waited in vain
-    counts_.waited += now_ - pod.created;
-    counts_.longest_wait = std::max(counts_.longest_wait, now_ - pod.created);
+    counts_.add_wait(now_ - pod.created, workloads_[pod.workload].is_recorded);
   }
+  // Its successor begins the work anew.
+  if (pod.run_time > 0) workloads_[pod.workload].run_times.push_back(pod.run_time);
   hand_over_origin(index);
   set_phase(index, Phase::kGone);
   if (pod.node != kNoNode) take_off_node(index);

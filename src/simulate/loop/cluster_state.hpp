@@ -3,6 +3,7 @@
 // and end, and nodes come and go. Controllers and the scheduler act only through this.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -59,6 +60,14 @@ struct Counts {
   // Of pods that got a node in the end.
   Millis waited = 0;
   Millis longest_wait = 0;
+  // The pods of a history, by their wait in whole seconds.
+  std::map<std::int64_t, std::int64_t> job_waits{};
+
+  void add_wait(Millis wait, bool is_recorded) {
+    waited += wait;
+    longest_wait = std::max(longest_wait, wait);
+    if (is_recorded) ++job_waits[(wait + kSecond / 2) / kSecond];
+  }
 };
 
 // Not thread-safe. A copy is independent, and can be used on another thread. The scene must keep
@@ -85,6 +94,11 @@ class ClusterState {
             std::uint32_t ties = 0);
   void delete_pod(PodIndex pod);  // it keeps its room while it terminates
   void evict(PodIndex pod);
+  // The pod has done its work: it is gone at once, and its workload wants one pod less.
+  // REQUIRES: it is active.
+  void complete(PodIndex index);
+  // Lets the pod complete so long after its binding, or after now if it has a node.
+  void set_run_time(PodIndex index, Millis run_time);
   void preempt(PodIndex victim, PodIndex by);  // it is gone at once
   // Puts a running pod back into the queue.
   void unbind(PodIndex pod);
@@ -151,7 +165,7 @@ class ClusterState {
     Millis time = 0;
     std::uint64_t serial = 0;
     PodIndex pod = 0;
-    Phase from = Phase::kGone;
+    Phase from = Phase::kGone;  // kGone: the pod completes, whatever its phase is then
     auto operator<=>(const Timer&) const = default;
   };
 

@@ -8,6 +8,7 @@
 
 #include "base/text.hpp"
 #include "cluster/find_pods.hpp"
+#include "cluster/predicates.hpp"
 #include "cluster/workloads.hpp"
 #include "simulate/loop/pod_specs.hpp"
 
@@ -130,9 +131,17 @@ class Loader {
         continue;
       }
       InputPod& input = pods_.emplace_back(InputPod{{&pod, &pod}, id});
-      input.pod.workload = owner_of(pod);
-      drafts_[input.pod.workload].pods.push_back(&input);
+      if (!ends_by_itself(pod)) add_to_owner(input);
     }
+    // The number of a workload seeds its rollouts, which a passing Job must not change.
+    for (InputPod& input : pods_) {
+      if (ends_by_itself(*input.pod.source)) add_to_owner(input);
+    }
+  }
+
+  void add_to_owner(InputPod& input) {
+    input.pod.workload = owner_of(*input.pod.source);
+    drafts_[input.pod.workload].pods.push_back(&input);
   }
 
   void collect_templates() {

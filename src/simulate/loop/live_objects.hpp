@@ -57,6 +57,7 @@ struct LivePod {
   std::uint64_t uid = 0;     // decides between pods that are equal otherwise
   Millis created = 0;
   Millis ready_since = 0;
+  Millis run_time = 0;  // from its binding until it ends by itself; 0: it never does
   std::optional<std::int32_t> binding_cost{};  // the deletion cost that the scheduler has set
 
   bool is_active() const { return phase != Phase::kGone && phase != Phase::kTerminating; }
@@ -131,7 +132,9 @@ struct LiveWorkload {
 
   // LivePod::origin of pods that are gone, for the next ones; by itself, or by the ordinal.
   std::map<std::int64_t, std::uint32_t> vacated;
-  bool dirty = false;  // its controller has something to look at
+  std::vector<Millis> run_times;  // for the pods that are created next, the last one first
+  bool is_recorded = false;       // its pods are the jobs of a history
+  bool dirty = false;             // its controller has something to look at
 };
 
 struct NodeShape;

@@ -6,6 +6,8 @@
 #include <tuple>
 #include <utility>
 
+#include "cluster/predicates.hpp"
+
 namespace tightfit {
 namespace {
 
@@ -90,6 +92,13 @@ void OptionJudge::measure(std::size_t option) {
   own.nodes = mean_of(plan.values(MeasureId::kNodeHours)) * loop::kHour /
               static_cast<double>(period->duration);
   own.evictions = mean_of(plan.values(MeasureId::kEvictions));
+  if (period->history() == nullptr) return;
+  own.job_wait = job_wait_of(*plan.forecaster, plan.made);
+  const auto stays_pending = [](const loop::LivePod& pod) {
+    return pod.is_waiting() && !ends_by_itself(*pod.source);
+  };
+  own.unplaced_jobs = std::ranges::min(plan.values(MeasureId::kPodsWaiting)) -
+                      std::ranges::count_if(plan.forecaster->cluster().state.pods(), stays_pending);
 }
 
 bool OptionJudge::places_more(std::size_t option, std::size_t than) const {

@@ -44,7 +44,9 @@ struct Option {
   // Means over the runs. Evictions are those of the whole period.
   double nodes = 0;
   double evictions = 0;
-  OptionRisks risks{};  // only of the chosen option and of the alternative
+  std::optional<JobWait> job_wait{};  // only with a history
+  std::int64_t unplaced_jobs = 0;     // its pods that never get a node, in the best run
+  OptionRisks risks{};                // only of the chosen option and of the alternative
 };
 
 // Places in a list of options, whose first one is the baseline.

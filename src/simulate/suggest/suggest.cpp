@@ -5,6 +5,7 @@
 #include <map>
 #include <utility>
 
+#include "cluster/job_share.hpp"
 #include "simulate/forecast/enough_runs.hpp"
 #include "simulate/forecast/scale_down_forecast.hpp"
 #include "simulate/suggest/plans.hpp"
@@ -14,9 +15,12 @@ namespace {
 
 // From this size on, the forecast is shorter and makes no run that the verdict does not need. One
 // run of such a cluster has more rollouts than all runs of a small one.
-bool is_large(const SuggestionInput& input) {
-  return input.scene.snapshot().pods.size() >= kLeastPodsToEndEarly;
+bool is_large(const SuggestionInput& input, const SuggestionOptions& options) {
+  const std::size_t jobs = options.trace ? options.trace->trace->jobs.runs.size() : 0;
+  return input.scene.snapshot().pods.size() + jobs >= kLeastPodsToEndEarly;
 }
+
+constexpr std::size_t kRunsOfTrace = 5;
 
 // Only clouds set these labels on every node.
 bool could_have_autoscaler(const Snapshot& snapshot) {
@@ -26,16 +30,23 @@ bool could_have_autoscaler(const Snapshot& snapshot) {
   });
 }
 
-Scenario scenario_for(const SuggestionInput& input, const SuggestionOptions& options) {
+Scenario scenario_for(const SuggestionInput& input, const SuggestionOptions& options,
+                      bool needs_history) {
   Scenario scenario;
   const NodeAutoscaling& autoscaling = options.autoscaling;
-  if (options.has_fixed_nodes || !autoscaling.flags.scale_down_enabled ||
-      (autoscaling.is_assumed() && !could_have_autoscaler(input.scene.snapshot()))) {
+  const bool has_no_autoscaler =
+      options.has_fixed_nodes || !autoscaling.flags.scale_down_enabled ||
+      (autoscaling.is_assumed() && !could_have_autoscaler(input.scene.snapshot()));
+  if (needs_history || (has_no_autoscaler && !options.trace)) {
     scenario.restarts.rounds = 3;
     return scenario;
   }
   Period& period = scenario.period.emplace();
-  period.duration = (is_large(input) ? 4 : 7) * loop::Millis{24} * loop::kHour;
+  period.duration = (is_large(input, options) ? 4 : 7) * loop::Millis{24} * loop::kHour;
+  period.trace = options.trace;
+  if (period.trace)
+    period.duration =
+        std::max(loop::kMinute, period.trace->trace->end - period.trace->trace->begin);
   period.autoscaling = autoscaling;
   if (options.has_karpenter()) {
     // It is not modelled over time. Nearest to it is a cluster-autoscaler without a threshold.
@@ -98,8 +109,11 @@ class Search {
     if (keeps_nodes) judge.add({}, 0, plan_of(0));
     if (may_raise_) judge.add({.raises_threshold = true}, kThresholdEffort, plan_of(0, true));
     for (const Policies& policies : routes) add_options(policies, judge);
+    // Two runs may settle a verdict, but the saving of a history is worth a narrower range.
+    if (options_.trace) judge.extend_all(kRunsOfTrace);
     // All runs may show a rare harm.
-    judge.extend_all(options_.runs > 0 || !is_large(input_) ? plans_.most_runs() : next_look(0));
+    judge.extend_all(options_.runs > 0 || !is_large(input_, options_) ? plans_.most_runs()
+                                                                      : next_look(0));
     made_.choice = judge.choose();
     made_.options = judge.options();
     summarize();
@@ -152,6 +166,7 @@ class Search {
     const bool has_profile = options_.provider == Provider::kGke &&
                              options_.today.source == TodaysScheduler::Source::kPackingProfile;
     if (has_profile || !options_.autoscaling.is_assumed()) return Baseline::kAutoscaler;
+    if (options_.trace) return Baseline::kAssumedAutoscaler;
     const bool grows = input_.cluster.state.counts().waiting > 0 &&
                        plans_.weigh(cost_today(), plan_of(0)).share.mean <= -kWorthwhile;
     return grows ? Baseline::kAssumedAutoscaler : Baseline::kTodaysNodes;
@@ -187,7 +202,8 @@ class Search {
     // GKE's profile also changes the autoscaler, so it may pay where packing alone does not.
     const bool is_gke_profile = options_.provider == Provider::kGke && raised_ &&
                                 made_.tried[candidate].candidate.route == Route::kPackingProfile;
-    return is_gke_profile || placement.places_more() ||
+    // Today's pods tell nothing about those of a trace.
+    return is_gke_profile || (options_.trace && packs(candidate)) || placement.places_more() ||
            (packs(candidate) && (placement.frees_capacity || placement.is_too_full));
   }
 
@@ -196,7 +212,8 @@ class Search {
   std::size_t choose_lead(const std::vector<std::size_t>& contenders,
                           std::vector<std::size_t>& rivals) {
     // All at once, to keep the processors busy.
-    const std::size_t first_runs = is_large(input_) ? 1 : made_.forecaster->default_runs() / 3;
+    const std::size_t first_runs =
+        is_large(input_, options_) ? 1 : made_.forecaster->default_runs() / 3;
     std::vector<Plan*> all = {&plan_of(0)};
     for (const std::size_t each : contenders) all.push_back(&plan_of(each));
     plans_.extend(all, first_runs);
@@ -226,7 +243,7 @@ class Search {
   // A threshold that frees no node of today's scheduler hardly frees one of a scheduler that packs.
   // Only in a large cluster would the forecast of both take long.
   bool may_gain_by_threshold() {
-    return !is_large(input_) ||
+    return !is_large(input_, options_) ||
            plans_.weigh(plan_of(0), plan_of(0, true)).verdict != Saving::Verdict::kNone;
   }
 
@@ -362,14 +379,18 @@ Result<Suggestion, std::string> make_suggestion(const SuggestionInput& input,
   made.tried.push_back({unchanged_candidate(
       options.today, options.routes.empty() ? Route::kSchedulerFile : options.routes.front())});
   const std::vector<Policies> routes = add_candidates(input, options, made);
-  if (input.placement.measurer().scene().asked_count() == 0) {
+  if (input.placement.measurer().scene().asked_count() == 0 && !options.trace) {
     if (!routes.empty()) made.tried.erase(made.tried.begin());
     made.tried.erase(made.tried.begin() + 1, made.tried.end());
     return made;
   }
 
+  if (options.trace && options.trace->trace->end - options.trace->trace->begin > kLongestPeriod) {
+    return std::string("--trace: it must not span more than 92 days");
+  }
+  made.needs_history = !options.trace && has_many_ending_pods(snapshot);
   made.forecaster = std::make_unique<Forecaster>(input.measurer, input.cluster, input.groups,
-                                                 scenario_for(input, options));
+                                                 scenario_for(input, options, made.needs_history));
   if (const Status status = check_scenario(*made.forecaster); !status.ok()) return status.message;
   Int128 monthly = 0;
   for (const SnapshotNode& node : snapshot.nodes) {
@@ -383,6 +404,8 @@ Result<Suggestion, std::string> make_suggestion(const SuggestionInput& input,
 BlockedNodes find_blocked_nodes(const SuggestionInput& input, const SuggestionOptions& options,
                                 const Suggestion& suggestion) {
   if (!suggestion.forecaster || !suggestion.forecaster->scenario().period) return {};
+  // The jobs that hold nodes now will end, and the history says what follows them.
+  if (suggestion.forecaster->scenario().history() != nullptr) return {};
   NodeAutoscaling autoscaling = options.autoscaling;
   if (suggestion.chosen().changes.raises_threshold) autoscaling.flags.threshold = kHigherThreshold;
   ScaleDownAnswer answer =

@@ -37,7 +37,8 @@ struct SuggestionOptions {
   TodaysScheduler today;
   std::vector<Route> routes;  // by which the scheduler may change, the least effort first
   NodeAutoscaling autoscaling;
-  bool has_fixed_nodes = false;  // no node autoscaler could be there
+  std::optional<ClusterTrace> trace{};  // it excludes `has_fixed_nodes`
+  bool has_fixed_nodes = false;         // no node autoscaler could be there
   bool keeps_threshold = false;
   std::size_t runs = 0;          // of each forecast at most; 0: as many as `compare` makes
   Progress* progress = nullptr;  // counts runs
@@ -59,8 +60,8 @@ struct TriedCandidate {
 // What "change nothing" is taken to mean.
 enum class Baseline : std::uint8_t {
   kAutoscaler,  // the forecast with the node autoscaler that the input shows
-  // The input shows none, but one would add nodes for Pending pods. Today's cost is that of fewer
-  // pods, so options cannot be measured against it.
+  // The input shows none, but one would add nodes for Pending pods or follow a trace. Today's cost
+  // is that of other pods, so options cannot be measured against it.
   kAssumedAutoscaler,
   kTodaysNodes,  // nothing removes nodes, so every option that saves has to
 };
@@ -90,6 +91,9 @@ struct Suggestion {
   // Without prices these are by capacity_cost().
   Money monthly = 0;  // today's cost
   double baseline_monthly = 0;
+
+  // Many pods end, and no trace says when. So the forecast cannot tell a saving.
+  bool needs_history = false;
 
   const Option& chosen() const { return options[choice.chosen]; }
   // Returns the option with these settings, or null.

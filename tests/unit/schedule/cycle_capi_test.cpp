@@ -81,7 +81,7 @@ Flat asking_pod() {
   flat.number(1).text("spot").byte(1).text("").byte(0);
   flat.number(0).byte(0).number(0);  // no selector of nodes and no affinity to them
   flat.number(0).byte(1).number(0).number(1).text("app").byte(0).texts({"web"});
-  return flat.texts({"web:v1"}).texts({}).texts({}).text("").number(0);
+  return flat.texts({"web:v1"}).texts({}).texts({}).text("").text("Job").number(0);
 }
 
 Flat profile() {

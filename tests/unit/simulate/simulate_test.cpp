@@ -12,6 +12,11 @@
 namespace tightfit {
 namespace {
 
+std::vector<Finding> read_trace_text(std::string_view text, const std::string& file, Trace& trace) {
+  TextSource source(text);
+  return read_trace(source, file, Snapshot(), trace);
+}
+
 // Three nodes: `a` and `b` have a pod that could move, and `c` has only a DaemonSet's pod.
 constexpr const char* kCluster = R"(
 kind: List
@@ -160,7 +165,7 @@ TEST(Timeline, DeletesWhatAReplicaSetWould) {
   ASSERT_EQ(testing::lines(snapshot.errors), "");
   Trace trace;
   const std::string table = "\xEF\xBB\xBFtime,workload,replicas\n0,default/web,2\n";
-  ASSERT_EQ(testing::lines(read_trace(table, "trace.csv", trace)), "");
+  ASSERT_EQ(testing::lines(read_trace_text(table, "trace.csv", trace)), "");
   const Scene scene(snapshot, {});
   const loop::LoadedCluster cluster(scene, {}, {}, kDefaultSemantics);
   const Measurer measurer(scene, {});
@@ -246,7 +251,7 @@ TEST(Trace, IsReadFromTablesOfSpreadsheets) {
            "2026-12-01 09:00:00\tshop/web\t3",
        }) {
     Trace trace;
-    EXPECT_EQ(testing::lines(read_trace(text, "trace.csv", trace)), "") << text;
+    EXPECT_EQ(testing::lines(read_trace_text(text, "trace.csv", trace)), "") << text;
     ASSERT_EQ(trace.changes.size(), 2u) << text;
     EXPECT_EQ(trace.workloads, std::vector<std::string>{"shop/web"}) << text;
     EXPECT_EQ(time_text(trace.changes[0].time), "2026-12-01T08:00:00Z") << text;
@@ -255,7 +260,7 @@ TEST(Trace, IsReadFromTablesOfSpreadsheets) {
     EXPECT_EQ(trace.changes[1].replicas, 3) << text;
   }
   Trace trace;
-  const auto findings = read_trace(
+  const auto findings = read_trace_text(
       "time,workload,replicas\nnoon,shop/web,1\n0,web,1\n0,shop/web,1.5\n", "trace.csv", trace);
   ASSERT_EQ(findings.size(), 3u);
   EXPECT_EQ(to_string(findings[2].place), "trace.csv:4:12");

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+// What the answers of `simulate`, `compare` and `suggest` say about pods that end. All functions
+// only read.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "explain/caveat.hpp"
+#include "report/render/answer.hpp"
+#include "simulate/forecast/forecast.hpp"
+
+namespace tightfit {
+
+// In whole hours, minutes or seconds: "54 hours".
+std::string rough_period(loop::Millis duration);
+
+// Says that a snapshot cannot size a saving, and how to record a history. It is empty unless
+// has_many_ending_pods().
+Caveats snapshot_of_jobs_caveats(const Snapshot& snapshot, bool with_remedy = true);
+
+// Whether a saving cannot be told, because the history is missing, too short or full of gaps.
+bool lacks_history(const Forecaster& forecaster);
+
+// `judges`: the answer chooses among configurations.
+Caveats history_caveats(const JobHistory& history, bool judges);
+
+// Sentences on how the pods that end were treated.
+std::vector<std::string> job_assumptions(const Snapshot& snapshot, const Period& period);
+
+// Returns null if the period has no history.
+Json history_json(const std::optional<Period>& period);
+
+// "jobs wait 38 seconds for a node on average instead of 19, and ..."
+std::string wait_change_text(const JobWait& before, const JobWait& after);
+
+}  // namespace tightfit
