@@ -38,16 +38,6 @@ bool names_hardware(std::string_view title) {
                               "gb", "gi", "gib", "gpu", "gpus", "count"});
 }
 
-// Whether the point could separate thousands: "1.752", but not "0.752" or "1.75".
-bool may_group_thousands(std::string_view text) {
-  constexpr std::string_view kDigits = "0123456789";
-  const std::size_t begin = text.find_first_of(kDigits);
-  if (begin == text.npos || text[begin] == '0') return false;
-  text = text.substr(begin, text.find_last_of(kDigits) + 1 - begin);
-  const std::size_t point = text.find_first_not_of(kDigits);
-  return point <= 3 && text.size() == point + 4 && text[point] == '.';
-}
-
 class PriceTableReader {
  public:
   PriceTableReader(std::string_view text, const std::string& file, const PriceChoices& choices)
@@ -184,9 +174,7 @@ class PriceTableReader {
 
   // Where commas mark decimals, a point marks thousands, unless another price shows otherwise.
   bool has_unclear_point(const TableCell& cell) {
-    if (!may_group_thousands(cell.text) || table_.number_text({"1,000", 0, 0}) != "1.000") {
-      return false;
-    }
+    if (!table_.has_unclear_point(cell)) return false;
     has_decimal_point_ =
         has_decimal_point_ || std::any_of(rows_.begin(), rows_.end(), [&](const TableRow& row) {
           if (price_ >= row.size()) return false;

@@ -109,6 +109,12 @@ class Tables(InputCase):
                       f'name\tstart\tduration\tcpu (m)\tmemory_mib\n"ci/a"\t{BEGIN.timestamp():.0f}\t1m30s\t1500\t2048\nname\tstart\tduration\tcpu (m)\tmemory_mib\n'):
             self.assertEqual(replay(pool(1), trace)["forecast"]["history"], plain)
 
+    def test_a_point_that_could_mark_thousands_is_refused(self):
+        for cells, field in ("2.670;1;1", "duration"), ("60;1.500;1", "cpu"), ("60;1;1.000", "count"):
+            done = run(pool(1), "simulate", "--trace", "trace", trace=f"name;start;duration;cpu;count\na;{at(0)};{cells}\n")
+            self.assertEqual((done.returncode, done.stdout), (3, ""))
+            self.assertIn(f"{field}: the point in", done.stderr)
+
     def test_the_order_of_rows_changes_nothing(self):
         rows = [f"a,{at(i // 20 * 600)},{300 * (1 + i % 7)},{1 + i % 2}" for i in range(100)]
         one, other = (replay(pool(2), "\n".join(["name,start,duration,cpu", *each]))["outcome"] for each in (rows, rows[::-1]))

@@ -79,6 +79,19 @@ std::string TableText::number_text(const TableCell& cell) const {
   return text;
 }
 
+bool may_group_thousands(std::string_view text) {
+  constexpr std::string_view kDigits = "0123456789";
+  const std::size_t begin = text.find_first_of(kDigits);
+  if (begin == text.npos || text[begin] == '0') return false;
+  text = text.substr(begin, text.find_last_of(kDigits) + 1 - begin);
+  const std::size_t point = text.find_first_not_of(kDigits);
+  return point <= 3 && text.size() == point + 4 && text[point] == '.';
+}
+
+bool TableText::has_unclear_point(const TableCell& cell) const {
+  return separator_ == ';' && may_group_thousands(cell.text);
+}
+
 bool TableText::skip_line_end() {
   if (done() || kLineEnds.find(text_[at_]) == kLineEnds.npos) return false;
   at_ += text_.substr(at_).starts_with(kLineEnds) ? 2 : 1;

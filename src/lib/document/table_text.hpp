@@ -20,6 +20,9 @@ using TableRow = std::vector<TableCell>;
 // After so many errors reading stops: one mistake may be repeated in each row.
 inline constexpr std::size_t kMostTableFindings = 10;
 
+// Whether the point could separate thousands: "1.752", but not "0.752" or "1.75".
+bool may_group_thousands(std::string_view text);
+
 // A table as programs and spreadsheets write it (CSV, RFC 4180). The first line decides whether
 // commas, semicolons or tabs separate the cells. Quoted cells may contain separators, line breaks
 // and doubled quotes. Lines end in any of the usual ways. It refers to the text.
@@ -42,6 +45,9 @@ class TableText {
   // The text of a cell as a number is written elsewhere: with a decimal point, even if the table
   // has decimal commas. A table whose cells are separated by commas has none.
   std::string number_text(const TableCell& cell) const;
+
+  // Whether "1.752" could mean 1752. Spreadsheets that write semicolons group thousands so.
+  bool has_unclear_point(const TableCell& cell) const;
 
  private:
   bool done() const { return at_ >= text_.size(); }

@@ -88,8 +88,9 @@ void tolerate_selected_nodes(const Snapshot& snapshot, SnapshotPod& pod) {
           taint.key.starts_with("node.kubernetes.io/") || taint.key.ends_with("ClusterAutoscaler");
       const schedule::Toleration toleration{taint.key, schedule::TolerationOperator::kEqual,
                                             taint.value, taint.effect};
-      if (!is_passing && std::ranges::count(pod.tolerations, toleration) == 0)
+      if (!is_passing && std::ranges::count(pod.tolerations, toleration) == 0) {
         pod.tolerations.push_back(toleration);
+      }
     }
   }
 }
@@ -119,8 +120,9 @@ class JobTableReader {
       const std::size_t top = after_lines(text, heading.back().line);
       skipped_lines_ += count_lines(std::string_view(text).substr(top, length - top));
       text.erase(top, length - top);
-      if (text.size() > kLongestRowBytes)
+      if (text.size() > kLongestRowBytes) {
         stop({"", heading.back().line + 1, 1}, "a quoted cell does not end");
+      }
     }
     if (findings_.empty() && history_.empty()) findings_.push_back({{file_, 1, 1}, "has no jobs"});
     return std::move(findings_);
@@ -181,6 +183,7 @@ class JobTableReader {
       if (!is_job_heading(row)) expect(row[columns_->start], "start", kSomeTime);
       return;
     }
+    if (!has_clear_numbers(table, row)) return;
     const std::optional<std::int64_t> duration = read_duration(table, row, *start);
     const std::optional<std::uint32_t> pods = read_count(table, row);
     const std::optional<std::uint32_t> kind = kind_of(table, row);
@@ -188,13 +191,28 @@ class JobTableReader {
     history_.runs.push_back({*start, std::max<std::int64_t>(1, *duration), *kind, *pods});
   }
 
+  bool has_clear_numbers(const TableText& table, const TableRow& row) {
+    const auto is_clear = [&](std::string_view field, std::optional<std::size_t> place) {
+      if (!place || !table.has_unclear_point(row[*place])) return true;
+      refuse(row[*place], fmt::format("{}: the point in {} could mark thousands or decimals; leave "
+                                      "it out, or write a decimal comma",
+                                      field, tightfit::quoted(row[*place].text)));
+      return false;
+    };
+    return is_clear("duration", columns_->duration) && is_clear("count", columns_->count) &&
+           std::ranges::all_of(columns_->requests, [&](const RequestColumn& each) {
+             return is_clear(each.resource, each.place);
+           });
+  }
+
   std::optional<std::int64_t> read_duration(const TableText& table, const TableRow& row,
                                             std::int64_t start) {
     if (!columns_->duration) {
       const TableCell& cell = row[*columns_->end];
       const std::optional<std::int64_t> end = ends_->read(cell.text);
-      if (cell.text.empty())
+      if (cell.text.empty()) {
         return refuse(cell, "end: is empty; give a job that still runs the time of the export");
+      }
       if (!end) return expect(cell, "end", kSomeTime);
       if (*end < start || static_cast<double>(*end - start) > kLongestJobMillis) {
         return expect(cell, "end",
@@ -220,8 +238,9 @@ class JobTableReader {
     if (!columns_->count || row[*columns_->count].text.empty()) return 1;
     const TableCell& cell = row[*columns_->count];
     const double count = parse_real(table.number_text(cell)).value_or(-1);
-    if (count >= 0 && count <= kMostPodsOfJob && count == std::floor(count))
+    if (count >= 0 && count <= kMostPodsOfJob && count == std::floor(count)) {
       return static_cast<std::uint32_t>(count);
+    }
     return expect(cell, "count", "a whole number from 0 to 100000");
   }
 
@@ -235,8 +254,9 @@ class JobTableReader {
                                is_dns_subdomain(std::string_view(name.text).substr(0, slash));
     const std::string name_space = has_namespace ? name.text.substr(0, slash) : "default";
     std::string key = name_space;
-    for (const RequestColumn& each : columns_->requests)
+    for (const RequestColumn& each : columns_->requests) {
       key.append(1, '\0').append(row[each.place].text);
+    }
     for (const auto& place : {columns_->node_selector, columns_->evictable}) {
       if (place) key.append(1, '\0').append(row[*place].text);
     }
@@ -266,8 +286,9 @@ class JobTableReader {
     Container& container = pod.pod.containers.emplace_back();
     for (const RequestColumn& column : columns_->requests) {
       if (row[column.place].text.empty()) continue;
-      if (const auto amount = read_amount(table, row[column.place], column))
+      if (const auto amount = read_amount(table, row[column.place], column)) {
         container.requests.set(column.resource, *amount);
+      }
     }
     set_requests(pod.pod, snapshot_.semantics, pod);
     if (columns_->node_selector) read_selector(row[*columns_->node_selector], pod.node_selector);
@@ -291,8 +312,9 @@ class JobTableReader {
                                        snapshot_.semantics);
     const Quantity* const quantity = std::get_if<Quantity>(&parsed);
     if (quantity != nullptr && quantity->sign() >= 0 &&
-        text.find_first_of("0123456789") != std::string::npos)
+        text.find_first_of("0123456789") != std::string::npos) {
       return *quantity;
+    }
     return expect(cell, column.resource,
                   is_bytes ? "a quantity such as 512Mi" : "a quantity such as 2 or 500m");
   }
@@ -303,9 +325,10 @@ class JobTableReader {
       rest.remove_prefix(std::min(pair.size() + 1, rest.size()));
       if (pair.empty()) continue;
       const std::size_t equals = pair.find('=');
-      if (equals != std::string_view::npos)
+      if (equals != std::string_view::npos) {
         labels.push_back(
             {std::string(pair.substr(0, equals)), std::string(pair.substr(equals + 1))});
+      }
       if (equals == std::string_view::npos || !selector_problem({labels, {}}).empty()) {
         expect(cell, "nodeSelector", "labels such as pool=ci,disk=ssd");
         return;
@@ -316,8 +339,9 @@ class JobTableReader {
   bool is_evictable(const TableCell& cell) {
     const std::string word = lower_case(cell.text);
     if (word == "true" || word == "yes" || word == "1") return true;
-    if (!word.empty() && word != "false" && word != "no" && word != "0")
+    if (!word.empty() && word != "false" && word != "no" && word != "0") {
       expect(cell, "evictable", "true or false");
+    }
     return false;
   }
 
