@@ -39,8 +39,9 @@ bool is_built_in_config(const std::string& name) {
 Result<std::string> read_named_config(const std::string& name) {
   if (is_built_in_config(name)) return std::string(built_in_config(name));
   Result<std::string> read = read_text_file(name);
-  if (read.ok() || names_file(name) || name == "-" || name.find_first_of("./") != name.npos)
+  if (read.ok() || names_file(name) || name == "-" || name.find_first_of("./") != name.npos) {
     return read;
+  }
   Status status = read.status();
   status.message += "; nor is it a built-in name such as default, MostAllocated or pack-nodes";
   return status;

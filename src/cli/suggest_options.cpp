@@ -27,8 +27,9 @@ std::vector<Route> choose_routes(const SuggestOptions& flags, const SuggestionOp
   std::vector<Route> routes =
       allowed_routes(options.provider, options.today, names_a_release(flags.target));
   if (flags.wants_one_file && routes.size() > 1) routes.resize(1);
-  if (!flags.wants_one_file && is_too_old_for_configuration(snapshot, options.provider))
+  if (!flags.wants_one_file && is_too_old_for_configuration(snapshot, options.provider)) {
     std::erase(routes, Route::kAksObject);
+  }
   return routes;
 }
 

@@ -15,6 +15,7 @@
 #include "document/scalar_parsers.hpp"
 #include "kube/objects/autoscaler_names.hpp"
 #include "kube/objects/cluster_release.hpp"
+#include "kube/objects/device_objects.hpp"
 #include "kube/objects/pod_security.hpp"
 #include "kube/objects/snapshot.hpp"
 #include "kube/redact/config_redaction.hpp"

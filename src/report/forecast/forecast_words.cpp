@@ -434,8 +434,9 @@ void add_period_assumptions(const Forecaster& forecaster, std::vector<std::strin
           ? "There are no rollouts"
           : "Each workload is rolled out every " + period_text(period.rollout_interval),
       period.trace && period.history() == nullptr ? "follow the trace" : "stay as they are"));
-  for (std::string& each : job_assumptions(forecaster.measurer().scene().snapshot(), period))
+  for (std::string& each : job_assumptions(forecaster.measurer().scene().snapshot(), period)) {
     all.push_back(std::move(each));
+  }
 }
 
 }  // namespace

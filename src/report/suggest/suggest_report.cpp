@@ -24,8 +24,9 @@ bool is_recommended(const SuggestView& view, const SuggestWords& words, std::siz
 Table table_of_filled_columns(std::vector<TableColumn> columns,
                               std::vector<std::vector<Cell>> rows) {
   for (auto column = std::ssize(columns) - 1; column >= 0; --column) {
-    if (std::ranges::any_of(rows, [&](const auto& row) { return !row[column].text.empty(); }))
+    if (std::ranges::any_of(rows, [&](const auto& row) { return !row[column].text.empty(); })) {
       continue;
+    }
     columns.erase(columns.begin() + column);
     for (std::vector<Cell>& row : rows) row.erase(row.begin() + column);
   }
@@ -265,8 +266,9 @@ Answer suggest_picture(const SuggestView& view, const SuggestWords& words) {
 
 Answer suggest_report(const SuggestView& view, const OutputStyle& style) {
   const SuggestWords words(view);
-  if (style.is_document())
+  if (style.is_document()) {
     return {.caveats = view.own_caveats, .document = suggestion_json(view, words)};
+  }
   if (style.format == OutputFormat::kHtml) return suggest_page(view, words);
   if (style.is_text()) return suggest_text(view, words, style.format == OutputFormat::kWide);
   return suggest_picture(view, words);

@@ -54,8 +54,9 @@ JobStarts::JobStarts(loop::ClusterState& state, const Period& period)
     : state_(state),
       history_(period.history()),
       first_workload_(static_cast<loop::WorkloadIndex>(state.workloads().size())) {
-  for (const loop::PodIndex index : pods_that_end(state, period))
+  for (const loop::PodIndex index : pods_that_end(state, period)) {
     state.set_run_time(index, kAssumedRunTime);
+  }
   if (history_ == nullptr) return;
   for (const SnapshotPod& kind : history_->kinds) state.add_workload(workload_of_kind(kind));
 }

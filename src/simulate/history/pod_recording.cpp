@@ -69,8 +69,9 @@ struct PodTimes {
     // The deletionTimestamp is the end of the grace period, which most pods do not need.
     const Value* const grace = value_below(&pod, {"metadata", "deletionGracePeriodSeconds"});
     std::int64_t deleted = time_below(&pod, {"metadata", "deletionTimestamp"});
-    if (deleted != 0 && grace != nullptr)
+    if (deleted != 0 && grace != nullptr) {
       deleted -= std::clamp<std::int64_t>(grace->integer, 0, 1'000'000) * 1000;
+    }
     const std::string_view phase = text_below(&pod, {"status", "phase"});
     const bool is_done = phase == "Succeeded" || phase == "Failed";
     ended = !is_done ? deleted : finished != 0 ? finished : std::max({changed, started, deleted});
@@ -107,8 +108,9 @@ class JobKinds {
         pod.priority, pod.filter_request.milli_cpu, pod.filter_request.memory,
         pod.empty_dirs.size() > pod.memory_dirs.size(), pod.host_paths.empty());
     for (const schedule::Labels* labels : {&pod.labels, &pod.annotations, &pod.node_selector}) {
-      for (const schedule::Label& label : *labels)
+      for (const schedule::Label& label : *labels) {
         key += fmt::format(" {}={}", label.key, label.value);
+      }
     }
     std::vector<std::uint32_t>& alike = by_key_[key];
     for (const std::uint32_t kind : alike) {
@@ -139,8 +141,9 @@ class JobKinds {
   void drop_own_labels(SnapshotPod& pod) {
     constexpr std::size_t kMostValues = 50;
     if (pod.pod_affinity != schedule::PodAffinity() ||
-        pod.pod_anti_affinity != schedule::PodAffinity() || !pod.spread_constraints.empty())
+        pod.pod_anti_affinity != schedule::PodAffinity() || !pod.spread_constraints.empty()) {
       return;
+    }
     std::erase_if(pod.labels, [&](const schedule::Label& label) {
       std::set<std::string>& values = values_[label.key];
       if (values.size() <= kMostValues) values.insert(label.value);
@@ -211,8 +214,9 @@ class RecordingReader {
       return refuse(object.offset, "expected a Pod, got " + tightfit::quoted(kind), "kind");
     }
     const PodTimes times(object);
-    if (times.created == 0)
+    if (times.created == 0) {
       return refuse(object.offset, "must be a time", "metadata.creationTimestamp");
+    }
     latest_ = std::max(latest_, times.latest);
     const std::string identity =
         fmt::format("{} {}/{} {}", text_below(&object, {"metadata", "uid"}),
@@ -226,8 +230,9 @@ class RecordingReader {
     const std::size_t hash = std::hash<std::string_view>()(version);
     const bool is_listed_again =
         event == "ADDED" || (event.empty() && !version.empty() && hash == pod.version);
-    if (!is_new && is_listed_again && pod.watch == watch_ends_.size())
+    if (!is_new && is_listed_again && pod.watch == watch_ends_.size()) {
       watch_ends_.push_back(last_change_);
+    }
     pod.version = hash;
     pod.watch = watch_ends_.size();
     if (pod.started == 0 && times.started != 0) note_start(times, is_new);
@@ -249,8 +254,9 @@ class RecordingReader {
       is_in_gap_ = is_in_gap_ || (last_start_ != 0 && times.created > last_start_);
       return;
     }
-    if (std::exchange(is_in_gap_, false))
+    if (std::exchange(is_in_gap_, false)) {
       history_.missed_time += std::max<std::int64_t>(0, times.started - last_start_);
+    }
     last_start_ = std::max(last_start_, times.started);
   }
 
@@ -259,8 +265,9 @@ class RecordingReader {
     ReadObject read = read_document(document, object, FieldPath(), "Pod", semantics_, errors);
     RecordedPod& pod =
         pods_.emplace_back(RecordedPod{.created = created, .was_gated = read.pod.gated});
-    if (!errors.empty())
+    if (!errors.empty()) {
       return refuse(errors.front().offset, errors.front().message, errors.front().field);
+    }
     if (!ends_by_itself(read.pod)) return;
     history_.pods_with_claims +=
         read.pod.claims.empty() && read.pod.resource_claims.empty() ? 0 : 1;
@@ -316,8 +323,9 @@ std::vector<Finding> read_pod_recording(TextBlocks& blocks, const std::string& f
                                         const Snapshot& snapshot, JobHistory& history) {
   std::vector<Finding> findings = RecordingReader(blocks, file, snapshot.semantics, history).read();
   // A packed file that was still being written ends in an error, but all before it is whole.
-  if (!blocks.error().empty() && !history.empty())
+  if (!blocks.error().empty() && !history.empty()) {
     history.cut_objects = std::max<std::int64_t>(1, history.cut_objects);
+  }
   if (!blocks.error().empty() && history.empty()) return {{{file, 0, 0}, blocks.error()}};
   return findings;
 }

@@ -122,8 +122,9 @@ IdleRequests find_idle_requests(const hpa::Cluster& cluster) {
     const auto sample = samples.find({pod.namespace_name, pod.name});
     if (sample == samples.end()) continue;
     ++found.sampled_pods;
-    if (!is_static(pod) && !is_placeholder(pod))
+    if (!is_static(pod) && !is_placeholder(pod)) {
       workloads[workload_name(pod)].emplace_back(&pod, sample->second);
+    }
   }
   for (const auto& [name, pods] : workloads) {
     IdleWorkload workload{workload_title(name), std::ssize(pods), idle_amount(pods, kCpu),

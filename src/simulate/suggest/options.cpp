@@ -143,8 +143,9 @@ bool OptionJudge::keeps_up(std::size_t option, std::size_t best) {
   for (std::size_t part = 1; part < options_.size() && changes.candidate != 0; ++part) {
     const OptionChanges& without = options_[part].changes;
     if (without.candidate != 0 || without.raises_threshold != changes.raises_threshold ||
-        part == best)
+        part == best) {
       continue;
+    }
     if (is_clearly_better(best, part) && !is_clearly_better(option, part)) return false;
   }
   return true;

@@ -34,8 +34,9 @@ void take_room(NodeLeftover& node, const SnapshotPod& pod) {
 
 // The node of a running pod that belongs to its node; otherwise nothing.
 std::optional<schedule::NodeId> own_node(const Scene& scene, const SnapshotPod& pod) {
-  if (!belongs_to_node(pod) || pod.state != PodState::kBound || pod.terminating)
+  if (!belongs_to_node(pod) || pod.state != PodState::kBound || pod.terminating) {
     return std::nullopt;
+  }
   return scene.cluster().find_node(pod.node_name);
 }
 
@@ -133,8 +134,9 @@ std::optional<DaemonSetRoom> find_daemon_set_room(const Scene& scene,
   std::map<WorkloadName, std::vector<std::pair<const SnapshotPod*, schedule::NodeId>>> daemon_sets;
   for (const SnapshotPod& pod : scene.snapshot().pods) {
     const auto node = own_node(scene, pod);
-    if (node && is_owned_by(pod, "DaemonSet"))
+    if (node && is_owned_by(pod, "DaemonSet")) {
       daemon_sets[workload_name(pod)].emplace_back(&pod, *node);
+    }
   }
   for (const auto& entry : daemon_sets) {
     const auto stuck_pods = [&](const Leftovers& run) {

@@ -44,9 +44,10 @@ Scenario scenario_for(const SuggestionInput& input, const SuggestionOptions& opt
   Period& period = scenario.period.emplace();
   period.duration = (is_large(input, options) ? 4 : 7) * loop::Millis{24} * loop::kHour;
   period.trace = options.trace;
-  if (period.trace)
+  if (period.trace) {
     period.duration =
         std::max(loop::kMinute, period.trace->trace->end - period.trace->trace->begin);
+  }
   period.autoscaling = autoscaling;
   if (options.has_karpenter()) {
     // It is not modelled over time. Nearest to it is a cluster-autoscaler without a threshold.

@@ -187,7 +187,7 @@ Tree without_scoring(const Tree& tree, const std::string& path = "") {
                          key == "apiVersion" || key == "kind"))) {
       continue;
     }
-    const Tree inner = without_scoring(entry.value(), path + "/" + key);
+    const Tree inner = without_scoring(entry.value(), std::string(path).append("/").append(key));
     if (!inner.is_null()) (tree.is_array() ? kept.emplace_back() : kept[key]) = inner;
   }
   const bool is_bare_entry = path.find("/pluginConfig/") != path.npos && kept.size() == 1;
