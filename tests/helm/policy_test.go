@@ -89,7 +89,7 @@ func TestPolicyKeepsTheRest(t *testing.T) {
 
 func TestBadPolicies(t *testing.T) {
 	wantRefused(t, map[string]string{
-		"policy: pack":                                "one of best-fit, headroom-80, pack-gpus, pack-gpus-spread-cpu, pack-nodes,",
+		"policy: pack":                                "one of best-fit, headroom-80, pack-gpus, pack-gpus-spread-cpu, pack-jobs, pack-nodes,",
 		"policy: most-allocated":                      "must be one of",
 		"largestNode: {cpu: 4}":                       "need one",
 		"{policy: pack-nodes, scarceNodeLabels: [a]}": "has no TightFitArgs",
