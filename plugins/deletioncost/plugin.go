@@ -49,18 +49,19 @@ var (
 )
 
 // New is the plugin's factory, for app.WithPlugin(deletioncost.Name, deletioncost.New). It takes no arguments.
-func New(_ context.Context, _ runtime.Object, handle fwk.Handle) (fwk.Plugin, error) {
+func New(ctx context.Context, _ runtime.Object, handle fwk.Handle) (fwk.Plugin, error) {
 	known, err := newLedger(handle.SharedInformerFactory())
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", Name, err)
 	}
 	registerMetrics()
-	return &plugin{handle: handle, ledger: known}, nil
+	return &plugin{handle: handle, ledger: known, karpenter: watchKarpenter(ctx, handle.ClientSet().Discovery())}, nil
 }
 
 type plugin struct {
-	handle fwk.Handle
-	ledger *ledger
+	handle    fwk.Handle
+	ledger    *ledger
+	karpenter *karpenterWatch
 }
 
 var _ fwk.BindPlugin = &plugin{}
@@ -89,7 +90,7 @@ func (p *plugin) Bind(ctx context.Context, _ fwk.CycleState, pod *v1.Pod, node s
 
 // bind returns no result for a pod that cannot be bound any more.
 func (p *plugin) bind(ctx context.Context, pod *v1.Pod, node string) (result string, err error) {
-	if p.ledger.hasKarpenter() {
+	if p.karpenter.installed.Load() || p.ledger.hasKarpenter() {
 		return resultKarpenter, nil
 	}
 	latest, err := p.ledger.pod(cache.MetaObjectToName(pod))

@@ -8,12 +8,15 @@ import (
 	"fmt"
 	"strconv"
 	"testing"
+	"time"
 
 	v1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/wait"
+	fakediscovery "k8s.io/client-go/discovery/fake"
 	"k8s.io/client-go/informers"
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/kubernetes/fake"
@@ -26,13 +29,14 @@ import (
 // resourceVersion of a binding.
 type cluster struct {
 	fwk.Handle
-	t       *testing.T
-	client  *fake.Clientset
-	factory informers.SharedInformerFactory
-	plugin  *plugin
-	queue   fwk.APICacher
-	refusal error
-	costs   map[string]string // of the bindings that were accepted
+	t         *testing.T
+	client    *fake.Clientset
+	factory   informers.SharedInformerFactory
+	plugin    *plugin
+	queue     fwk.APICacher
+	refusal   error
+	discovery fakediscovery.FakeDiscovery
+	costs     map[string]string // of the bindings that were accepted
 }
 
 func (c *cluster) ClientSet() kubernetes.Interface                        { return c.client }
@@ -53,6 +57,9 @@ func newCluster(t *testing.T) *cluster {
 		c.must(err)
 		c.plugin = made.(*plugin)
 	}
+	// The test asks discovery itself, and so knows when the answer is there.
+	c.plugin.karpenter = &karpenterWatch{server: &c.discovery}
+	c.discovery.Fake = &clienttesting.Fake{}
 	c.must(c.plugin.ledger.nodes.Add(oldNode))
 	c.must(c.plugin.ledger.nodes.Add(youngNode))
 	return c
@@ -172,6 +179,37 @@ func TestOffWithKarpenter(t *testing.T) {
 	c.wantSkipped(c.add("a"), "old")
 	c.must(c.plugin.ledger.nodes.Delete(node))
 	c.wantCost(c.add("b"), "old", on(oldNode).cost)
+}
+
+func TestOffWhileKarpenterHasNoNode(t *testing.T) {
+	c := newCluster(t)
+	c.discovery.Resources = []*metav1.APIResourceList{{GroupVersion: karpenterAPI}}
+	c.plugin.karpenter.refresh(t.Context())
+	c.wantSkipped(c.add("a"), "old")
+
+	c.discovery.Resources = nil
+	failure := errors.New("no answer")
+	c.discovery.PrependReactor("get", "resource", func(clienttesting.Action) (bool, runtime.Object, error) {
+		return failure != nil, nil, failure
+	})
+	if c.plugin.karpenter.refresh(t.Context()) {
+		t.Error("a failure counts as an answer")
+	}
+	c.wantSkipped(c.add("b"), "old")
+
+	failure = nil
+	c.plugin.karpenter.refresh(t.Context())
+	c.wantCost(c.add("c"), "old", on(oldNode).cost)
+}
+
+func TestWatchFindsThatKarpenterIsAbsent(t *testing.T) {
+	watch := watchKarpenter(t.Context(), fake.NewClientset().Discovery())
+	err := wait.PollUntilContextTimeout(t.Context(), time.Millisecond, time.Minute, true, func(context.Context) (bool, error) {
+		return !watch.installed.Load(), nil
+	})
+	if err != nil {
+		t.Error("Karpenter still counts as installed")
+	}
 }
 
 func TestFailuresLeaveThePodToTheNextPlugin(t *testing.T) {
