@@ -107,7 +107,7 @@ class DrainCommand final : public Command {
     listing.rules = rules_;
     ASSIGN_OR_RETURN(autoscaling, autoscaler_.find(scene.snapshot(), invocation.semantics));
     if (nodes.empty() && (listing.style.is_text() || listing.style.is_document())) {
-      listing.scale_down = forecast_scale_down(scene, configuration, autoscaling);
+      listing.scale_down = forecast_scale_down(scene, configuration, autoscaling, prices);
     }
     warn_of_unpriced(scene, listing.prices, invocation);
     const DrainPlan plan = [&] {

@@ -8,6 +8,7 @@
 #include "cli/log.hpp"
 #include "cli/node_autoscaler_options.hpp"
 #include "cli/scheduler_choice.hpp"
+#include "cli/simulate_options.hpp"
 #include "cluster/scheduler_names.hpp"
 #include "explain/compat/fit_ranking.hpp"
 #include "explain/pod_answer.hpp"
@@ -64,6 +65,7 @@ class ExplainCommand final : public Command {
     input_.define(app);
     config_.define(app);
     autoscaler_.define(app);
+    prices_.define(app);
     filled(app.add_option("--node", node_, "A node to compare with: why not that one?")
                ->type_name("NAME")
                ->group("Output"));
@@ -154,9 +156,10 @@ class ExplainCommand final : public Command {
           ExitCode::kUsage,
           {"there is no node " + name + (meant.empty() ? "" : "; did you mean " + meant + "?")}};
     }
-    const NodeAnswer answer = explain_node_removal(cluster, *profile, autoscaling, *node);
+    ASSIGN_OR_RETURN(prices, prices_.load());
+    const NodeAnswer answer = explain_node_removal(cluster, *profile, autoscaling, prices, *node);
     add_caveats(invocation.caveats, answer.caveats);
-    return node_answer_report(answer, autoscaling, invocation.style);
+    return node_answer_report(answer, autoscaling, prices, invocation.style);
   }
 
   // What somebody can be told who may read their namespace, but no node.
@@ -184,6 +187,7 @@ class ExplainCommand final : public Command {
   InputOptions input_;
   ConfigOptions config_;
   NodeAutoscalerOptions autoscaler_;
+  PriceOptions prices_;
   std::string node_;
   std::size_t top_ = 0;
   bool all_ = false;

@@ -89,7 +89,7 @@ void ForecastOptions::define(CLI::App& app) {
              "Manifest of a Node that defines a group; may be repeated")
              ->allow_extra_args(false));
   filled(add("--duration", duration_, "DURATION",
-             "Let cluster-autoscaler act for so long, such as 7d. Default: as long as --trace"));
+             "Let the node autoscaler act for so long, such as 7d. Default: as long as --trace"));
   filled(add("--rollout-interval", rollout_interval_, "DURATION",
              "How often each workload rolls out meanwhile; 0: never. Default: 2d"));
   filled(add("--node-start", node_start_, "DURATION", "How long a node boots. Default: 3m"));
@@ -141,7 +141,7 @@ Result<Scenario, Failure> ForecastOptions::make_scenario(const Scene& scene,
 
   if (scenario.finds_additions) {
     return bad_flag("--add-nodes",
-                    "auto has no use over time, where cluster-autoscaler adds nodes");
+                    "auto has no use over time, where the node autoscaler adds nodes");
   }
   Period& period = scenario.period.emplace();
   if (trace) period.duration = trace->trace->end - trace->trace->begin;
@@ -157,9 +157,6 @@ Result<Scenario, Failure> ForecastOptions::make_scenario(const Scene& scene,
                              365 * kDayMillis, "from 1m to 365d, or 0", period.rollout_interval));
   RETURN_IF_FAILED(read_span("--node-start", node_start_, 0, loop::kHour, "up to 1h", period.boot));
   ASSIGN_OR_RETURN(autoscaling, autoscaler_.find(scene.snapshot(), semantics, groups.names()));
-  if (autoscaling.chosen == NodeAutoscaler::kKarpenter) {
-    return bad_flag("--autoscaler", "only cluster-autoscaler is modelled over time");
-  }
   period.autoscaling = std::move(autoscaling);
   return scenario;
 }

@@ -37,7 +37,7 @@ Result<NodeAutoscaling, Failure> NodeAutoscalerOptions::find(
     if (karpenter && !is_karpenters) {
       return refuse(
           "Karpenter takes its settings from NodePools; pass them with -f. Its flags are "
-          "preference-policy and ignore-dra-requests");
+          "preference-policy, ignore-dra-requests and feature-gates");
     }
     const std::string problem = is_karpenters ? KarpenterFlags().set(flag) : own.set(flag);
     if (!problem.empty()) return refuse(problem);

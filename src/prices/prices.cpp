@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <cstddef>
 
+#include "core/arithmetic.hpp"
+
 namespace tightfit {
 
 namespace {
@@ -49,6 +51,18 @@ std::string money_text(Money money, std::string_view currency) {
   const std::string part = std::to_string(cents % 100);
   return (money < 0 && cents > 0 ? "-" : "") + std::to_string(cents / 100) +
          (part.size() < 2 ? ".0" : ".") + part;
+}
+
+Money capacity_cost(const schedule::Resources& amounts) {
+  constexpr Int128 kCore = 31'611;
+  constexpr Int128 kGibibyte = 4'237;
+  constexpr Int128 kWholeGpu = 950'000;
+  Int128 cost = kCore * amounts.milli_cpu / 1000 + kGibibyte * amounts.memory / (1 << 30);
+  for (const schedule::ScalarAmount& scalar : amounts.scalars) {
+    if (scalar.name.ends_with("/gpu")) cost += kWholeGpu * scalar.amount;
+  }
+  // Sums over the nodes of a cluster must not overflow.
+  return static_cast<Money>(std::min(cost, Int128{1} << 40));
 }
 
 std::optional<Money> Prices::of(const SnapshotNode& node) const {

@@ -23,6 +23,10 @@ std::string money_text(Money money, std::string_view currency = "");
 
 inline constexpr std::int64_t kHoursAMonth = 730;
 
+// Returns what the node's allocatable would cost an hour at the prices that OpenCost assumes by
+// default. Only ratios of it are shown: a GPU counts as 30 cores, and a core as 7.5 GiB.
+Money capacity_cost(const schedule::Resources& amounts);
+
 using PricesByName = std::map<std::string, Money, std::less<>>;
 
 // What nodes cost an hour.

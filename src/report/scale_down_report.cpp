@@ -72,7 +72,42 @@ std::vector<BlockerGroup> blocker_groups(const std::vector<Blocker>& blockers) {
   return groups;
 }
 
-std::string node_headline(const NodeAnswer& answer) {
+Money monthly(Money hourly) { return saturated(Int128{hourly} * kHoursAMonth); }
+
+std::string type_text(const NodeReplacement& replacement) {
+  return replacement.type + (replacement.is_spot ? " (spot)" : "");
+}
+
+Json replacement_json(const NodeReplacement& replacement) {
+  return {{"node", replacement.node->name},
+          {"type", replacement.type},
+          {"spot", replacement.is_spot},
+          {"monthlySaving",
+           replacement.saving ? Json::parse(money_text(monthly(*replacement.saving))) : Json()}};
+}
+
+// "" unless Karpenter replaces the node.
+std::string replacement_headline(const NodeAnswer& answer, const Prices& prices) {
+  const std::string& node = answer.node->name;
+  if (answer.drifts && !answer.blockers.empty()) {
+    return fmt::format("Karpenter will replace {}, because its NodeClaim has drifted.", node);
+  }
+  if (!answer.replacement) return "";
+  const std::optional<Money> saving = answer.replacement->saving;
+  return fmt::format(
+      "Karpenter can replace {} by a cheaper node of the type {}.{}", node,
+      type_text(*answer.replacement),
+      saving ? fmt::format(" That saves {} a month.", money_text(monthly(*saving), prices.currency))
+             : "");
+}
+
+std::string node_headline(const NodeAnswer& answer, const Prices& prices) {
+  if (const std::string replaces = replacement_headline(answer, prices); !replaces.empty()) {
+    return fmt::format("{} {}: {}", replaces,
+                       answer.replacement ? "It cannot remove the node without a new one"
+                                          : "Consolidation would keep the node",
+                       blocker_groups(answer.blockers).front().text());
+  }
   const std::string_view who = autoscaler_name(answer.autoscaler);
   const std::string& node = answer.node->name;
   if (answer.being_deleted && answer.blockers.empty()) return node + " is being deleted.";
@@ -88,11 +123,12 @@ std::string node_headline(const NodeAnswer& answer) {
 }
 
 Answer node_answer_text(const NodeAnswer& answer, const NodeAutoscaling& autoscaling,
-                        const OutputStyle& style) {
+                        const Prices& prices, const OutputStyle& style) {
   const std::vector<BlockerGroup> blockers = blocker_groups(answer.blockers);
   Answer out;
-  out.say(node_headline(answer));
-  if (!blockers.empty()) out.say(blockers.front().first->remedy);
+  out.say(node_headline(answer, prices));
+  if (!blockers.empty() && !answer.replacement && !answer.drifts)
+    out.say(blockers.front().first->remedy);
   if (blockers.empty() && !answer.being_deleted) {
     out.say(answer.utilization
                 ? "By default it waits until a node has been unneeded for 10 minutes "
@@ -128,17 +164,20 @@ Answer node_answer_text(const NodeAnswer& answer, const NodeAutoscaling& autosca
   return out;
 }
 
-Json node_answer_json(const NodeAnswer& answer, const NodeAutoscaling& autoscaling) {
+Json node_answer_json(const NodeAnswer& answer, const NodeAutoscaling& autoscaling,
+                      const Prices& prices) {
   Json json = make_document("NodeExplanation");
   json["certain"] = true;
   json["caveats"] = caveat_sentences(answer.caveats);
-  json["answer"] = node_headline(answer);
+  json["answer"] = node_headline(answer, prices);
   json["node"] = answer.node->name;
   json["autoscaler"] = lower_case(autoscaler_name(answer.autoscaler));
   json["flagsFrom"] =
       answer.utilization && autoscaling.pod != nullptr ? Json(pod_title(*autoscaling.pod)) : Json();
   json["removable"] = answer.blockers.empty();
   json["beingDeleted"] = answer.being_deleted;
+  json["replacement"] = answer.replacement ? replacement_json(*answer.replacement) : Json();
+  json["drifted"] = answer.drifts;
   json["utilization"] = Json();
   if (answer.utilization) {
     json["utilization"] = {{"resource", answer.utilization->resource},
@@ -185,6 +224,29 @@ Json node_list_json(const SnapshotNodes& nodes, const Prices& prices) {
   return json;
 }
 
+constexpr std::size_t kNamedNodes = 3;
+
+// Without a full stop; "" if there is no such node.
+std::string oversized_clause(const ScaleDownAnswer& answer, bool as_spot) {
+  std::vector<std::string> names;
+  for (const OversizedNode& each : answer.oversized) {
+    if (each.stays_as_spot != as_spot) continue;
+    names.push_back(fmt::format("{} ({:.0f}% needed)", each.node->name, each.fill * 100));
+  }
+  if (names.empty()) return "";
+  if (as_spot) {
+    return fmt::format(
+        "Karpenter keeps {}: {}. It replaces a spot node by a smaller one only with the feature "
+        "gate {} and 15 cheaper types",
+        counted(std::ssize(names), "oversized spot node"), listed_names(names, kNamedNodes),
+        kSpotGate);
+  }
+  return fmt::format(
+      "The saving leaves out {}, which Karpenter may replace by a smaller type that the input does "
+      "not show: {}",
+      counted(std::ssize(names), "oversized node"), listed_names(names, kNamedNodes));
+}
+
 void add_workloads(std::vector<BlockingWorkload> workloads, const Prices& prices,
                    const OutputStyle& style, Answer& out) {
   std::stable_sort(workloads.begin(), workloads.end(),
@@ -224,9 +286,9 @@ void add_workloads(std::vector<BlockingWorkload> workloads, const Prices& prices
 }  // namespace
 
 Answer node_answer_report(const NodeAnswer& answer, const NodeAutoscaling& autoscaling,
-                          const OutputStyle& style) {
-  if (style.is_text()) return node_answer_text(answer, autoscaling, style);
-  if (style.is_document()) return Answer{.document = node_answer_json(answer, autoscaling)};
+                          const Prices& prices, const OutputStyle& style) {
+  if (style.is_text()) return node_answer_text(answer, autoscaling, prices, style);
+  if (style.is_document()) return Answer{.document = node_answer_json(answer, autoscaling, prices)};
   if (style.format == OutputFormat::kCsv) {
     Table table({{"NODE"}, {"RULE"}, {"POD"}, {"MESSAGE"}, {"CHANGE"}});
     for (const Blocker& blocker : answer.blockers) {
@@ -246,6 +308,40 @@ Answer node_answer_report(const NodeAnswer& answer, const NodeAutoscaling& autos
     }
   }
   return out;
+}
+
+std::vector<std::string> replacement_sentences(const ScaleDownAnswer& answer, const Prices* prices,
+                                               std::string_view condition) {
+  std::vector<std::string> sentences;
+  std::vector<std::string> names;
+  Int128 saving = 0;
+  for (const NodeReplacement& each : answer.replaced) {
+    names.push_back(fmt::format("{} by {}", each.node->name, type_text(each)));
+    saving += monthly(each.saving.value_or(0));
+  }
+  if (!names.empty()) {
+    sentences.push_back(
+        fmt::format("Karpenter can replace {} by a cheaper type{}: {}.{}",
+                    counted(std::ssize(names), "node"), condition, listed_names(names, kNamedNodes),
+                    saving > 0 && prices != nullptr
+                        ? fmt::format(" That saves {} a month.",
+                                      money_text(saturated(saving), prices->currency))
+                        : ""));
+  }
+  if (const std::string unknown = oversized_clause(answer, false); !unknown.empty()) {
+    sentences.push_back(unknown + ".");
+  }
+  if (const std::string spot = oversized_clause(answer, true); !spot.empty()) {
+    sentences.push_back(spot + ".");
+  }
+  names.clear();
+  for (const SnapshotNode* node : answer.drifted) names.push_back(node->name);
+  if (!names.empty()) {
+    sentences.push_back(fmt::format("Karpenter will replace {} because of drift: {}.",
+                                    counted(std::ssize(names), "node"),
+                                    listed_names(names, kNamedNodes)));
+  }
+  return sentences;
 }
 
 void add_scale_down(const ScaleDownAnswer& answer, const Prices& prices, const OutputStyle& style,
@@ -280,6 +376,7 @@ void add_scale_down(const ScaleDownAnswer& answer, const Prices& prices, const O
   // They are about this section, and not about what can be drained.
   add_caveats(out.caveats, answer.caveats, 0);
   out.say(summary);
+  for (const std::string& each : replacement_sentences(answer, &prices)) out.say(each);
   if (answer.at_higher_threshold) {
     out.say(fmt::format("--scale-down-utilization-threshold={} instead of {} would free {}{}.",
                         kHigherThreshold, answer.threshold, counted(std::ssize(freed), "more node"),
@@ -289,8 +386,14 @@ void add_scale_down(const ScaleDownAnswer& answer, const Prices& prices, const O
 }
 
 Json scale_down_json(const ScaleDownAnswer& answer, const Prices& prices) {
-  Json json = {{"certain", is_certain(answer.caveats)},
-               {"caveats", caveat_sentences(answer.caveats)},
+  // The text has this sentence beside the saving.
+  Caveats caveats = answer.caveats;
+  if (std::string unknown = oversized_clause(answer, false); !unknown.empty()) {
+    unknown.front() = 't';
+    caveats.push_back({CaveatKind::kNodeAutoscaler, std::move(unknown), kMayBeBetter});
+  }
+  Json json = {{"certain", is_certain(caveats)},
+               {"caveats", caveat_sentences(caveats)},
                {"autoscalers", Json::array()}};
   for (const NodeAutoscaler autoscaler : answer.autoscalers) {
     json["autoscalers"].push_back(lower_case(autoscaler_name(autoscaler)));
@@ -312,10 +415,16 @@ Json scale_down_json(const ScaleDownAnswer& answer, const Prices& prices) {
   }
   json["others"] = Json::object();
   for (const auto& [rule, nodes] : answer.others) json["others"][std::string(rule)] = nodes;
+  json["replaced"] = Json::array();
+  for (const NodeReplacement& each : answer.replaced)
+    json["replaced"].push_back(replacement_json(each));
+  json["oversized"] = Json::array();
+  for (const OversizedNode& each : answer.oversized) json["oversized"].push_back(each.node->name);
+  json["drifted"] = node_list_json(answer.drifted, {})["nodes"];
   return json;
 }
 
-std::string limit_text(const loop::ExceededLimit& limit) {
+std::string limit_text(const ExceededLimit& limit) {
   if (limit.resource.empty()) {
     return fmt::format("Node group {} would need {}, but its maximum is {}: raise it.", limit.group,
                        counted(limit.needed, "node"), limit.limit);
@@ -326,9 +435,9 @@ std::string limit_text(const loop::ExceededLimit& limit) {
       amount_text(limit.resource, limit.limit));
 }
 
-Json limits_json(const std::vector<loop::ExceededLimit>& limits) {
+Json limits_json(const std::vector<ExceededLimit>& limits) {
   Json json = Json::array();
-  for (const loop::ExceededLimit& limit : limits) {
+  for (const ExceededLimit& limit : limits) {
     json.push_back({{"group", limit.group},
                     {"resource", limit.resource.empty() ? "nodes" : limit.resource},
                     {"limit", limit.limit},
@@ -338,13 +447,12 @@ Json limits_json(const std::vector<loop::ExceededLimit>& limits) {
   return json;
 }
 
-void add_limits(const std::vector<loop::ExceededLimit>& limits, const OutputStyle& style,
-                Answer& out) {
+void add_limits(const std::vector<ExceededLimit>& limits, const OutputStyle& style, Answer& out) {
   if (limits.empty()) return;
   if (style.is_document()) out.document["exceededLimits"] = limits_json(limits);
   if (!style.is_text()) return;
   std::string text = "No new node comes for it.";
-  for (const loop::ExceededLimit& limit : limits) text.append(" ").append(limit_text(limit));
+  for (const ExceededLimit& limit : limits) text.append(" ").append(limit_text(limit));
   const auto is_paragraph = [](const Block& block) {
     return std::holds_alternative<Paragraph>(block);
   };

@@ -46,18 +46,6 @@ Saving::Verdict verdict_on(const Estimate& share) {
 
 }  // namespace
 
-Money capacity_cost(const schedule::Resources& amounts) {
-  constexpr Int128 kCore = 31'611;
-  constexpr Int128 kGibibyte = 4'237;
-  constexpr Int128 kWholeGpu = 950'000;
-  Int128 cost = kCore * amounts.milli_cpu / 1000 + kGibibyte * amounts.memory / (1 << 30);
-  for (const schedule::ScalarAmount& scalar : amounts.scalars) {
-    if (scalar.name.ends_with("/gpu")) cost += kWholeGpu * scalar.amount;
-  }
-  // Sums over the nodes of a cluster must not overflow.
-  return static_cast<Money>(std::min(cost, Int128{1} << 40));
-}
-
 double mean_of(Values values) {
   double sum = 0;
   for (const std::int64_t value : values) sum += static_cast<double>(value);

@@ -14,10 +14,6 @@ namespace tightfit {
 
 using Values = std::span<const std::int64_t>;
 
-// Returns what the node's allocatable would cost an hour at the prices that OpenCost assumes by
-// default. Only ratios of it are shown: a GPU counts as 30 cores, and a core as 7.5 GiB.
-Money capacity_cost(const schedule::Resources& amounts);
-
 // A mean with its 90 % confidence interval, as shares of some whole.
 struct Estimate {
   double mean = 0;

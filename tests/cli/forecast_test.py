@@ -402,7 +402,6 @@ class Mistakes(unittest.TestCase):
             "--add-nodes m4=99999": "1 to 5000",
             "--duration 1y": "units: ms, s, m, h, d, w",
             "--duration 53w": "from 1m to 92d",
-            "--duration 1d --autoscaler karpenter": "only cluster-autoscaler",
             "--duration 1d --autoscaler-flag nodes=1:3:m5": 'there is no node group "m5"',
             "--duration 1d --autoscaler-flag nodes=3:1:m4": "MIN <= MAX",
             "--rollout-interval 1d": "--duration: is needed",

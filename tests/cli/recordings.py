@@ -12,8 +12,8 @@ KNOWN_FLAGS = ("blocking-system-", "expendable-", "ignore-", "min-replica-", "sk
                "scale-down-gpu-", "scale-down-unready-enabled")
 
 
-def unpack(folder: pathlib.Path) -> None:
-    with tarfile.open(ARCHIVE) as archive:
+def unpack(folder: pathlib.Path, packed: pathlib.Path = ARCHIVE) -> None:
+    with tarfile.open(packed) as archive:
         for member in archive:
             if source := archive.extractfile(member):
                 (folder / member.name).parent.mkdir(exist_ok=True)

@@ -178,7 +178,7 @@ class Options(unittest.TestCase):
         self.assertRegex(answer["verdict"], r": this saves about \d+% \(\d\d0+ USD a month\)\.")
 
     def test_a_doubt_keeps_every_option_from_being_recommended(self):
-        answer = document(HALF_FULL, "suggest", "--autoscaler=karpenter", "--assume-complete")
+        answer = document(HALF_FULL, "suggest", "--autoscaler-flag=scale-down-enabled=false", "--assume-complete")
         self.assertEqual((answer["certain"], recommended(answer)), (False, []))
         self.assertNotIn("Change nothing", answer["verdict"])
 
@@ -247,7 +247,7 @@ class Options(unittest.TestCase):
         answer = document(HALF_FULL, "suggest", "--autoscaler-flag=scale-down-utilization-threshold=0.7")
         self.assertEqual(advice(answer)["NodeAutoscaler"], "runs")
         self.assertNotIn("Threshold", advice(answer))
-        self.assertRegex(said(HALF_FULL, "suggest", "--autoscaler=karpenter"), "^Not sure: the cluster has Karpenter.* could reverse the result")
+        self.assertIn("Even if you change nothing, Karpenter should", said(HALF_FULL, "suggest", "--autoscaler=karpenter"))
         self.assertNotIn("Threshold", advice(document(HALF_FULL, "suggest", "--keep-threshold")))
         self.assertEqual(document(HALF_FULL, "suggest", "--fixed-nodes")["configuration"], "pack-nodes")
         self.assertIsNone(document(HALF_FULL, "suggest", "--fixed-nodes", "-c", "pack-nodes")["configuration"])

@@ -29,7 +29,7 @@ upstream_tests() {
 }
 
 # These start hundreds of processes, read huge files or make many forecasts, which takes too long under sanitizers.
-long_cli_tests='hostile|bounds|memory|policies|validate_tables|recordings|suggest'
+long_cli_tests='hostile|bounds|memory|policies|validate_tables|recordings|suggest|karpenter'
 
 long_end_to_end='^Test(SchedulerOfAnotherModule|StepsOfThePage|KilledLeaderIsReplaced|KilledSchedulerLosesNothing'
 long_end_to_end+='|RestartedAPIServer|NodesFailWhilePodsWait|HostileRequests|MemoryOfManyNodes|MemoryOfChart|CompareJob'

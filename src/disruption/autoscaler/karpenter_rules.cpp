@@ -15,20 +15,19 @@
 namespace tightfit::karpenter {
 namespace {
 
-constexpr const char* kDisruptedTaint = "karpenter.sh/disrupted";
-
 std::int64_t seconds_of(std::string_view duration) {
   return parse_duration(duration).value_or(0) / 1'000'000'000;
 }
 
-std::optional<Blocker> check_annotation(const SnapshotPod& pod, std::int64_t now) {
+std::optional<Blocker> check_annotation(const SnapshotPod& pod, std::int64_t started,
+                                        std::int64_t now) {
   const std::string_view value = value_at(pod.annotations, kDoNotDisrupt);
   const std::int64_t span = seconds_of(value);
   if (value != "true" && span <= 0) return std::nullopt;
   std::string message = fmt::format("has the annotation {}={}", kDoNotDisrupt, value);
-  if (span > 0 && pod.start_time > 0) {
-    if (now >= pod.start_time + span) return std::nullopt;
-    message += ", which blocks until " + time_text((pod.start_time + span) * 1000);
+  if (span > 0 && started > 0) {
+    if (now >= started + span) return std::nullopt;
+    message += ", which blocks until " + time_text((started + span) * 1000);
   }
   return Blocker{"DoNotDisrupt", &pod, std::move(message),
                  "Remove the annotation if the pod may be restarted."};
@@ -52,12 +51,6 @@ std::optional<Blocker> check_pod_budgets(const ScaleDownFacts& facts, const Snap
   return check_eviction(pod, budgets);
 }
 
-void check_pod(const ScaleDownFacts& facts, const SnapshotPod& pod, std::vector<Blocker>& all) {
-  if (pod.terminating) return;
-  if (auto found = check_annotation(pod, facts.autoscaling.now)) all.push_back(std::move(*found));
-  if (auto found = check_pod_budgets(facts, pod)) all.push_back(std::move(*found));
-}
-
 // A percentage is rounded up. What cannot be read allows nothing, as in Karpenter.
 std::int64_t allowed_by(std::string_view nodes, std::int64_t pool_size) {
   if (nodes.empty()) nodes = "10%";
@@ -66,20 +59,16 @@ std::int64_t allowed_by(std::string_view nodes, std::int64_t pool_size) {
   return nodes.ends_with('%') ? (number * pool_size + 99) / 100 : number;
 }
 
+bool applies_to(const NodePool::Budget& budget, std::string_view reason) {
+  return budget.reasons.empty() || std::ranges::count(budget.reasons, reason) > 0;
+}
+
 void check_budgets(const ScaleDownFacts& facts, const NodePool& pool, std::string_view reason,
                    RuleFindings& found) {
   const ScaleDownFacts::PoolSize size = facts.pool_size(pool.name);
   if (size.nodes == 0) return;
-  for (const NodePool::Budget& budget : pool.budgets) {
-    const auto& reasons = budget.reasons;
-    if (!reasons.empty() && std::count(reasons.begin(), reasons.end(), reason) == 0) continue;
-    const std::int64_t allowed = allowed_by(budget.nodes, size.nodes);
-    if (allowed > size.disrupted) continue;
-    if (budget.scheduled) {
-      found.doubts.push_back(
-          fmt::format("a budget of NodePool {} blocks during its schedule", pool.name));
-      continue;
-    }
+  if (const std::int64_t allowed = allowed_disruptions(pool, reason, {size.nodes, 0});
+      allowed <= size.disrupted) {
     found.blockers.push_back(
         {"NodePoolBudget", nullptr,
          allowed <= 0
@@ -89,65 +78,81 @@ void check_budgets(const ScaleDownFacts& facts, const NodePool& pool, std::strin
                            "NodePool {} ({} of {})",
                            pool.name, size.disrupted, allowed),
          "Raise spec.disruption.budgets of the NodePool."});
-    return;
+  } else if (std::ranges::any_of(pool.budgets, [&](const NodePool::Budget& each) {
+               return applies_to(each, reason) &&
+                      allowed_by(each.nodes, size.nodes) <= size.disrupted;
+             })) {
+    found.doubts.push_back(
+        fmt::format("a budget of NodePool {} blocks during its schedule", pool.name));
   }
 }
 
-void check_pool(const ScaleDownFacts& facts, const NodePool& pool, const NodePods& pods,
-                RuleFindings& found) {
-  std::vector<Blocker>& blockers = found.blockers;
+std::string delay_setting(const NodePool& pool) {
+  return fmt::format("NodePool {} has consolidateAfter: {}", pool.name, pool.consolidate_after);
+}
+
+void check_delay(const ScaleDownFacts& facts, const SnapshotNode& node, const NodePool& pool,
+                 const NodePods& pods, RuleFindings& found) {
+  if (delay_of(pool) <= 0) return;
+  const NodeClaim* const claim = facts.claim_of(node);
+  const std::int64_t last = last_pod_event(facts, node, pods);
+  // The dump may be younger than its latest timestamp, and Karpenter knew the time.
+  found.is_settling = last > 0 && facts.autoscaling.now < last + delay_of(pool) &&
+                      (claim == nullptr || !claim->is_consolidatable);
+  if (found.is_settling) {
+    found.blockers.push_back(
+        {"ConsolidateAfter", nullptr,
+         fmt::format("{}, and a pod {} at {}", delay_setting(pool),
+                     claim != nullptr ? "last came to the node or left it" : "started on the node",
+                     time_text(last * 1000)),
+         "Wait, or shorten consolidateAfter."});
+  } else if (claim == nullptr) {
+    found.doubts.push_back(delay_setting(pool) +
+                           ", and only NodeClaims show when a pod last left a node");
+  }
+}
+
+void check_policy(const NodePool& pool, bool is_empty, std::vector<Blocker>& blockers) {
   if (pool.is_static) {
     blockers.push_back({"StaticNodePool", nullptr,
                         fmt::format("NodePool {} has a fixed number of nodes", pool.name),
                         "Lower spec.replicas of the NodePool."});
     return;
   }
-  const bool is_empty = found.is_empty;
-  std::int64_t last_start = 0;
-  for (const SnapshotPod* pod : pods) {
-    if (moves(*pod)) last_start = std::max(last_start, pod->start_time);
-  }
-  const std::int64_t delay = seconds_of(pool.consolidate_after);
-  const std::string setting =
-      fmt::format("NodePool {} has consolidateAfter: {}", pool.name, pool.consolidate_after);
   if (pool.consolidate_after == "Never") {
-    blockers.push_back(
-        {"ConsolidationDisabled", nullptr, setting, "Set it to a duration, such as 5m."});
-  } else if (last_start > 0 && facts.autoscaling.now < last_start + delay) {
-    found.is_settling = true;
-    blockers.push_back({"ConsolidateAfter", nullptr,
-                        fmt::format("{}, and a pod started on the node at {}", setting,
-                                    time_text(last_start * 1000)),
-                        "Wait, or shorten consolidateAfter."});
-  } else if (delay > 0) {
-    found.doubts.push_back(setting + ", and a dump does not show when a pod last left a node");
+    blockers.push_back({"ConsolidationDisabled", nullptr, delay_setting(pool),
+                        fmt::format("Set it to a duration, such as {}.", kUsualDelay)});
   }
   if (!is_empty && pool.consolidation_policy == "WhenEmpty") {
     blockers.push_back(
         {"ConsolidationPolicy", nullptr,
          fmt::format("it has pods, and NodePool {} has consolidationPolicy: WhenEmpty", pool.name),
-         "Set the policy to WhenEmptyOrUnderutilized."});
+         fmt::format("Set the policy to {}.", kConsolidatingPolicy)});
   }
-  if (!is_empty && pool.consolidation_policy == "Balanced") {
+}
+
+// The rules of a NodePool that depend on the moment, or that the input cannot settle.
+void check_moment(const ScaleDownFacts& facts, const SnapshotNode& node, const NodePool& pool,
+                  const NodePods& pods, RuleFindings& found) {
+  check_delay(facts, node, pool, pods, found);
+  if (!found.is_empty && pool.consolidation_policy == "Balanced") {
     found.doubts.push_back(
         fmt::format("NodePool {} weighs the saving against the disruption (Balanced)", pool.name));
   }
-  check_budgets(facts, pool, is_empty ? "Empty" : "Underutilized", found);
-}
-
-// Whether evicting the pod costs nothing: by its priority and its deletion cost, from 1 for most.
-bool is_free(const SnapshotPod* pod) {
-  return !moves(*pod) || 1 + pod->deletion_cost / 0x1p27 + pod->priority / 0x1p25 <= 0;
+  check_budgets(facts, pool, found.is_empty ? "Empty" : "Underutilized", found);
+  const NodeClaim* const claim = facts.claim_of(node);
+  found.drifts = claim != nullptr && claim->is_drifted &&
+                 allowed_disruptions(pool, "Drifted", facts.pool_size(pool.name)) > 0;
 }
 
 // It compares prices, for which it has to know what the node is.
-void check_labels(const ScaleDownFacts& facts, const SnapshotNode& node, RuleFindings& found) {
-  for (const std::string_view key : {std::string_view("node.kubernetes.io/instance-type"),
-                                     std::string_view("karpenter.sh/capacity-type"), kZoneLabel}) {
+void check_labels(const ScaleDownFacts& facts, const SnapshotNode& node,
+                  std::vector<Blocker>& blockers) {
+  for (const std::string_view key : {kInstanceTypeLabel, kCapacityTypeLabel, kZoneLabel}) {
     if (!value_at(node.labels, key).empty() || !facts.shows_label(key)) continue;
-    found.blockers.push_back({"MissingLabel", nullptr,
-                              fmt::format("it has no label {}, and so no price", key),
-                              "Restore the label from its NodeClaim."});
+    blockers.push_back({"MissingLabel", nullptr,
+                        fmt::format("it has no label {}, and so no price", key),
+                        "Restore the label from its NodeClaim."});
   }
 }
 
@@ -192,9 +197,13 @@ schedule::Pod require_preferences(schedule::Pod pod) {
 
 }  // namespace
 
+// A StatefulSet replaces its pod only once that is gone.
+bool is_awaited(const SnapshotPod& pod) {
+  return is_owned_by(pod, "StatefulSet") || pod.workload_kind == "StatefulSet";
+}
+
 bool moves(const SnapshotPod& pod) {
-  // A StatefulSet replaces its pod only once that is gone.
-  return !belongs_to_node(pod) && (!pod.terminating || is_owned_by(pod, "StatefulSet"));
+  return !belongs_to_node(pod) && (!pod.terminating || is_awaited(pod));
 }
 
 bool is_initialized(const SnapshotNode& node) {
@@ -208,18 +217,58 @@ bool is_being_deleted(const SnapshotNode& node) {
   return node.terminating || has_taint(node, kDisruptedTaint);
 }
 
-RuleFindings check(const ScaleDownFacts& facts, const SnapshotNode& node, const NodePods& pods) {
-  RuleFindings found;
-  found.being_deleted = is_being_deleted(node);
-  std::vector<Blocker>& blockers = found.blockers;
+// By its priority and its deletion cost, from 1 for most.
+bool is_free(const SnapshotPod& pod) {
+  return !moves(pod) || 1 + pod.deletion_cost / 0x1p27 + pod.priority / 0x1p25 <= 0;
+}
+
+bool stops_drift(const Blocker& blocker) {
+  return !blocker.rule.starts_with("Consolidat") && blocker.rule != "NodePoolBudget" &&
+         blocker.rule != "MissingLabel";
+}
+
+std::int64_t last_pod_event(const ScaleDownFacts& facts, const SnapshotNode& node,
+                            const NodePods& pods) {
+  if (const NodeClaim* const claim = facts.claim_of(node)) return claim->last_pod_event;
+  std::int64_t last = 0;
+  for (const SnapshotPod* pod : pods) {
+    if (moves(*pod)) last = std::max(last, pod->start_time);
+  }
+  return last;
+}
+
+std::int64_t delay_of(const NodePool& pool) { return seconds_of(pool.consolidate_after); }
+
+std::int64_t allowed_disruptions(const NodePool& pool, std::string_view reason,
+                                 ScaleDownFacts::PoolSize size) {
+  std::int64_t allowed = INT32_MAX;
+  for (const NodePool::Budget& budget : pool.budgets) {
+    if (budget.scheduled || !applies_to(budget, reason)) continue;
+    allowed = std::min(allowed, allowed_by(budget.nodes, size.nodes));
+  }
+  return allowed - size.disrupted;
+}
+
+std::optional<NodePool> consolidating(const NodePool& pool) {
+  const bool only_empty = pool.consolidation_policy == "WhenEmpty";
+  const bool never = pool.consolidate_after == "Never";
+  if (pool.is_static || (!only_empty && !never)) return std::nullopt;
+  NodePool changed = pool;
+  if (only_empty) changed.consolidation_policy = kConsolidatingPolicy;
+  if (never) changed.consolidate_after = kUsualDelay;
+  return changed;
+}
+
+std::vector<Blocker> check_node(const ScaleDownFacts& facts, const SnapshotNode& node,
+                                bool is_empty) {
   const std::string_view name = value_at(node.labels, kNodePoolLabel);
   // In a cluster without Karpenter, the user asks what it would do.
   if (name.empty() && (facts.autoscaling.shows_karpenter || is_control_plane(node))) {
-    blockers.push_back({"NotAutoscaled", nullptr,
-                        fmt::format("it is in no NodePool (label {})", kNodePoolLabel),
-                        "Scale down the node group that it belongs to."});
-    return found;
+    return {{"NotAutoscaled", nullptr,
+             fmt::format("it is in no NodePool (label {})", kNodePoolLabel),
+             "Scale down the node group that it belongs to."}};
   }
+  std::vector<Blocker> blockers;
   if (!is_initialized(node)) {
     blockers.push_back(
         {"NotInitialized", nullptr, "it is not initialized (label karpenter.sh/initialized)",
@@ -230,46 +279,81 @@ RuleFindings check(const ScaleDownFacts& facts, const SnapshotNode& node, const 
                         fmt::format("it has the annotation {}=true", kDoNotDisrupt),
                         "Remove the annotation from the node."});
   }
-  const std::vector<NodePool>& pools = facts.snapshot.node_pools;
-  const auto pool = std::find_if(pools.begin(), pools.end(),
-                                 [&](const NodePool& each) { return each.name == name; });
-  found.is_empty = std::ranges::all_of(pods, is_free);
-  if (pool == pools.end() && !pools.empty()) {
+  const NodePool* const pool = facts.pool_of(node);
+  if (pool == nullptr && !facts.snapshot.node_pools.empty()) {
     blockers.push_back({"NodePoolNotFound", nullptr,
                         fmt::format("its NodePool {} is not in the input", name),
                         "Create the NodePool again, or delete the node."});
-  } else if (pool == pools.end()) {
-    found.doubts.emplace_back(
-        "NodePools are missing from the input (kubectl get nodepools), so this assumes their "
-        "defaults");
-  } else if (!found.being_deleted) {
-    check_pool(facts, *pool, pods, found);
   }
-  const bool is_simulated = !found.is_empty && !found.being_deleted;
-  if (is_simulated && !name.empty() && is_initialized(node)) check_labels(facts, node, found);
+  if (is_being_deleted(node)) return blockers;
+  if (pool != nullptr) check_policy(*pool, is_empty, blockers);
+  if (!is_empty && !name.empty() && is_initialized(node)) check_labels(facts, node, blockers);
+  return blockers;
+}
+
+std::vector<Blocker> check_pod(const ScaleDownFacts& facts, const SnapshotPod& pod,
+                               std::int64_t started, bool must_move) {
+  std::vector<Blocker> blockers;
+  for (std::optional<Blocker> each :
+       {check_annotation(pod, started, facts.autoscaling.now), check_pod_budgets(facts, pod)}) {
+    if (each && !pod.terminating) blockers.push_back(std::move(*each));
+  }
+  if (must_move && moves(pod) && facts.autoscaling.karpenter.ignores_claims &&
+      !pod.resource_claims.empty()) {
+    blockers.push_back({kClaimsRule, &pod,
+                        "has a ResourceClaim, and by default Karpenter moves no such pod",
+                        "Set Karpenter's --ignore-dra-requests=false."});
+  }
+  return blockers;
+}
+
+RuleFindings check(const ScaleDownFacts& facts, const SnapshotNode& node, const NodePods& pods) {
+  RuleFindings found;
+  found.being_deleted = is_being_deleted(node);
+  const bool is_empty = std::ranges::all_of(pods, [](auto* pod) { return is_free(*pod); });
+  found.blockers = check_node(facts, node, is_empty);
+  if (!found.blockers.empty() && found.blockers.front().rule == "NotAutoscaled") return found;
+  found.is_empty = is_empty;
+  const NodePool* const pool = facts.pool_of(node);
+  if (facts.snapshot.node_pools.empty()) {
+    found.doubts.emplace_back(kMissingPools);
+  } else if (pool != nullptr && !pool->is_static && !found.being_deleted) {
+    check_moment(facts, node, *pool, pods, found);
+  }
   for (const SnapshotPod* pod : pods) {
-    check_pod(facts, *pod, blockers);
-    if (!moves(*pod)) continue;
-    if (found.is_empty) {
-      found.doubts.emplace_back(
-          "a node whose pods cost nothing to evict is empty for Karpenter at 2266468, but not "
-          "for 1.15.2");
-    } else if (is_simulated && facts.autoscaling.karpenter.ignores_claims &&
-               !pod->resource_claims.empty()) {
-      blockers.push_back({kClaimsRule, pod,
-                          "has a ResourceClaim, and by default Karpenter moves no such pod",
-                          "Set Karpenter's --ignore-dra-requests=false."});
+    for (Blocker& each :
+         check_pod(facts, *pod, pod->start_time, !is_empty && !found.being_deleted)) {
+      found.blockers.push_back(std::move(each));
     }
+    if (!is_empty || !moves(*pod)) continue;
+    found.doubts.emplace_back(
+        "a node whose pods cost nothing to evict is empty for Karpenter at 2266468, but not "
+        "for 1.15.2");
   }
+  found.drifts = found.drifts && std::ranges::none_of(found.blockers, stops_drift);
   return found;
 }
 
-std::vector<schedule::Pod> with_preferences(const schedule::Pod& pod) {
+std::vector<schedule::Pod> demands_of(const schedule::Pod& pod, bool respects_preferences) {
+  const std::size_t terms = pod.node_affinity.required ? pod.node_affinity.required->size() : 0;
+  const bool prefers =
+      respects_preferences &&
+      (!pod.pod_affinity.preferred.empty() || !pod.pod_anti_affinity.preferred.empty() ||
+       !pod.node_affinity.preferred.empty() ||
+       !std::ranges::all_of(pod.spread_constraints,
+                            [](auto& each) { return each.do_not_schedule; }));
+  if (terms < 2 && !prefers) return {};
   std::vector<schedule::Pod> steps;
   schedule::Pod rest = pod;
-  for (schedule::Pod before = rest; drop_preference(rest); before = rest) {
+  // The terms go first, and one that has gone does not come back.
+  for (std::size_t term = 0; term < terms; ++term) {
+    rest.node_affinity.required = std::vector(1, (*pod.node_affinity.required)[term]);
+    if (term + 1 < terms) steps.push_back(prefers ? require_preferences(rest) : rest);
+  }
+  for (schedule::Pod before = rest; prefers && drop_preference(rest); before = rest) {
     steps.push_back(require_preferences(before));
   }
+  steps.push_back(std::move(rest));
   return steps;
 }
 
@@ -277,7 +361,10 @@ const schedule::Taint* soft_taint(const Snapshot& snapshot, const SnapshotNode& 
                                   const schedule::Pod& pod) {
   for (const schedule::Taint& taint : node.taints) {
     if (taint.effect != schedule::TaintEffect::kPreferNoSchedule) continue;
-    if (std::ranges::any_of(snapshot.node_pools, &NodePool::has_soft_taint)) break;
+    const auto has_such = [&](const NodePool& pool) {
+      return std::ranges::count(pool.taints, taint.effect, &schedule::Taint::effect) > 0;
+    };
+    if (std::ranges::any_of(snapshot.node_pools, has_such)) break;
     const auto tolerates = [&](const auto& each) { return schedule::tolerates(each, taint); };
     if (std::ranges::none_of(pod.tolerations, tolerates)) return &taint;
   }

@@ -89,6 +89,22 @@ std::string_view read_autoscaler_flag(std::string_view name, std::string_view te
   return "";
 }
 
+// Only one of Karpenter's gates matters here.
+std::string_view read_feature_gates(std::string_view text, KarpenterFlags& flags) {
+  constexpr std::string_view kExpected = "a list such as SpotToSpotConsolidation=true";
+  do {
+    const std::string_view gate = text.substr(0, text.find(','));
+    text.remove_prefix(std::min(text.size(), gate.size() + 1));
+    const std::size_t equals = gate.find('=');
+    bool is_on = false;
+    if (equals == gate.npos || !read_flag_value(gate.substr(equals + 1), is_on).empty()) {
+      return kExpected;
+    }
+    if (trimmed(gate.substr(0, equals), " ") == kSpotGate) flags.replaces_spot = is_on;
+  } while (!text.empty());
+  return "";
+}
+
 // 34 for "v1.34.2" and "k8s-1.34"; 0 for other texts.
 int minor_of_version(std::string_view version) {
   if (version.starts_with("k8s-")) version.remove_prefix(4);
@@ -184,7 +200,8 @@ std::string ClusterAutoscalerFlags::set(std::string_view flag) {
 }
 
 bool KarpenterFlags::has(std::string_view flag) {
-  return flag_name(flag) == "preference-policy" || flag_name(flag) == "ignore-dra-requests";
+  return flag_name(flag) == "preference-policy" || flag_name(flag) == "ignore-dra-requests" ||
+         flag_name(flag) == "feature-gates";
 }
 
 std::string KarpenterFlags::set(std::string_view flag) {
@@ -194,6 +211,8 @@ std::string KarpenterFlags::set(std::string_view flag) {
   is_given = true;
   if (flag_name(flag) == "ignore-dra-requests") {
     expected = read_flag_value(text, ignores_claims);
+  } else if (flag_name(flag) == "feature-gates") {
+    expected = read_feature_gates(text, *this);
   } else if (text == "Respect" || text == "Ignore") {
     respects_preferences = text == "Respect";
   } else {
@@ -210,6 +229,19 @@ NodeAutoscaler NodeAutoscaling::of(const SnapshotNode& node) const {
   return is_karpenters ? NodeAutoscaler::kKarpenter : NodeAutoscaler::kClusterAutoscaler;
 }
 
+bool NodeAutoscaling::has(NodeAutoscaler autoscaler) const {
+  if (chosen) return chosen == autoscaler;
+  return autoscaler == NodeAutoscaler::kKarpenter ? shows_karpenter
+                                                  : shows_cluster_autoscaler || !shows_karpenter;
+}
+
+NodeAutoscaler NodeAutoscaling::main() const {
+  using enum NodeAutoscaler;
+  return has(kKarpenter) && (pools_have_most_nodes || !has(kClusterAutoscaler))
+             ? kKarpenter
+             : kClusterAutoscaler;
+}
+
 NodeAutoscaling find_node_autoscaling(const Snapshot& snapshot, Semantics semantics,
                                       std::optional<NodeAutoscaler> chosen,
                                       const std::vector<std::string>& flags) {
@@ -222,14 +254,17 @@ NodeAutoscaling find_node_autoscaling(const Snapshot& snapshot, Semantics semant
   found.shows_karpenter = !snapshot.node_pools.empty();
   found.shows_cluster_autoscaler = found.pod != nullptr || has_flags;
   // Annotations of pods tell nothing: charts set them for whatever cluster they come to.
+  std::size_t in_pools = 0;
   for (const SnapshotNode& node : snapshot.nodes) {
-    if (!value_at(node.labels, kNodePoolLabel).empty()) found.shows_karpenter = true;
+    if (!value_at(node.labels, kNodePoolLabel).empty()) ++in_pools;
     if (!value_at(node.annotations, kScaleDownDisabled).empty() ||
         has_taint(node, "ToBeDeletedByClusterAutoscaler") ||
         has_taint(node, "DeletionCandidateOfClusterAutoscaler")) {
       found.shows_cluster_autoscaler = true;
     }
   }
+  found.shows_karpenter = found.shows_karpenter || in_pools > 0;
+  found.pools_have_most_nodes = 2 * in_pools > snapshot.nodes.size();
   if (found.pod != nullptr) {
     read_pod_flags(*found.pod, has_flags, found);
   } else if (found.is_assumed()) {

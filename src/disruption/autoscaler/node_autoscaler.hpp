@@ -48,11 +48,16 @@ struct ClusterAutoscalerFlags {
   std::string set(std::string_view flag);
 };
 
+inline constexpr std::string_view kSpotGate = "SpotToSpotConsolidation";
+
 // Karpenter's flags, with its defaults.
 struct KarpenterFlags {
   bool respects_preferences = true;
   bool ignores_claims = true;  // it then finds no node for a pod that has a ResourceClaim
+  bool replaces_spot = false;  // its feature gate SpotToSpotConsolidation
   bool is_given = false;       // by the user
+  // This is no flag. Every NodePool is taken to consolidate nodes with pods: see consolidating().
+  bool consolidates_all = false;
 
   // Whether "name=value", with or without dashes, names one of them.
   static bool has(std::string_view flag);
@@ -65,6 +70,7 @@ struct NodeAutoscaling {
   std::optional<NodeAutoscaler> chosen;  // by the user, for all nodes
   bool shows_karpenter = false;
   bool shows_cluster_autoscaler = false;
+  bool pools_have_most_nodes = false;
   ClusterAutoscalerFlags flags;
   KarpenterFlags karpenter;
   const SnapshotPod* pod = nullptr;  // cluster-autoscaler's, which the flags were read from
@@ -77,6 +83,9 @@ struct NodeAutoscaling {
 
   // Whose rules apply to the node. A cluster may have both.
   NodeAutoscaler of(const SnapshotNode& node) const;
+  bool has(NodeAutoscaler autoscaler) const;
+  // The one that an answer names, and whose settings it may advise to change.
+  NodeAutoscaler main() const;
   bool is_at_least(int minor, int patch) const {
     return minor_version > minor ||
            (minor_version == minor && patch_version.value_or(patch) >= patch);

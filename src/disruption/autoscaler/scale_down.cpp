@@ -4,11 +4,14 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <memory>
 #include <set>
 #include <tuple>
 
 #include "cluster/placeholders.hpp"
 #include "cluster/replacement.hpp"
+#include "disruption/autoscaler/karpenter_consolidation.hpp"
+#include "disruption/autoscaler/karpenter_shapes.hpp"
 #include "disruption/autoscaler/removal.hpp"
 #include "explain/not_considered.hpp"
 #include "kube/objects/autoscaler_names.hpp"
@@ -30,6 +33,42 @@ bool depends_on_karpenters_flags(const Blocker& blocker) {
   return blocker.rule == karpenter::kClaimsRule || blocker.rule == karpenter::kPreferenceRule;
 }
 
+Blocker spot_blocker(const KarpenterFlags& flags) {
+  if (flags.replaces_spot) {
+    return {karpenter::kSpotRule, nullptr,
+            "it is a spot node, and Karpenter replaces a spot node by another only if 15 cheaper "
+            "types would do",
+            "Check that the NodePool allows so many. With --prices, more types are known here."};
+  }
+  return {
+      karpenter::kSpotRule, nullptr,
+      "it is a spot node, and by default Karpenter does not replace a spot node by a cheaper one",
+      fmt::format("Turn on Karpenter's feature gate {}, and let the NodePool allow at least 15 "
+                  "cheaper types.",
+                  kSpotGate)};
+}
+
+// The nodes that Karpenter can launch, with the DaemonSets that the nodes of the input have.
+struct KnownOffers {
+  KnownOffers(const SnapshotCluster& source, const NodeAutoscaling& autoscaling,
+              const Prices& prices)
+      : shapes(karpenter::known_shapes(
+            source, prices,
+            autoscaling.has(NodeAutoscaler::kKarpenter) && !autoscaling.shows_karpenter)),
+        offers(source.snapshot(), addresses(),
+               [&](const NodeShape& shape) { return karpenter::daemons_on(source, shape.like); }) {}
+
+  std::vector<const NodeShape*> addresses() const {
+    std::vector<const NodeShape*> all;
+    all.reserve(shapes.size());
+    for (const NodeShape& shape : shapes) all.push_back(&shape);
+    return all;
+  }
+
+  std::vector<NodeShape> shapes;
+  karpenter::Offers offers;
+};
+
 Caveat assumed_karpenter(Effects effect) {
   return {CaveatKind::kNodeAutoscaler,
           "Karpenter's flags are not read; assuming its defaults (--autoscaler-flag)", effect};
@@ -48,7 +87,8 @@ std::string_view rule_of_node(const RuleFindings& found) {
              : found.blockers.front().rule;
 }
 
-// Removes nodes from a copy of a cluster, as an autoscaler simulates it. A copy is independent.
+// Removes nodes from a copy of a cluster, as an autoscaler simulates it. A copy is independent,
+// but must stay on the same thread.
 class NodeRemoval {
  public:
   struct Moves {
@@ -60,14 +100,18 @@ class NodeRemoval {
   };
 
   NodeRemoval(const SnapshotCluster& source, const schedule::Profile& profile,
-              const NodeAutoscaling& autoscaling)
+              const NodeAutoscaling& autoscaling, const Prices& prices)
       : source_(source),
+        prices_(prices),
+        known_(std::make_shared<KnownOffers>(source, autoscaling, prices)),
+        limits_(source.snapshot(), {}),
         configuration_{"", {profile}, /*takes_all=*/true},
         autoscaling_(autoscaling),
         cluster_(source.scheduled()),
         shows_initialized_(std::ranges::any_of(source.snapshot().nodes, has_initialized_label)) {
     configuration_.profiles.front().spread.system = false;  // default spreading only scores
     for (PodId pod = 0; pod < cluster_.pods().size(); ++pod) pods_.push_back(&source.pod(pod));
+    is_gone_.resize(cluster_.nodes().size());
     const ScaleDownFacts facts(source.snapshot(), autoscaling);
     std::vector<std::tuple<bool, bool, bool, double, NodeId>> ranks;
     for (NodeId id = 0; id < cluster_.nodes().size(); ++id) {
@@ -83,6 +127,7 @@ class NodeRemoval {
                                "Look at the conditions of its NodeClaim."});
       }
       if (!found.being_deleted) ++group_sizes_[node_group(node)];
+      limits_.count("", node);
       const bool stays =
           !rule_of_node(found).empty() || check_threshold(id, autoscaling.flags.threshold);
       ranks.emplace_back(stays, !found.blockers.empty(), !leaving(id).empty(),
@@ -137,7 +182,8 @@ class NodeRemoval {
     return cluster_autoscaler::check_group(autoscaling_.flags, group, group_sizes_[group]);
   }
 
-  bool exists(NodeId node) const { return cluster_.node(node).exists; }
+  // A new node may have got the id of one that has gone.
+  bool exists(NodeId node) const { return !is_gone_[node]; }
 
   // Removes the node if its pods fit on the others. `explain`: Moves::why is wanted.
   Moves move_pods(NodeId node, bool explain) {
@@ -164,6 +210,54 @@ class NodeRemoval {
     }
     erase(node);
     return moves;
+  }
+
+  // What Karpenter does with a node whose pods do not all fit on the others.
+  struct Replacing {
+    std::optional<NodeReplacement> replacement{};  // the node has gone then
+    std::optional<OversizedNode> oversized{};
+    bool stays_as_spot = false;
+    bool may_be_cheaper = false;  // a type whose size or price is not known may be
+  };
+  Replacing replace(NodeId id) {
+    using enum karpenter::Consolidation::Verdict;
+    const SnapshotNode& node = source_.node(id);
+    const karpenter::ExistingNodes existing = existing_but(id);
+    const karpenter::Consolidator consolidator{known_->offers, configuration_,
+                                               autoscaling_.karpenter, existing, true};
+    schedule::Trial trial(cluster_);
+    const auto made =
+        consolidator.judge(cluster_, {id, &node, prices_.of(node), leaving(id)}, limits_);
+    Replacing result{.may_be_cheaper = made.may_be_cheaper};
+    if (made.verdict != kReplace) {
+      const bool is_oversized =
+          made.fill <= 0.5 && (made.verdict == kKeepSpot || made.may_be_cheaper);
+      result.stays_as_spot =
+          made.verdict == kKeepSpot ||
+          (is_oversized && karpenter::is_spot(node) && !autoscaling_.karpenter.replaces_spot);
+      if (is_oversized) result.oversized = {&node, made.fill, result.stays_as_spot};
+      return result;
+    }
+    trial.commit();
+    const NodeShape& shape = *made.cheapest->shape;
+    result.replacement = {&node, type_name(shape.node), made.cheapest->is_spot};
+    if (known_->offers.has_prices()) {
+      result.replacement->saving = prices_.of(node).value_or(0) - made.cheapest->cost;
+    } else {
+      doubt("without prices, this assumes that a smaller type is cheaper (--prices)");
+    }
+    if (shape.is_derived) {
+      doubt(
+          fmt::format("no node of the NodePool has the type {}, so its size is taken from its name",
+                      result.replacement->type));
+    }
+    pods_.resize(cluster_.pods().size());
+    for (const auto& [pod, moved] : made.moves) {
+      pods_[moved] = moved_.emplace_back(static_cast<const SnapshotPod*>(pod));
+    }
+    erase(id);
+    limits_.count("", shape.node);
+    return result;
   }
 
   // Removes the node as if no pod blocked, or returns the rule that keeps it. A preference that
@@ -269,14 +363,17 @@ class NodeRemoval {
 
  private:
   void note_doubts(NodeId node) {
-    for (const std::string& doubt : findings_[node].doubts) {
-      add_caveats(caveats_, {{CaveatKind::kNodeAutoscaler, doubt, kMayBeWorse}});
-    }
+    for (const std::string& each : findings_[node].doubts) doubt(each);
+  }
+  void doubt(const std::string& sentence) {
+    add_caveats(caveats_, {{CaveatKind::kNodeAutoscaler, sentence, kMayBeWorse}});
   }
 
   void erase(NodeId node) {
     cluster_.remove_node(node);
+    is_gone_[node] = true;
     note_doubts(node);
+    limits_.count("", source_.node(node), -1);
     if (!findings_[node].being_deleted) --group_sizes_[node_group(source_.node(node))];
   }
 
@@ -298,33 +395,72 @@ class NodeRemoval {
     return taint == nullptr ? "" : fmt::format("has the taint {}:PreferNoSchedule", taint->key);
   }
 
-  // It gives up a preference only if a new node cannot meet it. The emptied node stands for one.
+  karpenter::ExistingNodes existing_but(NodeId from) const {
+    return [this, from](const schedule::Pod& pod, PodFitter& fitter) {
+      return fullest(from, fitter, &pod);
+    };
+  }
+
+  // Karpenter lowers its demands only if no new node can meet them. Returns kNoNode if the pod
+  // needs a new node, too.
   NodeId choose_as_karpenter(NodeId from, const schedule::Pod& pod, PodFitter& fitter,
                              Moves& moves) {
-    const NodeId plain = fullest(from, fitter, &pod);
-    if (plain == schedule::kNoNode) {
+    if (fullest(from, fitter, &pod) == schedule::kNoNode) {
       if (const NodeId to = fullest(from, fitter, nullptr); to != schedule::kNoNode) {
         moves.why = fmt::format("fits only where Karpenter moves no pod: {} {}",
                                 source_.node(to).name, karpenter_refusal(to, pod));
         moves.remedy = findings_[to].is_settling ? "Wait, or shorten consolidateAfter."
                                                  : "Remove the taint, or let the pod tolerate it.";
       }
-      return plain;
+      return schedule::kNoNode;
     }
-    if (!autoscaling_.karpenter.respects_preferences ||
-        std::ranges::count(findings_[from].blockers, karpenter::kPreferenceRule, &Blocker::rule) >
-            0) {
-      return plain;
+    const bool respects = autoscaling_.karpenter.respects_preferences &&
+                          std::ranges::count(findings_[from].blockers, karpenter::kPreferenceRule,
+                                             &Blocker::rule) == 0;
+    GroupLimits limits = limits_;
+    limits.count("", source_.node(from), -1);
+    const auto choose = [&](karpenter::Round& round) {
+      auto replicas = round.prepare(pod, configuration_.profiles.front());
+      return round.choose(replicas, existing_but(from));
+    };
+    karpenter::Round round(known_->offers, cluster_, limits, {respects, 0});
+    if (const NodeId to = choose(round); to != schedule::kNoNode) {
+      doubt_unknown_nodes(from, pod, round.has_relaxed(), respects);
+      return to;
     }
-    for (const schedule::Pod& demanding : karpenter::with_preferences(pod)) {
-      PodFitter strict(cluster_, configuration_.profiles.front(), demanding);
-      if (const NodeId to = fullest(from, strict, &pod); to != schedule::kNoNode) return to;
-      moves.by_preference = strict.fits(from);
-      if (moves.by_preference) return schedule::kNoNode;
+    karpenter::Round lenient(known_->offers, cluster_, limits, {false, 0});
+    moves.by_preference = choose(lenient) != schedule::kNoNode;
+    if (moves.by_preference) return schedule::kNoNode;
+    if (lenient.unused_zone().empty()) {
+      moves.why =
+          "fits on other nodes only by a later term of its required node affinity, and Karpenter "
+          "holds to an earlier term that a new node can meet";
+      moves.remedy = "Join the terms into one, or change their order.";
+    } else {
+      moves.why = fmt::format(
+          "would exceed its maxSkew on the other nodes, because Karpenter also counts {}, which a "
+          "NodePool allows and which has no node for it",
+          lenient.unused_zone());
+      moves.remedy = "Raise maxSkew, or take that zone out of the NodePools.";
+    }
+    return schedule::kNoNode;
+  }
+
+  void doubt_unknown_nodes(NodeId from, const schedule::Pod& pod, bool has_relaxed, bool respects) {
+    const karpenter::Offers& offers = known_->offers;
+    if (has_relaxed &&
+        (offers.may_lack_zones() || offers.pool_with_unknown_types(pod) != nullptr)) {
       findings_[from].doubts.emplace_back(
           "Karpenter keeps a node if a new one of another kind meets a preference of its pods");
     }
-    return plain;
+    const auto spreads_over_zones = [&](const schedule::TopologySpreadConstraint& each) {
+      return each.topology_key == kZoneLabel && (each.do_not_schedule || respects);
+    };
+    if (offers.may_lack_zones() &&
+        std::ranges::any_of(pod.spread_constraints, spreads_over_zones)) {
+      findings_[from].doubts.emplace_back(
+          "a NodePool lists no zones, and Karpenter also spreads pods over zones without a node");
+    }
   }
 
   NodePods pods_on(NodeId node) const {
@@ -384,12 +520,16 @@ class NodeRemoval {
   }
 
   const SnapshotCluster& source_;
+  const Prices& prices_;
+  std::shared_ptr<KnownOffers> known_;  // copies share it
+  GroupLimits limits_;                  // of the NodePools
   Configuration configuration_;
   const NodeAutoscaling& autoscaling_;
   schedule::Cluster cluster_;
   bool shows_initialized_;
   NodePods pods_;                       // by PodId
   std::vector<RuleFindings> findings_;  // by NodeId
+  std::vector<bool> is_gone_;           // likewise
   std::vector<NodeId> order_;
   std::map<std::string_view, std::int64_t> group_sizes_;
   NodePods moved_;
@@ -412,16 +552,62 @@ void add_blocked(const Workloads& owners, const SnapshotNode& node,
   if (here.size() == 1) ++workloads[*here.begin()].alone;
 }
 
+// Tries the nodes of Karpenter that stay only because their pods need a new node.
+void find_replacements(NodeRemoval removal, const SnapshotCluster& cluster,
+                       ScaleDownAnswer& answer) {
+  for (const NodeId node : removal.order()) {
+    const RuleFindings& found = removal.findings(node);
+    if (!removal.exists(node) || !removal.is_karpenters(node) || found.being_deleted) continue;
+    if (found.drifts) answer.drifted.push_back(&cluster.node(node));
+    if (std::ranges::count(found.blockers, karpenter::kPreferenceRule, &Blocker::rule) <
+        std::ssize(found.blockers)) {
+      continue;
+    }
+    NodeRemoval::Replacing made = removal.replace(node);
+    if (made.replacement) answer.replaced.push_back(std::move(*made.replacement));
+    if (made.oversized) answer.oversized.push_back(*made.oversized);
+  }
+  std::ranges::stable_sort(answer.oversized, {}, &OversizedNode::fill);
+  if (!answer.replaced.empty()) add_caveats(answer.caveats, removal.caveats());
+}
+
+// For a node of Karpenter whose pods do not all fit on the others, and that nothing else keeps.
+void explain_replacement(NodeRemoval& removal, NodeId node, const KarpenterFlags& flags,
+                         NodeAnswer& answer) {
+  NodeRemoval::Replacing made = removal.replace(node);
+  answer.replacement = std::move(made.replacement);
+  if (answer.replacement) {
+    add_caveats(answer.caveats, removal.caveats());
+    if (!made.may_be_cheaper) return;
+    answer.caveats.push_back({CaveatKind::kNodeAutoscaler,
+                              "Karpenter may find a type that is cheaper still, because only the "
+                              "types of the input's nodes and prices are known"});
+    return;
+  }
+  if (made.stays_as_spot) {
+    answer.blockers.push_back(spot_blocker(flags));
+    if (!flags.is_given) answer.caveats.push_back(assumed_karpenter(kMayBeBetter));
+    if (!flags.replaces_spot) return;
+  }
+  if (!made.may_be_cheaper) return;
+  answer.caveats.push_back(
+      {CaveatKind::kNodeAutoscaler,
+       "Karpenter may replace the node by a cheaper type whose size or price is not in the input",
+       kMayBeBetter});
+}
+
 }  // namespace
 
 NodeAnswer explain_node_removal(const SnapshotCluster& cluster, const schedule::Profile& profile,
-                                const NodeAutoscaling& autoscaling, NodeId node) {
-  NodeRemoval removal(cluster, profile, autoscaling);
+                                const NodeAutoscaling& autoscaling, const Prices& prices,
+                                NodeId node) {
+  NodeRemoval removal(cluster, profile, autoscaling, prices);
   const RuleFindings& found = removal.findings(node);
   NodeAnswer answer;
   answer.node = &cluster.node(node);
   answer.autoscaler = autoscaling.of(*answer.node);
   answer.being_deleted = found.being_deleted;
+  answer.drifts = found.drifts;
   std::vector<Blocker>& blockers = answer.blockers;
   blockers = found.blockers;
   if (rule_of_node(found) == "NotAutoscaled") return answer;
@@ -448,17 +634,13 @@ NodeAnswer explain_node_removal(const SnapshotCluster& cluster, const schedule::
     return answer;
   }
   if (moves.stuck != nullptr) {
-    if (blockers.empty() && removal.is_karpenters(node)) {
-      answer.caveats.push_back(
-          {CaveatKind::kNodeAutoscaler,
-           "Karpenter may replace the node by a cheaper one, which is not simulated",
-           kMayBeBetter});
-    }
+    const bool may_replace = blockers.empty() && removal.is_karpenters(node);
     const char* const remedy = moves.stuck->terminating
                                    ? "Wait: the pod is being deleted, and counts until it is gone."
                                    : moves.remedy;
     blockers.push_back(moves.by_preference ? preference_blocker(*moves.stuck)
                                            : Blocker{kNoPlaceRule, moves.stuck, moves.why, remedy});
+    if (may_replace) explain_replacement(removal, node, autoscaling.karpenter, answer);
   }
   if (blockers.empty()) {
     if (together && !answer.moves.empty()) answer.competition = together->find_competition(node);
@@ -468,7 +650,7 @@ NodeAnswer explain_node_removal(const SnapshotCluster& cluster, const schedule::
   }
   if (!autoscaling.karpenter.is_given &&
       std::ranges::all_of(blockers, depends_on_karpenters_flags)) {
-    answer.caveats.push_back(assumed_karpenter(kMayBeBetter));
+    add_caveats(answer.caveats, {assumed_karpenter(kMayBeBetter)});
   }
   // Without budgets in the input, every pod of kube-system seems to have none.
   if (!cluster.snapshot().present.disruption_budgets &&
@@ -481,9 +663,9 @@ NodeAnswer explain_node_removal(const SnapshotCluster& cluster, const schedule::
 }
 
 ScaleDownAnswer explain_scale_down(const SnapshotCluster& cluster, const schedule::Profile& profile,
-                                   const NodeAutoscaling& autoscaling,
+                                   const NodeAutoscaling& autoscaling, const Prices& prices,
                                    const ScaleDownForecast& forecast) {
-  NodeRemoval removal(cluster, profile, autoscaling);
+  NodeRemoval removal(cluster, profile, autoscaling, prices);
   ScaleDownAnswer answer;
   answer.is_assumed = autoscaling.is_assumed();
   answer.node_count = removal.order().size();
@@ -525,6 +707,8 @@ ScaleDownAnswer explain_scale_down(const SnapshotCluster& cluster, const schedul
       freed.push_back(&cluster.node(node));
     }
   }
+
+  if (autoscalers.contains(NodeAutoscaler::kKarpenter)) find_replacements(removal, cluster, answer);
 
   const Workloads owners(cluster.snapshot());
   std::map<std::string, BlockingWorkload> workloads;

@@ -16,10 +16,27 @@
 #include "api/profile.hpp"
 #include "cluster/snapshot_cluster.hpp"
 #include "disruption/autoscaler/scale_down_rules.hpp"
+#include "prices/prices.hpp"
 
 namespace tightfit {
 
 inline constexpr std::string_view kNoPlaceRule = "NoPlaceToMovePods";
+
+// Karpenter launches a cheaper node for the pods that fit nowhere else, and removes this one.
+struct NodeReplacement {
+  const SnapshotNode* node = nullptr;
+  std::string type;  // of the new one
+  bool is_spot = false;
+  std::optional<Money> saving{};  // an hour
+};
+
+// A node of Karpenter that stays, although one of half its size would hold the pods that fit
+// nowhere else. Either the smaller types are not known, or the exception for spot nodes keeps it.
+struct OversizedNode {
+  const SnapshotNode* node = nullptr;
+  double fill = 0;  // the share of its cpu or memory that these pods request
+  bool stays_as_spot = false;
+};
 
 // The answer for one node, if no other node is removed.
 struct NodeAnswer {
@@ -33,11 +50,15 @@ struct NodeAnswer {
       moves;  // if all pods fit elsewhere
   // If nothing blocks: why it may wait or stay all the same, because other nodes can go, too.
   std::vector<Blocker> competition;
+  // The blockers then say only why Karpenter cannot remove the node without a new one.
+  std::optional<NodeReplacement> replacement;
+  bool drifts = false;  // see RuleFindings
   Caveats caveats;
 };
 
 NodeAnswer explain_node_removal(const SnapshotCluster& cluster, const schedule::Profile& profile,
-                                const NodeAutoscaling& autoscaling, schedule::NodeId node);
+                                const NodeAutoscaling& autoscaling, const Prices& prices,
+                                schedule::NodeId node);
 
 using SnapshotNodes = std::vector<const SnapshotNode*>;
 
@@ -80,12 +101,16 @@ struct ScaleDownAnswer {
   // What kHigherThreshold would free as well; absent if no lower threshold applies.
   std::optional<SnapshotNodes> at_higher_threshold;
   std::map<std::string_view, std::size_t> others;  // how many of the other nodes stay, by rule
+  // Of the nodes of Karpenter that are not removable.
+  std::vector<NodeReplacement> replaced;  // all together, once the removable nodes have gone
+  std::vector<OversizedNode> oversized;
+  SnapshotNodes drifted;
   Caveats caveats;
 };
 
 // `forecast` tells which of cluster-autoscaler's nodes go. Karpenter's are tried here.
 ScaleDownAnswer explain_scale_down(const SnapshotCluster& cluster, const schedule::Profile& profile,
-                                   const NodeAutoscaling& autoscaling,
+                                   const NodeAutoscaling& autoscaling, const Prices& prices,
                                    const ScaleDownForecast& forecast);
 
 }  // namespace tightfit

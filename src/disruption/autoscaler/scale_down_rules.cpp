@@ -10,6 +10,13 @@ namespace tightfit {
 
 ScaleDownFacts::ScaleDownFacts(const Snapshot& objects, const NodeAutoscaling& found)
     : snapshot(objects), autoscaling(found), budgets(objects), workloads(objects) {
+  node_pools_.reserve(snapshot.node_pools.size());
+  for (const NodePool& pool : snapshot.node_pools) {
+    node_pools_.push_back(autoscaling.karpenter.consolidates_all
+                              ? karpenter::consolidating(pool).value_or(pool)
+                              : pool);
+  }
+  for (const NodeClaim& claim : snapshot.node_claims) claims_[claim.node] = &claim;
   for (const SnapshotNode& node : snapshot.nodes) {
     if (!karpenter::is_initialized(node) || value_at(node.labels, kNodePoolLabel).empty()) continue;
     for (const schedule::Label& label : node.labels) pool_labels_.insert(label.key);
@@ -22,6 +29,17 @@ ScaleDownFacts::ScaleDownFacts(const Snapshot& objects, const NodeAutoscaling& f
 ScaleDownFacts::PoolSize ScaleDownFacts::pool_size(std::string_view name) const {
   const auto found = pools_.find(name);
   return found != pools_.end() ? found->second : PoolSize();
+}
+
+const NodePool* ScaleDownFacts::pool_of(const SnapshotNode& node) const {
+  const auto found =
+      std::ranges::find(node_pools_, value_at(node.labels, kNodePoolLabel), &NodePool::name);
+  return found != node_pools_.end() ? &*found : nullptr;
+}
+
+const NodeClaim* ScaleDownFacts::claim_of(const SnapshotNode& node) const {
+  const auto found = claims_.find(node.name);
+  return found != claims_.end() ? found->second : nullptr;
 }
 
 Blocker budget_blocker(const SnapshotPod& pod, const BudgetList& budgets) {

@@ -30,6 +30,7 @@ struct RuleFindings {
   bool being_deleted = false;
   bool is_empty = false;     // for Karpenter, which then looks for no room
   bool is_settling = false;  // within Karpenter's consolidateAfter, so it takes no moved pods
+  bool drifts = false;       // Karpenter replaces it for that, whatever its consolidation policy
   std::vector<Blocker> blockers;
   std::vector<std::string> doubts;  // what may keep the node although no rule here does
 };
@@ -57,6 +58,9 @@ class ScaleDownFacts {
   ScaleDownFacts(const Snapshot& objects, const NodeAutoscaling& found);
 
   PoolSize pool_size(std::string_view name) const;
+  // These return null if the input lacks the object.
+  const NodePool* pool_of(const SnapshotNode& node) const;
+  const NodeClaim* claim_of(const SnapshotNode& node) const;
   // Whether some node of a NodePool has the label. Hand-written inputs omit Karpenter's labels.
   bool shows_label(std::string_view key) const { return pool_labels_.contains(key); }
 
@@ -68,6 +72,8 @@ class ScaleDownFacts {
  private:
   std::map<std::string_view, PoolSize> pools_;
   std::set<std::string_view> pool_labels_;
+  std::vector<NodePool> node_pools_;  // with the changes that KarpenterFlags ask for
+  std::map<std::string_view, const NodeClaim*> claims_;  // by node
 };
 
 // Says why these budgets of the pod block: there are several, or the one allows no disruption.
@@ -108,14 +114,49 @@ namespace karpenter {
 // The rules that its flags can lift.
 inline constexpr std::string_view kClaimsRule = "ResourceClaim";
 inline constexpr std::string_view kPreferenceRule = "Preference";
+inline constexpr std::string_view kSpotRule = kSpotGate;
 
+inline constexpr std::string_view kConsolidatingPolicy = "WhenEmptyOrUnderutilized";
+// What consolidating() puts in place of Never.
+inline constexpr std::string_view kUsualDelay = "5m";
+
+inline constexpr const char* kDisruptedTaint = "karpenter.sh/disrupted";
+inline constexpr const char* kMissingPools =
+    "NodePools are missing from the input (kubectl get nodepools), so this assumes their defaults";
+
+// All rules, for a node as the input shows it.
 RuleFindings check(const ScaleDownFacts& facts, const SnapshotNode& node, const NodePods& pods);
+// The parts of check() that a simulation needs, in which pods and time move on. The first has the
+// rules that hold at all times. `started`: when the pod did, in seconds since 1970; 0: not known.
+std::vector<Blocker> check_node(const ScaleDownFacts& facts, const SnapshotNode& node,
+                                bool is_empty);
+std::vector<Blocker> check_pod(const ScaleDownFacts& facts, const SnapshotPod& pod,
+                               std::int64_t started, bool must_move);
+// Whether evicting the pod costs nothing. A node with only such pods counts as empty.
+bool is_free(const SnapshotPod& pod);
+// Whether the blocker also keeps a node that has drifted.
+bool stops_drift(const Blocker& blocker);
+// In seconds since 1970; 0: not known. Without a NodeClaim it is the last start of a pod.
+std::int64_t last_pod_event(const ScaleDownFacts& facts, const SnapshotNode& node,
+                            const NodePods& pods);
+// consolidateAfter in seconds; 0 for Never.
+std::int64_t delay_of(const NodePool& pool);
+// How many further nodes the budgets without a schedule let Karpenter disrupt for that reason:
+// "Empty", "Underutilized" or "Drifted".
+std::int64_t allowed_disruptions(const NodePool& pool, std::string_view reason,
+                                 ScaleDownFacts::PoolSize size);
+// Returns the NodePool with the least change by which Karpenter consolidates nodes with pods.
+// Returns nothing if it does so already, or if the NodePool has a fixed size.
+std::optional<NodePool> consolidating(const NodePool& pool);
 bool moves(const SnapshotPod& pod);
+// Whether the pod needs a place on another node even while it terminates.
+bool is_awaited(const SnapshotPod& pod);
 bool is_initialized(const SnapshotNode& node);
 bool is_being_deleted(const SnapshotNode& node);
-// Returns the pod with its preferences as requirements, and then with one fewer of them each time,
-// in the order in which Karpenter gives them up. The pod without any is not among them.
-std::vector<schedule::Pod> with_preferences(const schedule::Pod& pod);
+// Returns what Karpenter asks of a node for the pod, in the order in which it lowers its demands.
+// It begins with the first term of a required node affinity, and with preferences as requirements.
+// Returns none if the pod has neither several terms nor preferences.
+std::vector<schedule::Pod> demands_of(const schedule::Pod& pod, bool respects_preferences);
 // Returns a PreferNoSchedule taint for which Karpenter does not move the pod there, or null.
 const schedule::Taint* soft_taint(const Snapshot& snapshot, const SnapshotNode& node,
                                   const schedule::Pod& pod);

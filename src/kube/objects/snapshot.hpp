@@ -181,8 +181,22 @@ struct NodePool {
   std::string consolidate_after;
   std::vector<Budget> budgets;  // with the default, unless the list is there and empty
   bool is_static = false;       // spec.replicas is set
-  bool has_soft_taint = false;  // its template has one with PreferNoSchedule
   ResourceList limits{};        // of all its nodes together
+  std::int64_t weight = 0;      // Karpenter tries a heavier NodePool first
+  // Of its template. Snapshots of earlier releases lack the requirements and the labels, and have
+  // only the effects of some taints.
+  std::optional<std::vector<schedule::SelectorRequirement>> requirements{};
+  schedule::Labels labels{};
+  std::vector<schedule::Taint> taints{};
+};
+
+// What a NodeClaim of Karpenter tells about its node.
+struct NodeClaim {
+  std::string node;
+  // When a pod last came or went, else when the node was initialized. In seconds since 1970.
+  std::int64_t last_pod_event = 0;
+  bool is_consolidatable = false;
+  bool is_drifted = false;
 };
 
 // A DeviceClass: of requests for its resource DynamicResources makes claims for devices.
@@ -253,6 +267,7 @@ struct Snapshot {
   std::map<std::string, schedule::Labels>
       runtime_selectors;  // the nodeSelector of each RuntimeClass
   std::vector<NodePool> node_pools;
+  std::vector<NodeClaim> node_claims;
   std::vector<SchedulerConfigMap> scheduler_configs;
   // Why further calls of kubectl have failed, by their last argument: see read_inputs().
   std::map<std::string, std::string, std::less<>> failed_calls;

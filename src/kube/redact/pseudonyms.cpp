@@ -98,7 +98,8 @@ std::string Pseudonyms::unqualified(std::string_view text) {
 }
 
 std::string Pseudonyms::name(std::string_view text) {
-  compares_numbers_ = compares_numbers_ || text == "Gt" || text == "Lt";
+  compares_numbers_ =
+      compares_numbers_ || text == "Gt" || text == "Lt" || text == "Gte" || text == "Lte";
   if (text.empty() || is_well_known(text)) return std::string(text);
 
   // A number may identify somebody, so only its rank stays, with its sign and leading zeros.

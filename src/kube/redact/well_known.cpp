@@ -31,7 +31,7 @@ bool is_well_known(std::string_view text) {
     Namespace Service LimitRange ResourceQuota PriorityClass RuntimeClass PodDisruptionBudget
     PersistentVolumeClaim PersistentVolume StorageClass CSINode CSIDriver CSIStorageCapacity
     VolumeAttachment DeviceClass ResourceSlice ResourceClaim ResourceClaimTemplate DeviceTaintRule
-    NodePool Rollout Container HorizontalPodAutoscaler ScaledObject
+    NodePool NodeClaim Rollout Container HorizontalPodAutoscaler ScaledObject
 
     true false True False TRUE FALSE Unknown In NotIn Exists DoesNotExist Gt Lt Equal NoSchedule
     PreferNoSchedule NoExecute DoNotSchedule ScheduleAnyway Honor Ignore Always Never OnFailure
@@ -90,7 +90,8 @@ bool is_well_known(std::string_view text) {
     karpenter.sh/disruption karpenter.sh/capacity-type eks.amazonaws.com/nodegroup
     alpha.eksctl.io/nodegroup-name cloud.google.com/gke-nodepool cloud.google.com/gke-accelerator
     kubernetes.azure.com/agentpool kubernetes.azure.com/accelerator agentpool
-    kops.k8s.io/instancegroup k8s.amazonaws.com/accelerator)");
+    kops.k8s.io/instancegroup k8s.amazonaws.com/accelerator Balanced Consolidatable Initialized
+    Gte Lte spot on-demand)");
   return kWords.contains(text) ||
          std::count(kAutoscalerAnnotations.begin(), kAutoscalerAnnotations.end(), text) != 0;
 }

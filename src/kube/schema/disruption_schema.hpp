@@ -127,34 +127,6 @@ class DisruptionSchema {
     }
   }
 
-  NodePool node_pool(const Node& spec, const FieldPath& spec_path) {
-    const auto [replicas, disruption, limits, pattern] = fields_.template members<4>(
-        spec, spec_path, {"replicas", "disruption", "limits", "template"});
-    const FieldPath path = spec_path.child("disruption");
-    const auto [policy, after, budgets] = fields_.template members<3>(
-        disruption, path, {"consolidationPolicy", "consolidateAfter", "budgets"});
-    NodePool pool;
-    pool.is_static = replicas.kind() != ValueKind::kNull;
-    pool.consolidation_policy = fields_.name(policy, path.child("consolidationPolicy"));
-    pool.consolidate_after = fields_.name(after, path.child("consolidateAfter"));
-    fields_.items(budgets, path.child("budgets"), [&](const Node& item, const FieldPath& at) {
-      const auto [nodes, reasons, cron] =
-          fields_.template members<3>(item, at, {"nodes", "reasons", "schedule"});
-      pool.budgets.push_back({std::string(fields_.name(nodes, at.child("nodes"))),
-                              fields_.texts(reasons, at.child("reasons")),
-                              cron.kind() != ValueKind::kNull});
-    });
-    if (budgets.kind() == ValueKind::kNull) pool.budgets.emplace_back();
-    pool.limits = fields_.amounts(limits, spec_path.child("limits")).value_or(ResourceList());
-    const Node taints = member(member(pattern, spec_path, "spec"), spec_path, "taints");
-    fields_.some_items(taints, spec_path, [&](const Node& item, const FieldPath& at) {
-      if (word(member(item, at, "effect")) != "PreferNoSchedule") return false;
-      pool.has_soft_taint = true;
-      return true;
-    });
-    return pool;
-  }
-
  private:
   Fields& fields_;
 };

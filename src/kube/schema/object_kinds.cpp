@@ -48,6 +48,7 @@ constexpr Known kKnown[] = {
     {"DeviceTaintRule", "resource.k8s.io", ObjectKind::kDeviceTaintRule},
     {"ResourceQuota", "", ObjectKind::kResourceQuota},
     {"NodePool", "karpenter.sh", ObjectKind::kNodePool},
+    {"NodeClaim", "karpenter.sh", ObjectKind::kNodeClaim},
 };
 
 const Known* find(std::string_view kind) {
@@ -85,7 +86,7 @@ bool is_cluster_scoped(ObjectKind kind) {
   constexpr ObjectKind kScoped[] = {
       kNode,          kNamespace,       kPriorityClass, kRuntimeClass,     kVolume,
       kStorageClass,  kCsiNode,         kCsiDriver,     kVolumeAttachment, kDeviceClass,
-      kResourceSlice, kDeviceTaintRule, kNodePool};
+      kResourceSlice, kDeviceTaintRule, kNodePool,      kNodeClaim};
   return std::ranges::find(kScoped, kind) != std::end(kScoped);
 }
 

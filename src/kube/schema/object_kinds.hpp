@@ -47,6 +47,7 @@ enum class ObjectKind : std::uint8_t {
   kDeviceTaintRule,
   kResourceQuota,
   kNodePool,
+  kNodeClaim,
 };
 
 // The kind of an object, if it is one that is read here. A kind of the same name in another API
@@ -91,6 +92,7 @@ struct ReadObject {
   LimitRange limit_range;
   ResourceQuota quota;
   NodePool node_pool;
+  NodeClaim node_claim;
   std::optional<SchedulerConfigMap> scheduler_config;  // `kind` is empty
   schedule::Storage storage;     // with the one object, if it is of a storage kind
   bool names_its_class = false;  // a PersistentVolumeClaim, maybe ""

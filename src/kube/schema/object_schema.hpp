@@ -18,6 +18,7 @@
 #include "kube/schema/creation_schema.hpp"
 #include "kube/schema/device_schema.hpp"
 #include "kube/schema/disruption_schema.hpp"
+#include "kube/schema/karpenter_schema.hpp"
 #include "kube/schema/limits_schema.hpp"
 #include "kube/schema/object_kinds.hpp"
 #include "kube/schema/pod_schema.hpp"
@@ -118,8 +119,11 @@ class ObjectSchema {
         result.quota.name = result.pod.name;
         break;
       case ObjectKind::kNodePool:
-        result.node_pool = disruption_.node_pool(spec, spec_path);
+        result.node_pool = KarpenterSchema<Node, Report>(fields_).node_pool(spec, spec_path);
         result.node_pool.name = result.pod.name;
+        break;
+      case ObjectKind::kNodeClaim:
+        result.node_claim = KarpenterSchema<Node, Report>(fields_).node_claim(status, status_path);
         break;
       case ObjectKind::kDisruptionBudget:
         read_disruption_budget(metadata, spec, status, path, result);

@@ -97,6 +97,9 @@ bool ObjectReader::add(ReadObject&& object, TextPosition position, bool listed) 
     case ObjectKind::kNodePool:
       snapshot_.node_pools.push_back(std::move(object.node_pool));
       break;
+    case ObjectKind::kNodeClaim:
+      snapshot_.node_claims.push_back(std::move(object.node_claim));
+      break;
     case ObjectKind::kVolumeClaim:
     case ObjectKind::kVolume:
     case ObjectKind::kStorageClass:

@@ -60,6 +60,11 @@ Snapshot read_whole(const SnapshotInputs& inputs, Semantics semantics, Progress*
   return snapshot;
 }
 
+// By the label that Karpenter's chart sets. All its NodePools may be without a node.
+bool runs_karpenter(const SnapshotPod& pod) {
+  return std::ranges::count(pod.labels, schedule::Label{"app.kubernetes.io/name", "karpenter"}) > 0;
+}
+
 }  // namespace
 
 void read_inputs(const SnapshotInputs& inputs, ObjectReader& reader, Snapshot& snapshot,
@@ -87,9 +92,11 @@ void read_inputs(const SnapshotInputs& inputs, ObjectReader& reader, Snapshot& s
         "the cluster's HorizontalPodAutoscalers");
   }
   for (const std::vector<std::string>& words : more_live) ask(words);
-  if (any_has_label(snapshot.nodes, kNodePoolLabel)) {
+  const bool has_pool_nodes = any_has_label(snapshot.nodes, kNodePoolLabel);
+  if (has_pool_nodes || std::ranges::any_of(snapshot.pods, runs_karpenter)) {
     ask({"get", "nodepools.karpenter.sh", "--output=json"});
   }
+  if (has_pool_nodes) ask({"get", "nodeclaims.karpenter.sh", "--output=json"});
   if (any_has_label(snapshot.pods, kRolloutHash)) {
     ask({"get", "rollouts.argoproj.io", "--all-namespaces", "--output=json"},
         "update strategies of Rollouts");

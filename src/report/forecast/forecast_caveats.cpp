@@ -7,6 +7,7 @@
 #include "report/explain_words.hpp"
 #include "report/forecast/forecast_report.hpp"
 #include "report/forecast/job_words.hpp"
+#include "report/forecast/karpenter_words.hpp"
 #include "simulate/forecast/ending_pods.hpp"
 
 namespace tightfit {
@@ -76,7 +77,8 @@ void doubt_scenario(const Forecaster& forecaster, Caveats& caveats) {
   }
   if (scenario.period && scenario.loss.kind != NodeLoss::Kind::kNone) {
     assume(caveats, kMayBeWorse,
-           "cluster-autoscaler is assumed to get new nodes where the lost ones were");
+           fmt::format("{} is assumed to get new nodes where the lost ones were",
+                       autoscaler_name(scenario.period->autoscaling.main())));
   }
   const std::size_t tried = most_nodes_tried(snapshot.pods.size());
   if (scenario.loss.kind == NodeLoss::Kind::kWorstNode && tried < scene.node_count()) {
@@ -94,16 +96,13 @@ void doubt_scenario(const Forecaster& forecaster, Caveats& caveats) {
       !prices.empty() && std::ranges::all_of(snapshot.nodes, [&](const auto& node) {
         return prices.of(node).has_value();
       });
-  for (const loop::NodeShape& shape : forecaster.groups().shapes()) {
+  for (const NodeShape& shape : forecaster.groups().shapes()) {
     if (!has_prices || shape.price) continue;
     add_caveats(caveats,
                 {{CaveatKind::kNoPrice,
                   "node group " + shape.group + " has no price and counts as free", kMayCostMore}});
   }
-  if (scenario.period && scenario.period->autoscaling.shows_karpenter) {
-    assume(caveats, kMayDiffer,
-           "the cluster has Karpenter, and this applies cluster-autoscaler's rules");
-  }
+  add_caveats(caveats, karpenter_caveats(forecaster));
 }
 
 }  // namespace

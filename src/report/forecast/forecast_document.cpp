@@ -2,6 +2,7 @@
 #include <utility>
 
 #include "base/time.hpp"
+#include "kube/objects/autoscaler_names.hpp"
 #include "report/forecast/forecast_report.hpp"
 #include "report/forecast/job_words.hpp"
 #include "report/forecast/loss_words.hpp"
@@ -86,6 +87,8 @@ Json outcome_json(const ForecastView& view, std::size_t configuration) {
     Json& item = json["addedNodes"].emplace_back();
     item["group"] = shape->group;
     item["zone"] = text_or_null(shape->zone);
+    item["instanceType"] =
+        text_or_null(std::string(value_at(shape->node.labels, kInstanceTypeLabel)));
     item["nodes"] = nodes;
   }
   json["nodesByGroup"] = result.details.group_sizes;

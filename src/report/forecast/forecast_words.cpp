@@ -9,6 +9,7 @@
 #include "hpa/autoscaler_model.hpp"
 #include "report/explain_words.hpp"
 #include "report/forecast/job_words.hpp"
+#include "report/forecast/karpenter_words.hpp"
 #include "report/forecast/loss_words.hpp"
 #include "report/forecast/recommendation_words.hpp"
 #include "report/scale_down_report.hpp"
@@ -64,7 +65,7 @@ class Story {
     if (scenario_.loss.kind != NodeLoss::Kind::kNone) tell_loss();
     if (scenario_.period) tell_period();
     tell_pods();
-    for (const loop::ExceededLimit& limit : details_.limits) say(limit_text(limit), true);
+    for (const ExceededLimit& limit : details_.limits) say(limit_text(limit), true);
     for (std::string& text : delay_texts(details_.loss)) say(std::move(text), true);
     return std::move(sentences_);
   }
@@ -85,7 +86,7 @@ class Story {
   std::string additions_text() const {
     std::vector<std::string> parts;
     for (const auto& [shape, nodes] : view_.forecast.configurations[configuration_].additions) {
-      parts.push_back(fmt::format("{}={}", loop::shape_name(*shape), nodes));
+      parts.push_back(fmt::format("{}={}", shape_name(*shape), nodes));
     }
     std::string text =
         fmt::format("{} ({})", range(MeasureId::kNodesAdded).of("node"), fmt::join(parts, ", "));
@@ -104,6 +105,8 @@ class Story {
       if (!details_.missing_nodes.empty()) say("That is not enough" + need + ".", true);
     } else if (range(MeasureId::kPodsWaiting).highest + range(MeasureId::kPodsLost).highest == 0) {
       say("No node needs to be added.");
+    } else if (pool_with_unknown_type(forecaster_) != nullptr) {
+      say("No known instance type fits. Whether Karpenter finds another one is not known.");
     } else if (scenario_.loss.selectors.empty() || details_.loss.control_plane) {
       // In a zone that is lost, the nodes of another group are lost too.
       const bool is_open = details_.needs_nodes && details_.loss.zone.empty();
@@ -407,7 +410,7 @@ void add_hook_assumptions(const Forecaster& forecaster, std::vector<std::string>
   add("do not run, since this is an upgrade", skipped);
 }
 
-void add_period_assumptions(const Forecaster& forecaster, std::vector<std::string>& all) {
+void add_cluster_autoscaler(const Forecaster& forecaster, std::vector<std::string>& all) {
   const Period& period = *forecaster.scenario().period;
   const ClusterAutoscalerFlags& flags = period.autoscaling.flags;
   std::vector<std::string> limits;
@@ -428,6 +431,15 @@ void add_period_assumptions(const Forecaster& forecaster, std::vector<std::strin
       plain_number(flags.threshold), period_text(period.boot)));
   all.push_back(fmt::format("Node groups ({}): {} (--autoscaler-flag nodes=MIN:MAX:GROUP).",
                             listed_names(groups), fmt::join(limits, "; ")));
+}
+
+void add_period_assumptions(const Forecaster& forecaster, std::vector<std::string>& all) {
+  const Period& period = *forecaster.scenario().period;
+  if (period.autoscaling.has(NodeAutoscaler::kClusterAutoscaler))
+    add_cluster_autoscaler(forecaster, all);
+  if (period.autoscaling.has(NodeAutoscaler::kKarpenter)) {
+    for (std::string& each : karpenter_assumptions(period)) all.push_back(std::move(each));
+  }
   all.push_back(fmt::format(
       "{} (--rollout-interval). Replicas {} (--trace).",
       period.rollout_interval == 0
@@ -477,10 +489,13 @@ std::string_view update_verdict(const ForecastView& view, std::size_t configurat
 }
 
 std::string forecast_caveat(const Forecaster& forecaster) {
-  return forecaster.scenario().period
-             ? "This is a model of cluster-autoscaler with its default timers and expander, in "
-               "which a group can grow in each of its zones and every node starts."
-             : "";
+  const std::optional<Period>& period = forecaster.scenario().period;
+  if (period && period->autoscaling.main() == NodeAutoscaler::kKarpenter) {
+    return "This is a model of Karpenter with its default timers, in which every node starts.";
+  }
+  return period ? "This is a model of cluster-autoscaler with its default timers and expander, in "
+                  "which a group can grow in each of its zones and every node starts."
+                : "";
 }
 
 std::vector<ForecastSentence> forecast_summary(const ForecastView& view) {

@@ -40,10 +40,17 @@ std::vector<ForecastSentence> choice_sentences(const ForecastView& view, std::si
                                                const Recommendation& verdict) {
   const std::string& name = view.compared(chosen).name;
   const PlacementVerdict& placement = view.forecast.placements[chosen];
-  std::vector<ForecastSentence> sentences = {
-      {fmt::format("Choose {}: {}.", name,
-                   verdict.reason == Reason::kSaves ? "it saves " + saving_text(view, verdict)
-                                                    : gain_text(placement))}};
+  const auto evictions = [&](std::size_t i) {
+    return std::llround(
+        mean_of(view.compared(i).column(*view.forecaster.find(MeasureId::kEvictions))));
+  };
+  const std::string gain = verdict.reason == Reason::kSaves
+                               ? "it saves " + saving_text(view, verdict)
+                           : verdict.reason == Reason::kEvictsFewer
+                               ? fewer_evictions_text(evictions(0), evictions(chosen),
+                                                      view.forecaster.scenario().period->duration)
+                               : gain_text(placement);
+  std::vector<ForecastSentence> sentences = {{fmt::format("Choose {}: {}.", name, gain)}};
   if (view.forecaster.scenario().history() != nullptr) {
     sentences.push_back(
         {fmt::format("With {}, {}.", name,
@@ -114,6 +121,11 @@ std::string gain_text(const PlacementVerdict& placement) {
         fmt::format("Pending pods {}{}", gains.empty() ? "go " : "", figures(*placement.pending)));
   }
   return fmt::format("with all pods placed afresh, {}", fmt::join(gains, ", and "));
+}
+
+std::string fewer_evictions_text(std::int64_t before, std::int64_t after, loop::Millis duration) {
+  return fmt::format("the bill stays the same, but Karpenter evicts about {} instead of {} in {}",
+                     counted(after, "pod"), before, rough_period(duration));
 }
 
 std::string refusal_text(const Recommendation& verdict, const PlacementVerdict& placement,

@@ -36,4 +36,7 @@ std::string refusal_text(const Recommendation& verdict, const PlacementVerdict& 
 // REQUIRES: there are several.
 std::vector<ForecastSentence> recommendation_sentences(const ForecastView& view);
 
+// The gain of Recommendation::Reason::kEvictsFewer, as a clause.
+std::string fewer_evictions_text(std::int64_t before, std::int64_t after, loop::Millis duration);
+
 }  // namespace tightfit

@@ -8,6 +8,7 @@
 #include <cmath>
 #include <utility>
 
+#include "report/explain_words.hpp"
 #include "report/forecast/recommendation_words.hpp"
 
 namespace tightfit {
@@ -47,11 +48,14 @@ void describe_changes(const SuggestView& view, const Option& option, OptionRow& 
   std::vector<std::string> things;
   if (changes.removes_nodes && view.period()) {
     actions.push_back(
-        changes.raises_threshold
+        changes.tunes_autoscaler
             ? fmt::format("run cluster-autoscaler with a threshold of {}", kHigherThreshold)
             : "run cluster-autoscaler");
     things.emplace_back("autoscaler");
-  } else if (changes.raises_threshold) {
+  } else if (changes.tunes_autoscaler && view.options.has_karpenter()) {
+    actions.push_back("let Karpenter consolidate the nodes of " + tuned_pools_text(view));
+    things.emplace_back("NodePool");
+  } else if (changes.tunes_autoscaler) {
     actions.push_back(fmt::format("raise the autoscaler's threshold to {}", kHigherThreshold));
     things.emplace_back("one flag");
   }
@@ -70,17 +74,20 @@ void describe_changes(const SuggestView& view, const Option& option, OptionRow& 
 
 std::string option_name(const SuggestView& view, const Option& option) {
   const OptionChanges& changes = option.changes;
+  const bool has_karpenter = view.options.has_karpenter();
   if (changes.candidate == 0) {
-    if (changes.raises_threshold) return fmt::format("threshold {}", kHigherThreshold);
+    if (changes.tunes_autoscaler && has_karpenter) return "consolidation";
+    if (changes.tunes_autoscaler) return fmt::format("threshold {}", kHigherThreshold);
     if (!changes.removes_nodes) return "change nothing";
     return view.period() ? "cluster-autoscaler" : "remove empty nodes";
   }
   std::string policy = policy_name(view.tried(option).candidate);
-  if (!changes.raises_threshold) return policy;
+  if (!changes.tunes_autoscaler) return policy;
   const bool has_other_policy = std::ranges::any_of(view.suggestion.options, [&](const auto& each) {
     return each.changes.candidate != 0 && each.changes.candidate != changes.candidate;
   });
-  return has_other_policy ? policy + " + threshold" : "both";
+  if (!has_other_policy) return "both";
+  return policy + (has_karpenter ? " + NodePool" : " + threshold");
 }
 
 }  // namespace
@@ -137,9 +144,14 @@ std::string policy_name(const Candidate& candidate) {
 }
 
 std::string node_autoscaler_name(const SuggestView& view) {
-  return std::string(autoscaler_name(view.options.has_karpenter()
-                                         ? NodeAutoscaler::kKarpenter
-                                         : NodeAutoscaler::kClusterAutoscaler));
+  return std::string(autoscaler_name(view.options.autoscaling.main()));
+}
+
+std::string tuned_pools_text(const SuggestView& view) {
+  std::vector<std::string> names;
+  for (const NodePool* pool : pools_to_tune(view.input.scene.snapshot()))
+    names.push_back(pool->name);
+  return (names.size() == 1 ? "NodePool " : "the NodePools ") + listed_names(names);
 }
 
 }  // namespace tightfit

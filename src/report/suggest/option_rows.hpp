@@ -52,4 +52,7 @@ std::string policy_name(const Candidate& candidate);
 // "cluster-autoscaler" or "Karpenter".
 std::string node_autoscaler_name(const SuggestView& view);
 
+// Names the pools_to_tune(): "NodePool default".
+std::string tuned_pools_text(const SuggestView& view);
+
 }  // namespace tightfit

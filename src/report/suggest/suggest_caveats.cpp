@@ -45,7 +45,7 @@ Caveats caveats_over_time(const SuggestView& view) {
                     "is off; if it is on, pass --autoscaler cluster-autoscaler",
                     view.provider().title));
   }
-  if (!autoscaling.flags.scale_down_enabled) {
+  if (!autoscaling.flags.scale_down_enabled && !view.options.has_karpenter()) {
     doubt(CaveatKind::kNodeAutoscaler,
           "cluster-autoscaler removes no node; --autoscaler-flag scale-down-enabled=true shows "
           "what it would save");

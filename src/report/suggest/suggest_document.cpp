@@ -46,7 +46,10 @@ void add_settings(const SuggestView& view, const OptionChanges& changes, Json& j
       changes.candidate == 0 ? nullptr : &view.suggestion.tried[changes.candidate].candidate;
   json["configuration"] = candidate != nullptr ? Json(candidate->name()) : Json();
   json["needsPlugin"] = candidate != nullptr && candidate->needs_plugin;
-  json["threshold"] = changes.raises_threshold ? Json(kHigherThreshold) : Json();
+  const bool of_karpenter = view.options.has_karpenter();
+  json["threshold"] = changes.tunes_autoscaler && !of_karpenter ? Json(kHigherThreshold) : Json();
+  json["consolidationPolicy"] =
+      changes.tunes_autoscaler && of_karpenter ? Json(karpenter::kConsolidatingPolicy) : Json();
 }
 
 std::string_view standing_of(const SuggestView& view, std::size_t place) {
@@ -88,7 +91,7 @@ class StepList {
 
   Json make() const {
     const OptionChanges& chosen = suggestion_.chosen().changes;
-    const bool raises_first = chosen.raises_threshold && chosen.candidate == 0;
+    const bool raises_first = chosen.tunes_autoscaler && chosen.candidate == 0;
     Json steps = Json::array();
     for (Json step : {autoscaler_step(), raises_first ? threshold_step(0) : scheduler_step(false),
                       raises_first ? scheduler_step(true) : threshold_step(chosen.candidate)}) {
@@ -164,10 +167,13 @@ class StepList {
   Json threshold_step(std::size_t candidate) const {
     if (suggestion_.find(0, true) == nullptr) return nullptr;
     const Option* const after = suggestion_.find(candidate, true);
-    Json json = step("Threshold",
-                     fmt::format("threshold {} -> {}", view_.period()->autoscaling.flags.threshold,
-                                 kHigherThreshold),
-                     advice(suggestion_.chosen().changes.raises_threshold), after);
+    const bool of_karpenter = view_.options.has_karpenter();
+    Json json = step(
+        of_karpenter ? "ConsolidationPolicy" : "Threshold",
+        of_karpenter ? std::string(karpenter::kConsolidatingPolicy)
+                     : fmt::format("threshold {} -> {}",
+                                   view_.period()->autoscaling.flags.threshold, kHigherThreshold),
+        advice(suggestion_.chosen().changes.tunes_autoscaler), after);
     json["saving"] = added_saving(suggestion_.find(candidate, false), after);
     return json;
   }

@@ -57,6 +57,7 @@ class NextSteps {
   void try_provider_profile();
   void change_autoscaler(const OptionChanges& changes);
   void start_autoscaler();
+  void patch_node_pools();
   void compare(const Option& option, const std::string& configuration);
   void change_file(const Candidate& candidate, const std::vector<SuggestedFile>& files);
   void install_chart(const SuggestedFile& values, bool is_other_way);
@@ -77,6 +78,10 @@ void NextSteps::ask_for_input() {
                   "--assume-complete."
                 : "Make a complete dump and ask again.");
     add(std::string(kDumpCommand));
+  }
+  if (std::ranges::count(view_.caveats, karpenter::kMissingPools, &Caveat::subject) > 0) {
+    comment("Save Karpenter's objects, and ask again with -f karpenter.json as well.");
+    add("kubectl get nodepools,nodeclaims -o json > karpenter.json");
   }
   if (view_.suggestion.needs_history) {
     comment("Record the pods for a day. If the watch ends sooner, start it again.");
@@ -125,12 +130,32 @@ void NextSteps::start_autoscaler() {
   }
 }
 
+void NextSteps::patch_node_pools() {
+  comment(
+      "Let Karpenter consolidate nodes that have pods. If a tool such as Helm or Argo CD "
+      "manages a NodePool, make the change there.");
+  for (const NodePool* pool : pools_to_tune(view_.input.scene.snapshot())) {
+    const NodePool changed = *karpenter::consolidating(*pool);
+    Json patch;
+    Json& disruption = patch["spec"]["disruption"];
+    if (changed.consolidation_policy != pool->consolidation_policy) {
+      disruption["consolidationPolicy"] = changed.consolidation_policy;
+    }
+    if (changed.consolidate_after != pool->consolidate_after) {
+      disruption["consolidateAfter"] = changed.consolidate_after;
+    }
+    add(fmt::format("kubectl patch nodepools.karpenter.sh {} --type merge -p '{}'",
+                    shell_word(pool->name), patch.dump()));
+  }
+}
+
 void NextSteps::change_autoscaler(const OptionChanges& changes) {
   if (!view_.period()) return;
+  if (changes.tunes_autoscaler && view_.options.has_karpenter()) return patch_node_pools();
   const Provider provider = view_.options.provider;
   const bool is_managed = provider == Provider::kAks || provider == Provider::kOpenShift;
-  if (changes.removes_nodes && (is_managed || !changes.raises_threshold)) start_autoscaler();
-  if (!changes.raises_threshold) return;
+  if (changes.removes_nodes && (is_managed || !changes.tunes_autoscaler)) start_autoscaler();
+  if (!changes.tunes_autoscaler) return;
   const std::string flag = fmt::format("scale-down-utilization-threshold={}", kHigherThreshold);
   const SnapshotPod* const pod = view_.options.autoscaling.pod;
   if (is_managed) {
@@ -156,6 +181,8 @@ void NextSteps::compare(const Option& option, const std::string& configuration) 
   if (source == Source::kRelease || source == Source::kPackingProfile) return;
   // `compare` goes by the saving alone, and another option may be offered for its evictions.
   if (&option != &view_.suggestion.chosen() && !option.scheduler_pays) return;
+  // `compare` takes the NodePools as the input has them.
+  if (option.changes.tunes_autoscaler && view_.options.has_karpenter()) return;
   std::string command =
       fmt::format("{} compare {} {}{}", view_.program,
                   view_.today.empty() ? "default" : view_.today, configuration, view_.flags);
@@ -164,10 +191,9 @@ void NextSteps::compare(const Option& option, const std::string& configuration) 
         fmt::format(" --rollouts {}", view_.suggestion.forecaster->scenario().restarts.rounds);
   } else {
     if (!view_.options.trace) command += " --duration " + period_text(view_.period()->duration);
-    const bool is_karpenter = view_.options.has_karpenter();
-    if (is_karpenter || option.changes.raises_threshold) {
-      command += fmt::format(" --autoscaler-flag scale-down-utilization-threshold={}",
-                             is_karpenter ? 1 : kHigherThreshold);
+    if (option.changes.tunes_autoscaler) {
+      command +=
+          fmt::format(" --autoscaler-flag scale-down-utilization-threshold={}", kHigherThreshold);
     }
   }
   comment("See the runs of both scheduler configurations side by side.");
@@ -263,8 +289,8 @@ void NextSteps::offer_alternative() {
                       adds ? "as well" : "instead"));
   if (!adds) {
     change_autoscaler(other.changes);
-  } else if (other.changes.raises_threshold && !chosen.raises_threshold) {
-    change_autoscaler({.raises_threshold = true});
+  } else if (other.changes.tunes_autoscaler && !chosen.tunes_autoscaler) {
+    change_autoscaler({.tunes_autoscaler = true});
   }
   if (has_new_scheduler) change_scheduler(other);
 }

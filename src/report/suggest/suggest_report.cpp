@@ -130,9 +130,8 @@ std::vector<std::string> shell_lines(const std::vector<std::string>& commands) {
   for (const std::string& command : commands) {
     std::string rest = visible_text(command);
     // A quoted word may have spaces.
-    const bool may_fold = !rest.starts_with('#') && rest.find('\'') == std::string::npos;
-    while (may_fold && rest.size() > kWidth) {
-      const std::size_t at = rest.rfind(" -", kWidth - 2);
+    while (!rest.starts_with('#') && rest.size() > kWidth) {
+      const std::size_t at = rest.rfind(" -", std::min(kWidth - 2, rest.find('\'')));
       if (at == std::string::npos || at < 2) break;
       lines.push_back(fmt::format("{} \\", rest.substr(0, at)));
       rest.replace(0, at, " ");

@@ -70,8 +70,16 @@ std::vector<std::string> risk_sentences(const SuggestView& view, const Option& o
   }
   add_packing_risks(risks.packing, all);
   if (!view.period()) return all;
+  if (option.changes.tunes_autoscaler && view.options.has_karpenter()) {
+    all.push_back(
+        fmt::format("Karpenter then evicts running pods in {}, also long jobs and pods with GPUs. "
+                    "The annotation "
+                    "karpenter.sh/do-not-disrupt protects a pod. You can also leave a NodePool as "
+                    "it is, and save less.",
+                    tuned_pools_text(view)));
+  }
   const std::vector<std::string>& single = risks.single_replicas;
-  if (!single.empty() && (option.changes.removes_nodes || option.changes.raises_threshold)) {
+  if (!single.empty() && (option.changes.removes_nodes || option.changes.tunes_autoscaler)) {
     all.push_back(
         fmt::format("An eviction takes down {} with one replica: {}. A second replica avoids that.",
                     counted(static_cast<std::int64_t>(single.size()), "workload"),

@@ -15,7 +15,9 @@
 #include "report/crowding_text.hpp"
 #include "report/explain_words.hpp"
 #include "report/forecast/job_words.hpp"
+#include "report/forecast/karpenter_words.hpp"
 #include "report/forecast/recommendation_words.hpp"
+#include "report/scale_down_report.hpp"
 
 namespace tightfit {
 namespace {
@@ -37,7 +39,8 @@ std::string provider_sentence(const SuggestView& view) {
       view.provider_evidence.empty()
           ? "The nodes show no provider, so this assumes a self-managed cluster (see --target)."
           : fmt::format("This is advice for {}, because {}.", rules.title, view.provider_evidence);
-  if (view.has_options() && view.period() && !rules.allows_threshold) {
+  if (view.has_options() && view.period() && !rules.allows_threshold &&
+      !view.options.has_karpenter()) {
     text += fmt::format(" {} does not let you set the autoscaler's threshold.", rules.title);
   }
   if (is_too_old_for_configuration(view.input.scene.snapshot(), rules.provider)) {
@@ -109,6 +112,9 @@ class OptionWriter {
     words_.baseline_cost = shown_saving(view_, {1, 1, 1}, suggestion_.baseline_monthly);
     write_headline();
     write_job_wait();
+    for (const ExceededLimit& limit : suggestion_.limits) {
+      words_.qualifiers.push_back("Pods stay Pending because of a limit. " + limit_text(limit));
+    }
     write_margins();
     if (choice_.chosen != 0) write_alternative();
     write_baseline();
@@ -136,7 +142,14 @@ class OptionWriter {
   bool runs_disagree(std::size_t option) const {
     return view_.option(option).verdict.reason == Recommendation::Reason::kUnclear;
   }
+  bool only_evicts_fewer(std::size_t option) const {
+    return view_.option(option).verdict.reason == Recommendation::Reason::kEvictsFewer;
+  }
   std::string gain(std::size_t option) const {
+    if (only_evicts_fewer(option)) {
+      return fewer_evictions_text(*row(0).evictions, *row(option).evictions,
+                                  view_.period()->duration);
+    }
     return only_places_more(option) ? gain_text(view_.tried(view_.option(option)).placement)
                                     : "this saves about " + row(option).saving.with_money();
   }
@@ -254,7 +267,7 @@ void OptionWriter::write_alternative() {
       fmt::format("Another option is as good{}: {}.",
                   option.effort > suggestion_.chosen().effort ? ", but takes more effort" : "",
                   row(other).action);
-  if (!only_places_more(other) && other != choice_.close_rival) {
+  if (!only_places_more(other) && !only_evicts_fewer(other) && other != choice_.close_rival) {
     text += fmt::format(" It saves about {}.", row(other).saving.percent_text());
   }
   if (option.evicts_fewer) {
@@ -277,7 +290,9 @@ void OptionWriter::write_baseline() {
   }
   const bool grows = drift.mean < 0;
   const std::int64_t pending = view_.input.cluster.state.counts().waiting;
-  const std::string does = !grows        ? "should still remove nodes"
+  const std::string does = !grows        ? view_.options.has_karpenter()
+                                               ? "should still remove or replace nodes"
+                                               : "should still remove nodes"
                            : pending > 0 ? "adds nodes for " + counted(pending, "Pending pod")
                                          : "adds nodes for rollouts";
   const double share = std::abs(drift.mean);
@@ -338,7 +353,7 @@ std::string OptionWriter::row_detail(std::size_t option) const {
                                                        own.changes.candidate != suggestion_.best);
   std::string text = is_offered ? candidate_detail(option) : "";
   const Candidate& candidate = view_.tried(own).candidate;
-  if (candidate.route != Route::kPackingProfile || own.changes.raises_threshold) return text;
+  if (candidate.route != Route::kPackingProfile || own.changes.tunes_autoscaler) return text;
   if (!text.empty()) text += ' ';
   if (view_.options.provider == Provider::kOpenShift) {
     return fmt::format("{}The input does not show whether {} is on. If it is, pass -c pack-nodes.",
@@ -355,7 +370,8 @@ std::string OptionWriter::row_detail(std::size_t option) const {
 
 void OptionWriter::write_details() {
   std::vector<std::string>& details = words_.details;
-  details = {minimum_sentence(view_), provider_sentence(view_)};
+  details = node_pool_sentences(view_);
+  details.insert(details.end(), {minimum_sentence(view_), provider_sentence(view_)});
   const TodaysScheduler& today = view_.options.today;
   if (today.source == Source::kAssumed && view_.options.provider != Provider::kGke) {
     details.emplace_back(
@@ -459,11 +475,16 @@ void OptionWriter::write_assumptions() {
   for (std::string& each : job_assumptions(view_.input.scene.snapshot(), *period)) {
     (period->history() != nullptr ? words_.details : all).push_back(std::move(each));
   }
-  const bool has_limits = !period->autoscaling.flags.max_sizes.empty();
-  all.push_back(
-      fmt::format("Node groups {}. A node boots in {}.",
-                  has_limits ? "keep their known limits" : "may shrink to 0 and grow without limit",
-                  spelled_period(period->boot)));
+  if (period->autoscaling.has(NodeAutoscaler::kClusterAutoscaler)) {
+    const bool has_limits = !period->autoscaling.flags.max_sizes.empty();
+    all.push_back(fmt::format(
+        "Node groups {}. A node boots in {}.",
+        has_limits ? "keep their known limits" : "may shrink to 0 and grow without limit",
+        spelled_period(period->boot)));
+  }
+  if (period->autoscaling.has(NodeAutoscaler::kKarpenter)) {
+    for (std::string& each : karpenter_assumptions(*period)) all.push_back(std::move(each));
+  }
   if (!view_.prices().empty()) {
     all.push_back(fmt::format("A month is 730 hours at the mean rate of the first {}.", span()));
   }

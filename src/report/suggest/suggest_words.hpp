@@ -60,6 +60,10 @@ struct SuggestWords {
 // Why a candidate is no option, or "" if it is one. In suggest_words.cpp.
 std::string why_no_option(const SuggestView& view, std::size_t candidate);
 
+// What the NodePools keep Karpenter from doing, and which nodes it replaces. In
+// suggest_node_pools.cpp.
+std::vector<std::string> node_pool_sentences(const SuggestView& view);
+
 // Each risk with its remedy. In suggest_risks.cpp.
 std::vector<std::string> risk_sentences(const SuggestView& view, const Option& option);
 

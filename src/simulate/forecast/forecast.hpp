@@ -98,7 +98,7 @@ struct RunDetails : Outcomes {
   std::vector<MissingNode> missing_nodes;  // only if additions are to be found
   bool needs_nodes = false;                // likewise: some new node might take a Pending pod
   // Those that the added nodes exceed, and in a period those for which pods stay Pending.
-  std::vector<loop::ExceededLimit> limits;
+  std::vector<ExceededLimit> limits;
   std::map<std::string, std::int64_t> group_sizes;  // in the end
   LossResult loss;
   std::vector<Sample> samples;  // of the period, or else of the restarts

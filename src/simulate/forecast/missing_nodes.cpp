@@ -77,8 +77,8 @@ bool new_nodes_may_help(loop::EventLoop& events, const schedule::Pod& pod) {
 std::vector<MissingNode> find_missing_nodes(const loop::ClusterState& state,
                                             const loop::NodeGroups& groups) {
   schedule::Cluster offered;
-  for (const loop::NodeShape& shape : groups.shapes()) {
-    loop::add_node_like(offered, shape, loop::shape_name(shape));
+  for (const NodeShape& shape : groups.shapes()) {
+    add_node_like(offered, shape, shape_name(shape));
   }
   schedule::Texts& texts = offered.facts().texts();
   const auto is_missing = [&](const NodeTerms& terms) {

@@ -17,7 +17,7 @@
 namespace tightfit {
 namespace {
 
-void add_nodes(NodeAdditions& additions, const loop::NodeShape* shape, std::int64_t nodes) {
+void add_nodes(NodeAdditions& additions, const NodeShape* shape, std::int64_t nodes) {
   if (nodes == 0) return;
   // Shapes lie in the order of their names.
   const auto place = std::ranges::lower_bound(additions, shape, {}, &NodeAddition::shape);
@@ -73,12 +73,12 @@ class AdditionSearch {
 
  private:
   struct Plan {
-    std::map<const loop::NodeShape*, std::int64_t> nodes;
+    std::map<const NodeShape*, std::int64_t> nodes;
     std::string favourite;       // a group
     std::int64_t shortfall = 0;  // that remains
   };
 
-  double cost(const loop::NodeShape& shape) const {
+  double cost(const NodeShape& shape) const {
     const schedule::Resources& has = shape.node.allocatable;
     // Among free nodes, fewer are better.
     return 1e-6 +
@@ -119,7 +119,7 @@ class AdditionSearch {
     std::int64_t added = 0;
     while (added < kMostAdded) {
       std::vector<loop::Expansion> offers;
-      for (const loop::NodeShape& shape : forecaster_.groups().shapes()) {
+      for (const NodeShape& shape : forecaster_.groups().shapes()) {
         if (is_lost(shape, forecaster_.scenario().loss, run.loss())) continue;
         offers.push_back({&shape, kMostAdded - added});
       }
@@ -176,11 +176,11 @@ class AdditionSearch {
 
   // Takes away the dearest nodes first, in steps that double while they succeed.
   void trim(Plan& plan) {
-    std::vector<const loop::NodeShape*> shapes;
+    std::vector<const NodeShape*> shapes;
     shapes.reserve(plan.nodes.size());
     for (const auto& [shape, nodes] : plan.nodes) shapes.push_back(shape);
     std::ranges::stable_sort(shapes, {}, [&](const auto* shape) { return -cost(*shape); });
-    for (const loop::NodeShape* shape : shapes) {
+    for (const NodeShape* shape : shapes) {
       std::int64_t& nodes = plan.nodes[shape];
       for (std::int64_t step = 1; step > 0 && nodes > 0 && runs_left_ > 0;) {
         step = std::min(step, nodes);
@@ -206,39 +206,39 @@ class AdditionSearch {
 }  // namespace
 
 void spread_nodes(const loop::ClusterState& state, const loop::NodeGroups& groups,
-                  const std::vector<const loop::NodeShape*>& shapes, std::int64_t nodes,
+                  const std::vector<const NodeShape*>& shapes, std::int64_t nodes,
                   NodeAdditions& additions) {
-  std::map<const loop::NodeShape*, std::int64_t> sizes;
+  std::map<const NodeShape*, std::int64_t> sizes;
   for (const auto& [shape, count] : additions) sizes[shape] = count;
   for (schedule::NodeId id = 0; id < state.nodes().size(); ++id) {
     const loop::LiveNode& node = state.nodes()[id];
-    for (const loop::NodeShape* shape : shapes) {
+    for (const NodeShape* shape : shapes) {
       if (groups.group_of(id, node) == shape->group && zone_name(*node.source) == shape->zone) {
         ++sizes[shape];
       }
     }
   }
   for (; nodes > 0; --nodes) {
-    const loop::NodeShape* const smallest =
+    const NodeShape* const smallest =
         *std::ranges::min_element(shapes, {}, [&](const auto* shape) { return sizes[shape]; });
     ++sizes[smallest];
     add_nodes(additions, smallest, 1);
   }
 }
 
-std::vector<loop::ExceededLimit> find_exceeded_limits(loop::EventLoop& events,
-                                                      const Forecaster& forecaster,
-                                                      const NodeAdditions& additions) {
+std::vector<ExceededLimit> find_exceeded_limits(loop::EventLoop& events,
+                                                const Forecaster& forecaster,
+                                                const NodeAdditions& additions) {
   const std::optional<Period>& period = forecaster.scenario().period;
   if (!period && additions.empty()) return {};
   loop::ClusterState& state = events.state();
   const ClusterAutoscalerFlags flags =
       period ? period->autoscaling.flags
              : find_node_autoscaling(state.scene().snapshot(), state.semantics(), {}, {}).flags;
-  std::vector<const loop::NodeShape*> shapes;
+  std::vector<const NodeShape*> shapes;
   shapes.reserve(additions.size());
   for (const NodeAddition& each : additions) shapes.push_back(each.shape);
-  auto exceeded = loop::GroupLimits(state, forecaster.groups(), flags, {}).exceeded(shapes);
+  auto exceeded = loop::limits_of(state, forecaster.groups(), flags, {}).exceeded(shapes);
   if (!period || !exceeded.empty()) return exceeded;
   std::vector<loop::Demand> demand = loop::find_demand(state, events.configuration(), state.now());
   std::erase_if(demand, [&](const loop::Demand& each) { return flags.ignores(*each.pod); });
@@ -247,7 +247,7 @@ std::vector<loop::ExceededLimit> find_exceeded_limits(loop::EventLoop& events,
 
 bool has_all_prices(const loop::NodeGroups& groups) {
   return std::ranges::all_of(groups.shapes(),
-                             [](const loop::NodeShape& shape) { return shape.price.has_value(); });
+                             [](const NodeShape& shape) { return shape.price.has_value(); });
 }
 
 NodeAdditions find_additions(const Forecaster& forecaster, const Configuration& configuration,
@@ -273,11 +273,11 @@ std::string find_added_nodes(const std::vector<std::string>& words, const loop::
                          kMostAddedNodes, tightfit::quoted(word));
     }
     all += nodes;
-    const std::vector<const loop::NodeShape*> shapes = groups.find(name);
+    const std::vector<const NodeShape*> shapes = groups.find(name);
     if (shapes.empty()) {
       std::vector<std::string> names;
       for (const auto* shape : groups.find(name.substr(0, name.rfind('/')))) {
-        names.push_back(loop::shape_name(*shape));
+        names.push_back(shape_name(*shape));
       }
       if (names.empty()) names = groups.names();
       return fmt::format(

@@ -281,7 +281,7 @@ LossResult lose_nodes(loop::EventLoop& events, const NodeLoss& loss, bool finds_
   return result;
 }
 
-bool is_lost(const loop::NodeShape& shape, const NodeLoss& loss, const LossResult& result) {
+bool is_lost(const NodeShape& shape, const NodeLoss& loss, const LossResult& result) {
   return (!result.zone.empty() && shape.zone == result.zone) ||
          std::ranges::any_of(loss.selectors, [&](const LabelQuery& query) {
            return query.matches(shape.node.labels);

@@ -60,7 +60,7 @@ std::size_t most_nodes_tried(std::size_t pods);
 LossResult lose_nodes(loop::EventLoop& events, const NodeLoss& loss, bool finds_delays);
 
 // Whether a new node of that shape would be among the lost ones.
-bool is_lost(const loop::NodeShape& shape, const NodeLoss& loss, const LossResult& result);
+bool is_lost(const NodeShape& shape, const NodeLoss& loss, const LossResult& result);
 
 // The most workloads that have all their running pods on one node, and in one zone.
 struct Exposure {

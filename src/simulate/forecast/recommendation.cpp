@@ -1,12 +1,37 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "simulate/forecast/recommendation.hpp"
 
+#include <algorithm>
 #include <cmath>
 #include <tuple>
 
 #include "simulate/forecast/forecast.hpp"
 
 namespace tightfit {
+namespace {
+
+// Karpenter packs by evicting pods, so a scheduler that packs spares evictions instead of nodes. A
+// change has to spare at least ten, and one a day for every hundred pods.
+bool spares_evictions(const Forecaster& forecaster, const ComparedConfiguration& before,
+                      const ComparedConfiguration& after) {
+  constexpr double kLeastSpared = 10;
+  const std::optional<Period>& period = forecaster.scenario().period;
+  if (!period || !period->autoscaling.has(NodeAutoscaler::kKarpenter)) return false;
+  const std::size_t place = *forecaster.find(MeasureId::kEvictions);
+  const double days = static_cast<double>(period->duration) / (24.0 * loop::kHour);
+  const auto pods = static_cast<double>(forecaster.cluster().state.pods().size());
+  return has_clearly_less(after.column(place), before.column(place)) &&
+         mean_of(before.column(place)) - mean_of(after.column(place)) >=
+             std::max(kLeastSpared, days * pods / 100);
+}
+
+}  // namespace
+
+bool has_clearly_less(const std::vector<std::int64_t>& own,
+                      const std::vector<std::int64_t>& other) {
+  constexpr double kAtMost = 0.8;
+  return excess_of(own, other).is_significant && mean_of(own) <= kAtMost * mean_of(other);
+}
 
 bool moves_all_pods(const Scenario& scenario) {
   return scenario.restarts.rounds > 0 || scenario.period.has_value();
@@ -80,6 +105,8 @@ Recommendation recommend(const Forecaster& forecaster, const ComparedConfigurati
     made.reason = kPlacesMore;
   } else if (made.saving.verdict == Saving::Verdict::kUnclear) {
     made.reason = kUnclear;
+  } else if (made.saving.share.mean > -kWorthwhile && spares_evictions(forecaster, before, after)) {
+    made.reason = kEvictsFewer;
   }
   return made;
 }

@@ -34,6 +34,7 @@ struct Recommendation {
     kHarms,      // in the forecast, pods lose their node or rollouts stall
     kNoGain,
     kUnclear,
+    kEvictsFewer,  // Karpenter does, and the bill stays
     kPlacesMore,
     kSaves,
   };
@@ -43,9 +44,13 @@ struct Recommendation {
   MeasureId harmed = MeasureId::kPodsLost;
   Excess harm{};
 
-  bool is_chosen() const { return reason >= Reason::kPlacesMore; }
+  bool is_chosen() const { return reason >= Reason::kEvictsFewer; }
   bool is_harmful() const { return reason <= Reason::kHarms; }
 };
+
+// Whether the runs have significantly less of a measure than the other ones, and at least a fifth
+// less.
+bool has_clearly_less(const std::vector<std::int64_t>& own, const std::vector<std::int64_t>& other);
 
 // Judges the change from `before` to `after`, by the runs that both have.
 Recommendation recommend(const Forecaster& forecaster, const ComparedConfiguration& before,

@@ -10,6 +10,7 @@
 #include "simulate/forecast/ending_pods.hpp"
 #include "simulate/forecast/recommendation.hpp"
 #include "simulate/loop/controllers.hpp"
+#include "simulate/loop/node_autoscalers.hpp"
 
 namespace tightfit {
 namespace {
@@ -97,8 +98,8 @@ PeriodResult run_period(loop::EventLoop& events, const loop::NodeGroups& groups,
   loop::ClusterState& state = events.state();
   if (events.is_halted()) return idle_period(state, period.duration);
   JobStarts jobs(state, period);
-  loop::ClusterAutoscaler autoscaler(state, events.configuration(), groups, period.autoscaling,
-                                     period.boot);
+  loop::NodeAutoscalers autoscaler(state, events.configuration(), groups, period.autoscaling,
+                                   period.boot);
   events.set_periodic(&autoscaler);
   const Millis begin = state.now();
 

@@ -6,8 +6,9 @@
 #include <vector>
 
 #include "simulate/forecast/scenario.hpp"
-#include "simulate/loop/cluster_autoscaler.hpp"
 #include "simulate/loop/event_loop.hpp"
+#include "simulate/loop/node_bill.hpp"
+#include "simulate/loop/node_groups.hpp"
 
 namespace tightfit {
 

@@ -21,13 +21,8 @@ class Shrinking {
         state_(events_.state()),
         is_gone_(state_.nodes().size()) {
     state_.start({Scenario().pod_start, Scenario().pod_stop, seed});
-    autoscaler_.emplace(state_, configuration, groups, autoscaling, Period().boot);
+    autoscaler_.emplace(state_, configuration, groups, autoscaling, Period().boot, bill_);
     events_.set_periodic(&*autoscaler_);
-    for (schedule::NodeId id = 0; id < is_gone_.size(); ++id) {
-      if (autoscaling.of(state_.scene().node(id)) == NodeAutoscaler::kKarpenter) {
-        autoscaler_->spare(id);
-      }
-    }
   }
 
   ScaleDownForecast run(double threshold) {
@@ -79,6 +74,7 @@ class Shrinking {
   loop::EventLoop events_;
   loop::ClusterState& state_;
   std::vector<bool> is_gone_;  // by node of the input
+  loop::Bill bill_;
   std::optional<loop::ClusterAutoscaler> autoscaler_;
 };
 
@@ -109,7 +105,7 @@ ScaleDownForecast median_run(const Scene& scene, const Configuration& configurat
 }  // namespace
 
 ScaleDownAnswer forecast_scale_down(const Scene& scene, const Configuration& configuration,
-                                    const NodeAutoscaling& autoscaling) {
+                                    const NodeAutoscaling& autoscaling, const Prices& prices) {
   ScaleDownForecast forecast;
   if (std::ranges::any_of(scene.snapshot().nodes, [&](const SnapshotNode& node) {
         return autoscaling.of(node) == NodeAutoscaler::kClusterAutoscaler &&
@@ -120,7 +116,7 @@ ScaleDownAnswer forecast_scale_down(const Scene& scene, const Configuration& con
     forecast.stays.assign(scene.cluster().pods().size(), true);
   }
   return explain_scale_down(scene.snapshot_cluster(), configuration.profiles.front(), autoscaling,
-                            forecast);
+                            prices, forecast);
 }
 
 }  // namespace tightfit

@@ -13,6 +13,6 @@ namespace tightfit {
 // below the threshold. The scene must keep all running pods on their nodes. The result does not
 // depend on the number of threads.
 ScaleDownAnswer forecast_scale_down(const Scene& scene, const Configuration& configuration,
-                                    const NodeAutoscaling& autoscaling);
+                                    const NodeAutoscaling& autoscaling, const Prices& prices);
 
 }  // namespace tightfit

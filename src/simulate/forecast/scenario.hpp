@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // What happens to a cluster in a forecast, in this order: nodes are added, manifests are applied,
-// all workloads are restarted, nodes are lost, and time passes with cluster-autoscaler.
+// all workloads are restarted, nodes are lost, and time passes with the node autoscaler.
 #pragma once
 
 #include <cstdint>
@@ -17,7 +17,7 @@
 namespace tightfit {
 
 struct NodeAddition {
-  const loop::NodeShape* shape = nullptr;
+  const NodeShape* shape = nullptr;
   std::int64_t nodes = 0;
 };
 using NodeAdditions = std::vector<NodeAddition>;

@@ -44,6 +44,11 @@ void add_period(Digest& digest, const Period& period) {
   for (const auto& [group, least] : flags.min_sizes) {
     digest.add(group, least, flags.max_sizes.at(group));
   }
+  if (period.autoscaling.has(NodeAutoscaler::kKarpenter)) {
+    const KarpenterFlags& own = period.autoscaling.karpenter;
+    digest.add(own.respects_preferences, own.ignores_claims, own.replaces_spot,
+               period.autoscaling.has(NodeAutoscaler::kClusterAutoscaler));
+  }
   if (!period.trace) return;
   for (const ScaleChange& change : period.trace->trace->changes) {
     digest.add(change.time, period.trace->workloads[change.workload], change.replicas);
@@ -62,7 +67,7 @@ void add_period(Digest& digest, const Period& period) {
 // Of the groups that manifests define. The snapshot's digest covers the others.
 std::uint64_t groups_digest(const loop::NodeGroups& groups) {
   Digest digest;
-  for (const loop::NodeShape& shape : groups.shapes()) {
+  for (const NodeShape& shape : groups.shapes()) {
     if (shape.like != schedule::kNoNode) continue;
     const SnapshotNode& node = shape.node;
     for (const schedule::Labels* labels : {&node.labels, &node.annotations}) {
@@ -93,10 +98,10 @@ ScenarioKey scenario_key(const Forecaster& forecaster) {
              static_cast<int>(scenario.loss.kind));
   for (const std::string& name : scenario.loss.names) digest.add(name);
   for (const LabelQuery& query : scenario.loss.selectors) digest.add(query.text());
-  for (const auto& [shape, nodes] : scenario.additions) digest.add(loop::shape_name(*shape), nodes);
-  for (const loop::NodeShape& shape : forecaster.groups().shapes()) {
-    digest.add(loop::shape_name(shape), shape.node.allocatable.milli_cpu,
-               shape.node.allocatable.memory, shape.price.value_or(-1));
+  for (const auto& [shape, nodes] : scenario.additions) digest.add(shape_name(*shape), nodes);
+  for (const NodeShape& shape : forecaster.groups().shapes()) {
+    digest.add(shape_name(shape), shape.node.allocatable.milli_cpu, shape.node.allocatable.memory,
+               shape.price.value_or(-1));
   }
   const loop::ClusterState& state = forecaster.cluster().state;
   for (const loop::LiveWorkload& workload : state.workloads()) {

@@ -42,7 +42,7 @@ class ScenarioRun {
   const Forecaster& forecaster_;
   loop::EventLoop events_;
   NodeAdditions additions_;
-  std::vector<loop::Footprint> before_;            // by update
+  std::vector<Footprint> before_;                  // by update
   std::vector<std::int64_t> update_values_;        // by update and UpdateValue
   std::optional<loop::WorkloadIndex> first_hook_;  // that could not start before the manifests
   loop::Bill bill_;

@@ -17,7 +17,6 @@ constexpr Millis kAtOnce = 1;
 constexpr Millis kYoungestPod = 2 * kSecond;
 constexpr Millis kDelayAfterAdd = 10 * kMinute;
 constexpr std::int64_t kMostNodesAtOnce = 1000;
-constexpr std::int64_t kMostNodesInAll = 15'000;  // for groups without a maximum
 // Beyond so many Pending pods, packing them again in every loop would take too long.
 constexpr std::int64_t kMostRepacked = 2000;
 
@@ -36,7 +35,7 @@ double waste_of(const Expansion& expansion) {
 
 ClusterAutoscaler::ClusterAutoscaler(const ClusterState& state, const Configuration& configuration,
                                      const NodeGroups& groups, NodeAutoscaling autoscaling,
-                                     Millis boot)
+                                     Millis boot, Bill& bill)
     : configuration_(configuration),
       groups_(groups),
       autoscaling_(std::move(autoscaling)),
@@ -46,25 +45,14 @@ ClusterAutoscaler::ClusterAutoscaler(const ClusterState& state, const Configurat
           [&](const SnapshotPod& pod) { return autoscaling_.flags.ignores(pod); })),
       taken_(autoscaling_.now),
       boot_(boot),
-      last_scan_(state.now()),
       next_scan_(state.now() + kScanInterval),
+      bill_(bill),
       statuses_(state.nodes().size()),
-      unready_(state.workloads().size()) {
-  for (const LivePod& pod : state.pods()) {
-    if (pod.in_input && pod.phase == Phase::kStarting && pod.source->state == PodState::kBound) {
-      ++unready_[pod.workload];
-    }
-  }
+      budgets_(state) {
   for (schedule::NodeId id = 0; id < state.nodes().size(); ++id) {
     const LiveNode& node = state.nodes()[id];
-    if (node.source != nullptr) count_node(groups.group_of(id, node), node.price, 1);
+    if (node.source != nullptr) ++sizes_[groups.group_of(id, node)];
   }
-}
-
-void ClusterAutoscaler::count_node(const std::string& group, Money price, int sign) {
-  sizes_[group] += sign;
-  bill_.nodes += sign;
-  bill_.price += price * sign;
 }
 
 void ClusterAutoscaler::set_threshold(double threshold) {
@@ -72,17 +60,9 @@ void ClusterAutoscaler::set_threshold(double threshold) {
   for (NodeStatus& status : statuses_) status.recheck = 0;
 }
 
-Bill ClusterAutoscaler::bill(Millis now) const {
-  Bill bill = bill_;
-  bill.node_millis += Int128{bill.nodes} * (now - last_scan_);
-  bill.price_millis += Int128{bill.price} * (now - last_scan_);
-  return bill;
-}
-
 void ClusterAutoscaler::scan(ClusterState& state, schedule::Schedulers& schedulers) {
   const Millis now = state.now();
-  bill_ = bill(now);
-  last_scan_ = now;
+  statuses_.resize(state.nodes().size());
   autoscaling_.now = taken_ + now / kSecond;
   if (join_nodes(state)) return;  // the scheduler goes first
   next_scan_ = now + kScanInterval;
@@ -121,10 +101,11 @@ bool ClusterAutoscaler::join_nodes(ClusterState& state) {
   if (!is_due()) return false;
   const bool one_by_one = schedule::mix(0, state.seed()) / 2 % 2 == 0;
   do {
-    join_node(state, *booting_.front().second);
+    const schedule::NodeId node = join_node(state, *booting_.front().second);
+    statuses_.resize(state.nodes().size());
+    statuses_[node] = {};  // the id may have been that of one of Karpenter's nodes
     booting_.pop_front();
   } while (!one_by_one && is_due());
-  statuses_.resize(state.nodes().size());
   next_scan_ = now + (is_due() ? kAtOnce : kScanInterval);
   return true;
 }
@@ -152,9 +133,10 @@ void ClusterAutoscaler::scale_up(ClusterState& state) {
   std::vector<const NodeShape*> booting;
   booting.reserve(booting_.size());
   for (const auto& [time, shape] : booting_) booting.push_back(shape);
-  const GroupLimits limits(state, groups_, autoscaling_.flags, booting);
+  const GroupLimits limits = limits_of(state, groups_, autoscaling_.flags, booting);
   std::vector<Expansion> offers;
   for (const NodeShape& shape : groups_.shapes()) {
+    if (!shape.is_usual || !is_own(shape.node)) continue;
     const std::int64_t most =
         std::min({kMostNodesAtOnce, kMostNodesInAll - bill_.nodes, limits.room_for(shape)});
     if (most > 0) offers.push_back({&shape, most});
@@ -179,7 +161,8 @@ void ClusterAutoscaler::scale_up(ClusterState& state) {
   const Expansion& best = *std::ranges::min_element(expansions, {}, waste_of);
   for (std::int64_t i = 0; i < best.nodes; ++i) {
     booting_.emplace_back(now + boot_, best.shape);
-    count_node(best.shape->group, best.shape->price.value_or(0), 1);
+    ++sizes_[best.shape->group];
+    bill_.count(now, best.shape->price.value_or(0), 1);
   }
   paused_until_ = std::max(paused_until_, now + kDelayAfterAdd);
   next_scan_ = now + kAtOnce;

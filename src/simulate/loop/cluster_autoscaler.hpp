@@ -14,6 +14,8 @@
 
 #include "disruption/autoscaler/scale_down_rules.hpp"
 #include "simulate/loop/event_loop.hpp"
+#include "simulate/loop/node_bill.hpp"
+#include "simulate/loop/node_drain.hpp"
 #include "simulate/loop/node_groups.hpp"
 
 namespace tightfit::loop {
@@ -21,21 +23,14 @@ namespace tightfit::loop {
 // The model looks for unneeded nodes less often than the real one.
 inline constexpr Millis kSearchInterval = kMinute;
 
-// Nodes that are paid for: from when they are asked for until they are deleted.
-struct Bill {
-  std::int64_t nodes = 0;  // now
-  Money price = 0;         // of these, an hour
-  Int128 node_millis = 0;  // so far
-  Int128 price_millis = 0;
-};
-
-// Not thread-safe. The arguments of the constructor must outlive it, and nothing else may add or
-// delete nodes meanwhile.
+// Not thread-safe. The arguments of the constructor must outlive it. Meanwhile only Karpenter may
+// add and delete nodes, too.
 class ClusterAutoscaler final : public PeriodicController {
  public:
-  // `boot`: from the request for a node until it takes pods.
+  // `boot`: from the request for a node until it takes pods. `bill` gets the nodes that come and
+  // go.
   ClusterAutoscaler(const ClusterState& state, const Configuration& configuration,
-                    const NodeGroups& groups, NodeAutoscaling autoscaling, Millis boot);
+                    const NodeGroups& groups, NodeAutoscaling autoscaling, Millis boot, Bill& bill);
   ClusterAutoscaler(const ClusterAutoscaler&) = delete;
   ClusterAutoscaler& operator=(const ClusterAutoscaler&) = delete;
 
@@ -45,14 +40,10 @@ class ClusterAutoscaler final : public PeriodicController {
 
   // No further node is taken away.
   void stop_scale_down() { paused_until_ = next_search_ = INT64_MAX; }
-  // The node of the input is never removed.
-  void spare(schedule::NodeId node) { statuses_[node].is_kept = true; }
   void set_threshold(double threshold);
   bool has_unneeded() const { return !unneeded_.empty(); }
   // The rule by which the node stayed when it was last tried.
   std::string_view kept_by(schedule::NodeId node) const { return statuses_[node].kept_by; }
-  // Up to `now`, which is not before the last scan.
-  Bill bill(Millis now) const;
   // Whether a node is booting or being drained.
   bool is_busy() const { return !booting_.empty() || draining_.has_value(); }
 
@@ -112,7 +103,9 @@ class ClusterAutoscaler final : public PeriodicController {
   };
 
   // In cluster_autoscaler.cpp.
-  void count_node(const std::string& group, Money price, int sign);
+  bool is_own(const SnapshotNode& node) const {
+    return autoscaling_.of(node) == NodeAutoscaler::kClusterAutoscaler;
+  }
   bool join_nodes(ClusterState& state);
   void scale_up(ClusterState& state);
 
@@ -135,7 +128,6 @@ class ClusterAutoscaler final : public PeriodicController {
   Plan begin_trial(ClusterState& state, schedule::Schedulers& schedulers) const;
   bool try_moves(ClusterState& state, schedule::NodeId node, const std::vector<PodIndex>& leaving,
                  Plan& plan);
-  std::int64_t unavailable(const ClusterState& state, WorkloadIndex workload) const;
   std::vector<Budgeted> budgeted_of(const ClusterState& state, const std::vector<PodIndex>& pods);
   bool fits_budgets(const ClusterState& state, const std::vector<Budgeted>& pods,
                     const Charges& charges) const;
@@ -158,9 +150,8 @@ class ClusterAutoscaler final : public PeriodicController {
   bool has_expendable_pods_;
   std::int64_t taken_;
   Millis boot_;
-  Millis last_scan_;
   Millis next_scan_;
-  Bill bill_;
+  Bill& bill_;
   std::map<std::string, std::int64_t> sizes_;  // by group, with booting nodes
 
   std::deque<std::pair<Millis, const NodeShape*>> booting_;
@@ -174,7 +165,7 @@ class ClusterAutoscaler final : public PeriodicController {
   std::optional<Drain> draining_;
   Millis next_search_ = 0;
   Millis paused_until_ = 0;
-  std::vector<std::int64_t> unready_;  // by workload: pods that its budget lacked in the input
+  LiveBudgets budgets_;
 };
 
 }  // namespace tightfit::loop

@@ -13,26 +13,10 @@ namespace tightfit::loop {
 using schedule::kNoNode;
 using schedule::NodeId;
 
-namespace {
-
-schedule::Node node_like(const NodeShape& shape, const std::string& name) {
-  schedule::Node node = static_cast<const schedule::Node&>(shape.node);
-  node.name = name;
-  node.labels.push_back({std::string(kHostnameLabel), name});
-  return node;
-}
-
-}  // namespace
-
 std::int64_t lost_pods(const LiveWorkload& workload) {
   if (workload.kind == WorkloadKind::kDaemonSet) return 0;
   return std::max<std::int64_t>(
       0, std::min(workload.facts->running, workload.replicas) - workload.running);
-}
-
-NodeId add_node_like(schedule::Cluster& cluster, const NodeShape& shape, const std::string& name) {
-  cluster.volumes().copy_csi_node(shape.node.name, name);
-  return cluster.set_node(node_like(shape, name));
 }
 
 ClusterState::ClusterState(const Scene& scene, const Prices& prices, Semantics semantics)
@@ -168,6 +152,12 @@ void ClusterState::set_phase(PodIndex index, Phase phase) {
     cluster_.end_nomination(*pod.spec);
   }
   if (pod.phase == Phase::kRefused && phase != Phase::kRefused) refusals_.erase(index);
+  const bool is_event =
+      phase == Phase::kStarting ||
+      (pod.is_running() && (phase == Phase::kTerminating || phase == Phase::kGone));
+  if (is_event && workloads_[pod.workload].kind != WorkloadKind::kDaemonSet) {
+    nodes_[pod.node].last_pod_event = now_;
+  }
   count(index, -1);
   pod.phase = phase;
   count(index, 1);

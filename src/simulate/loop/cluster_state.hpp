@@ -152,6 +152,8 @@ class ClusterState {
   const std::vector<LiveNode>& nodes() const { return nodes_; }  // by NodeId
   const Pending& pending() const { return pending_; }
   const Counts& counts() const { return counts_; }
+  // It increases whenever a node comes or goes, or a pod on a node changes.
+  std::uint64_t version() const { return versions_; }
   std::uint64_t seed() const { return timing_.seed; }
   bool is_random() const { return timing_.seed != 0; }
   std::uint64_t random() { return random_(); }
@@ -221,9 +223,5 @@ class ClusterState {
 
 // How many fewer pods of the workload run than in the input, as far as it still wants them.
 std::int64_t lost_pods(const LiveWorkload& workload);
-
-// Adds a node of that shape and name, with the volume limits of its model.
-schedule::NodeId add_node_like(schedule::Cluster& cluster, const NodeShape& shape,
-                               const std::string& name);
 
 }  // namespace tightfit::loop

@@ -83,7 +83,8 @@ void DeletionCosts::add_node(const ClusterState& state, schedule::NodeId node) {
   if (!is_new) begin_ = std::max(begin_, created);
   nodes_[node] = {zone_name(*live.source),
                   node_deletion_cost(state.cluster().node_name(node), created)};
-  has_karpenter_ = has_karpenter_ || !value_at(live.source->labels, kNodePoolLabel).empty();
+  has_karpenter_ = has_karpenter_ || !state.scene().snapshot().node_pools.empty() ||
+                   !value_at(live.source->labels, kNodePoolLabel).empty();
 }
 
 std::optional<std::int32_t> DeletionCosts::of(const ClusterState& state, PodIndex index,

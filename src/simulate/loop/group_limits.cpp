@@ -3,76 +3,21 @@
 
 #include <algorithm>
 
-#include "kube/objects/autoscaler_names.hpp"
 #include "simulate/loop/input_workloads.hpp"
 
 namespace tightfit::loop {
-namespace {
 
-// What a node of the group uses of the limit. Karpenter counts the capacity.
-std::int64_t use_of(const ExceededLimit& limit, const std::string& group,
-                    const SnapshotNode& node) {
-  if (limit.resource.empty()) return group == limit.group ? 1 : 0;
-  if (value_at(node.labels, kNodePoolLabel) != limit.group) return 0;
-  if (limit.resource == "nodes") return 1;
-  if (limit.resource == kPods) return node.allowed_pods;
-  if (limit.resource == kCpu) return capacity_of(node).milli_cpu;
-  if (limit.resource == kMemory) return capacity_of(node).memory;
-  return amount_of(node.allocatable, limit.resource);
-}
-
-}  // namespace
-
-bool has_limits(const Snapshot& snapshot, const ClusterAutoscalerFlags& flags) {
-  return !flags.max_sizes.empty() ||
-         std::ranges::any_of(snapshot.node_pools,
-                             [](const NodePool& pool) { return !pool.limits.empty(); });
-}
-
-GroupLimits::GroupLimits(const ClusterState& state, const NodeGroups& groups,
-                         const ClusterAutoscalerFlags& flags,
-                         const std::vector<const NodeShape*>& coming) {
-  limits_.reserve(flags.max_sizes.size());
-  for (const auto& [group, most] : flags.max_sizes) limits_.push_back({group, "", most, 0});
-  for (const NodePool& pool : state.scene().snapshot().node_pools) {
-    for (const auto& [resource, most] : pool.limits) {
-      limits_.push_back({pool.name, resource, counted_amount(resource, most), 0});
-    }
-  }
-  if (limits_.empty()) return;
+GroupLimits limits_of(const ClusterState& state, const NodeGroups& groups,
+                      const ClusterAutoscalerFlags& flags,
+                      const std::vector<const NodeShape*>& coming) {
+  GroupLimits limits(state.scene().snapshot(), flags);
+  if (limits.empty()) return limits;
   for (schedule::NodeId id = 0; id < state.nodes().size(); ++id) {
     const LiveNode& node = state.nodes()[id];
-    if (node.source != nullptr) count(groups.group_of(id, node), *node.source);
+    if (node.source != nullptr) limits.count(groups.group_of(id, node), *node.source);
   }
-  for (const NodeShape* shape : coming) count(shape->group, shape->node);
-}
-
-void GroupLimits::count(const std::string& group, const SnapshotNode& node) {
-  for (ExceededLimit& limit : limits_) {
-    limit.needed = saturated(limit.needed + Int128{use_of(limit, group, node)});
-  }
-}
-
-std::int64_t GroupLimits::room_for(const NodeShape& shape) const {
-  std::int64_t room = INT64_MAX;
-  for (const ExceededLimit& limit : limits_) {
-    const std::int64_t each = use_of(limit, shape.group, shape.node);
-    if (each <= 0) continue;
-    room = std::min(room, limit.limit > limit.needed ? (limit.limit - limit.needed) / each : 0);
-  }
-  return room;
-}
-
-std::vector<ExceededLimit> GroupLimits::exceeded(
-    const std::vector<const NodeShape*>& shapes) const {
-  std::vector<ExceededLimit> found;
-  for (const ExceededLimit& limit : limits_) {
-    const auto counts = [&](const NodeShape* shape) {
-      return use_of(limit, shape->group, shape->node) > 0;
-    };
-    if (limit.needed > limit.limit && std::ranges::any_of(shapes, counts)) found.push_back(limit);
-  }
-  return found;
+  for (const NodeShape* shape : coming) limits.count(shape->group, shape->node);
+  return limits;
 }
 
 std::vector<ExceededLimit> limits_in_the_way(ClusterState& state, const NodeGroups& groups,
@@ -80,7 +25,7 @@ std::vector<ExceededLimit> limits_in_the_way(ClusterState& state, const NodeGrou
                                              std::vector<Demand> demand) {
   constexpr std::int64_t kMostEstimated = 5000;
   if (!has_limits(state.scene().snapshot(), flags)) return {};
-  const GroupLimits limits(state, groups, flags, {});
+  const GroupLimits limits = limits_of(state, groups, flags, {});
   std::vector<Expansion> open;
   std::vector<Expansion> full;
   for (const NodeShape& shape : groups.shapes()) {
@@ -88,17 +33,19 @@ std::vector<ExceededLimit> limits_in_the_way(ClusterState& state, const NodeGrou
   }
   if (full.empty()) return {};
   estimate_expansions(state, demand, open);
-  // The zones of a group are alternatives: the one that takes most pods stands for it.
+  // The shapes of a group are alternatives: the one that takes most pods stands for it, and among
+  // equals the one that needs fewest cores.
   std::vector<Expansion> needed = estimate_expansions(state, demand, full);
   std::ranges::stable_sort(needed, {}, [](const Expansion& each) {
-    return std::pair(std::string_view(each.shape->group), -each.placed.pods);
+    return std::tuple(std::string_view(each.shape->group), -each.placed.pods,
+                      Int128{capacity_of(each.shape->node).milli_cpu} * each.nodes);
   });
   const auto repeats =
       std::ranges::unique(needed, {}, [](const Expansion& each) { return each.shape->group; });
   needed.erase(repeats.begin(), repeats.end());
   std::vector<const NodeShape*> coming;
   for (const Expansion& each : needed) coming.insert(coming.end(), each.nodes, each.shape);
-  return GroupLimits(state, groups, flags, coming).exceeded(coming);
+  return limits_of(state, groups, flags, coming).exceeded(coming);
 }
 
 std::vector<ExceededLimit> limits_in_the_way(const Snapshot& snapshot,

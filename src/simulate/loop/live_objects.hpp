@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "disruption/autoscaler/node_shape.hpp"
 #include "kube/objects/snapshot.hpp"
 #include "prices/prices.hpp"
 #include "schedule/state/node_state.hpp"
@@ -85,13 +86,6 @@ enum class WorkloadKind : std::uint8_t {
   kBarePod,
 };
 
-// What pods with a node request together.
-struct Footprint {
-  std::int64_t pods = 0;
-  std::int64_t milli_cpu = 0;
-  std::int64_t memory = 0;
-};
-
 // What never changes of a workload.
 struct WorkloadFacts {
   std::string title;  // "shop/deployment/web"
@@ -137,8 +131,6 @@ struct LiveWorkload {
   bool dirty = false;             // its controller has something to look at
 };
 
-struct NodeShape;
-
 struct LiveNode {
   const SnapshotNode* source = nullptr;  // null: there is no such node. Of a new one: its template
   const NodeShape* shape = nullptr;      // only of new ones
@@ -149,15 +141,8 @@ struct LiveNode {
   // Pods for which the scheduler's sums of cpu and memory do not tell what their sources request.
   std::int32_t unusual_pods = 0;
   bool failed = false;  // its kubelet has stopped since the input was taken
-};
-
-// What new nodes of one group in one zone look like.
-struct NodeShape {
-  std::string group;
-  std::string zone;
-  SnapshotNode node;
-  schedule::NodeId like = schedule::kNoNode;  // the node of the input; none for a manifest
-  std::optional<Money> price;                 // an hour
+  // When a pod that could run elsewhere was last bound to it, began to terminate, or ended.
+  std::optional<Millis> last_pod_event{};
 };
 
 }  // namespace tightfit::loop

@@ -8,6 +8,7 @@
 #include <set>
 #include <tuple>
 
+#include "disruption/autoscaler/karpenter_shapes.hpp"
 #include "disruption/autoscaler/node_autoscaler.hpp"
 #include "kube/objects/autoscaler_names.hpp"
 
@@ -16,43 +17,9 @@ namespace {
 
 using schedule::NodeId;
 
-// It tells the state of one node, not what its group is for.
-bool is_transient(const schedule::Taint& taint) {
-  return taint.key.starts_with("node.kubernetes.io/") ||
-         taint.key.starts_with("node.cloudprovider.kubernetes.io/") ||
-         taint.key.starts_with("startup-taint.cluster-autoscaler.kubernetes.io/") ||
-         taint.key.starts_with("status-taint.cluster-autoscaler.kubernetes.io/") ||
-         taint.key.ends_with("ClusterAutoscaler") || taint.key == "karpenter.sh/disrupted";
-}
-
 std::string labelled_group(const SnapshotNode& node) {
-  const std::string_view group = node_group(node);
-  return std::string(group.empty() ? value_at(node.labels, kNodePoolLabel) : group);
-}
-
-// The instance type, or "4cpu-16gi".
-std::string type_name(const SnapshotNode& node) {
-  const std::string_view type = value_at(node.labels, "node.kubernetes.io/instance-type");
-  if (!type.empty()) return std::string(type);
-  constexpr std::int64_t kGi = std::int64_t{1} << 30;
-  return fmt::format("{}cpu-{}gi", (node.allocatable.milli_cpu - 1) / 1000 + 1,
-                     (node.allocatable.memory - 1) / kGi + 1);
-}
-
-// The keys of the node labels that pods require, but for those of a node's place.
-std::set<std::string_view> selected_keys(const Snapshot& snapshot) {
-  std::set<std::string_view> keys;
-  for (const SnapshotPod& pod : snapshot.pods) {
-    for (const schedule::Label& label : pod.node_selector) keys.insert(label.key);
-    if (!pod.node_affinity.required) continue;
-    for (const schedule::NodeSelectorTerm& term : *pod.node_affinity.required) {
-      for (const auto& each : term.match_expressions) keys.insert(each.key);
-    }
-  }
-  std::erase_if(keys, [](std::string_view key) {
-    return key == kHostnameLabel || key.ends_with("/zone") || key.ends_with("/region");
-  });
-  return keys;
+  const std::string_view pool = value_at(node.labels, kNodePoolLabel);
+  return std::string(pool.empty() ? node_group(node) : pool);
 }
 
 // What sets a node apart from others of its type.
@@ -73,7 +40,7 @@ std::set<std::string> traits_of(const SnapshotNode& node, const std::set<std::st
 // The largest kind of a type gets its name. The others add a trait that it lacks.
 std::vector<std::string> name_groups(const Scene& scene) {
   using Traits = std::set<std::string>;
-  const std::set<std::string_view> keys = selected_keys(scene.snapshot());
+  const std::set<std::string_view> keys = selected_keys(scene.snapshot(), false);
   std::vector<std::string> groups(scene.node_count());
   std::map<std::string, std::map<Traits, std::vector<NodeId>>> types;
   for (NodeId id = 0; id < groups.size(); ++id) {
@@ -107,18 +74,6 @@ std::vector<std::string> name_groups(const Scene& scene) {
   return groups;
 }
 
-NodeShape shape_like(const SnapshotNode& node, const std::string& group, NodeId like,
-                     const Prices& prices) {
-  NodeShape shape{group, std::string(zone_name(node)), node, like, prices.of(node)};
-  SnapshotNode& fresh = shape.node;
-  std::erase_if(fresh.labels, [](const auto& label) { return label.key == kHostnameLabel; });
-  std::erase_if(fresh.taints, is_transient);
-  fresh.images.clear();
-  fresh.annotations.clear();
-  fresh.unschedulable = fresh.not_ready = fresh.terminating = false;
-  return shape;
-}
-
 }  // namespace
 
 NodeGroups::NodeGroups(const Scene& scene, const Prices& prices,
@@ -148,13 +103,33 @@ NodeGroups::NodeGroups(const Scene& scene, const Prices& prices,
     });
     shapes[key] = shape_like(scene.node(model), key.first, model, prices);
   }
-  for (auto& [key, shape] : shapes) shapes_.push_back(std::move(shape));
+  std::map<std::pair<std::string, std::string>, std::vector<NodeShape>> offered;
+  for (NodeShape& shape : karpenter::known_shapes(scene.snapshot_cluster(), prices)) {
+    if (!defined.contains(shape.group))
+      offered[{shape.group, shape.zone}].push_back(std::move(shape));
+  }
+  std::set<std::string_view> pools;
+  for (auto& [key, types] : offered) {
+    pools.insert(key.first);
+    std::ranges::stable_sort(types, std::greater<>(), [&](const NodeShape& each) {
+      return sizes[{each.group, type_name(each.node)}];
+    });
+    for (NodeShape& shape : types) {
+      shape.is_usual = &shape == &types.front();
+      shapes_.push_back(std::move(shape));
+    }
+  }
+  for (auto& [key, shape] : shapes) {
+    if (!pools.contains(key.first)) shapes_.push_back(std::move(shape));
+  }
+  std::ranges::stable_sort(shapes_, {}, &NodeShape::group);
 }
 
 std::vector<const NodeShape*> NodeGroups::find(std::string_view name) const {
   std::vector<const NodeShape*> found;
   for (const NodeShape& shape : shapes_) {
-    if (shape.group == name || shape_name(shape) == name) found.push_back(&shape);
+    if ((shape.is_usual && shape.group == name) || shape_name(shape) == name)
+      found.push_back(&shape);
   }
   return found;
 }
@@ -165,15 +140,6 @@ std::vector<std::string> NodeGroups::names() const {
     if (names.empty() || names.back() != shape.group) names.push_back(shape.group);
   }
   return names;
-}
-
-Footprint capacity_of(const SnapshotNode& node) {
-  return {node.allowed_pods, std::max(node.capacity_milli_cpu, node.allocatable.milli_cpu),
-          std::max(node.capacity_memory, node.allocatable.memory)};
-}
-
-std::string shape_name(const NodeShape& shape) {
-  return shape.zone.empty() ? shape.group : shape.group + "/" + shape.zone;
 }
 
 }  // namespace tightfit::loop

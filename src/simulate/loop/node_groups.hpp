@@ -23,9 +23,10 @@ class NodeGroups {
   NodeGroups(const NodeGroups&) = delete;
   NodeGroups& operator=(const NodeGroups&) = delete;
 
-  // By group and zone. If a group mixes instance types, it is the most common one.
+  // By group and zone. A NodePool has one for each known type and zone that it allows. Another
+  // group that mixes instance types has the most common one.
   const std::vector<NodeShape>& shapes() const { return shapes_; }
-  // Those of "GROUP" or "GROUP/ZONE"; none if there is no such group.
+  // The usual ones of "GROUP", or those with that shape_name(); none if there is no such group.
   std::vector<const NodeShape*> find(std::string_view name) const;
   std::vector<std::string> names() const;
   // "" if the node is in no group.
@@ -37,11 +38,5 @@ class NodeGroups {
   std::vector<NodeShape> shapes_;
   std::vector<std::string> groups_;  // by node of the scene
 };
-
-// The node's cpu and memory by status.capacity, or its allocatable ones if the input lacks that.
-Footprint capacity_of(const SnapshotNode& node);
-
-// "GROUP/ZONE", or "GROUP" without a zone.
-std::string shape_name(const NodeShape& shape);
 
 }  // namespace tightfit::loop

@@ -11,7 +11,6 @@
 #include "simulate/loop/cluster_autoscaler.hpp"
 #include "simulate/loop/controllers.hpp"
 #include "simulate/loop/group_limits.hpp"
-#include "simulate/loop/pod_specs.hpp"
 #include "simulate/loop/scale_up.hpp"
 
 namespace tightfit::loop {
@@ -99,7 +98,7 @@ bool ClusterAutoscaler::find_eligibility(const ClusterState& state, schedule::No
   status.recheck = INT64_MAX;
   status.is_eligible = false;
   if (!status.is_kept) {
-    status.is_kept = groups_.group_of(id, node).empty() ||
+    status.is_kept = groups_.group_of(id, node).empty() || !is_own(*node.source) ||
                      !cluster_autoscaler::check(facts_, *node.source, {}).blockers.empty();
   }
   if (*status.is_kept || is_surely_utilized(state, id)) return false;
@@ -188,21 +187,8 @@ ClusterAutoscaler::Plan ClusterAutoscaler::begin_trial(ClusterState& state,
 // REQUIRES: an open Trial, which keeps the moves if all pods find a place.
 bool ClusterAutoscaler::try_moves(ClusterState& state, schedule::NodeId node,
                                   const std::vector<PodIndex>& leaving, Plan& plan) {
-  std::vector<const schedule::Pod*> pods;
-  pods.reserve(leaving.size());
   std::list<schedule::Pod> with_volumes;
-  for (const PodIndex index : leaving) {
-    const LivePod& pod = state.pod(index);
-    // The spec of a pod that was bound here may be older than its volumes.
-    const bool has_run = pod.in_input && pod.source->state == PodState::kBound;
-    pods.push_back(has_run ? pod.source : &state.spec_of(pod.workload, pod.revision, pod.ordinal));
-    if (has_run || pod.source->claims.empty()) continue;
-    if (auto held = with_own_volumes(*pods.back(), *pod.source, state.cluster().volumes(),
-                                     state.cluster().node_name(pod.node),
-                                     zone_name(*state.nodes()[pod.node].source))) {
-      pods.back() = &with_volumes.emplace_back(std::move(*held));
-    }
-  }
+  std::vector<const schedule::Pod*> pods = as_they_run(state, leaving, with_volumes);
   NodeStatus& status = statuses_[node];
   const std::uint64_t version = state.nodes()[node].version;
   const bool trusts =
@@ -242,13 +228,6 @@ bool ClusterAutoscaler::try_moves(ClusterState& state, schedule::NodeId node,
   return true;
 }
 
-// A budget allows what it did in the input, less the pods that have become unavailable since.
-std::int64_t ClusterAutoscaler::unavailable(const ClusterState& state, WorkloadIndex index) const {
-  const LiveWorkload& workload = state.workload(index);
-  return std::min(workload.facts->running, workload.replicas) - workload.available -
-         unready_[index];
-}
-
 std::vector<ClusterAutoscaler::Budgeted> ClusterAutoscaler::budgeted_of(
     const ClusterState& state, const std::vector<PodIndex>& pods) {
   std::vector<Budgeted> budgeted;
@@ -267,8 +246,8 @@ bool ClusterAutoscaler::fits_budgets(const ClusterState& state, const std::vecto
   return std::ranges::all_of(pods, [&](const Budgeted& pod) {
     const auto allows = [&](const schedule::DisruptionBudget* budget) {
       const auto used = charges.find(budget);
-      return can_evict(
-          {budget}, unavailable(state, pod.workload) + (used != charges.end() ? used->second : 0));
+      return can_evict({budget}, budgets_.unavailable(state, pod.workload) +
+                                     (used != charges.end() ? used->second : 0));
     };
     return !pod.is_heeded || std::ranges::all_of(*pod.budgets, allows);
   });
@@ -478,18 +457,10 @@ void ClusterAutoscaler::drain(ClusterState& state) {
   };
   for (const PodIndex index : to_evict()) {
     const LivePod& pod = state.pod(index);
-    if (pod.phase != Phase::kAvailable ||
-        can_evict(rules_of(*pod.source).budgets, unavailable(state, pod.workload))) {
-      state.evict(index);
-    }
+    if (budgets_.may_evict(state, pod, rules_of(*pod.source).budgets)) state.evict(index);
   }
-  const std::vector<schedule::PodId>& rest = state.cluster().node(node).pods;
-  const bool is_ending =
-      !state.nodes()[node].source->not_ready && std::ranges::any_of(rest, [&](schedule::PodId id) {
-        return !state.pod(state.index_of(id)).is_active();
-      });
   if (to_evict().empty()) {
-    if (is_ending) return;
+    if (has_ending_pods(state, node)) return;
     draining_.reset();
     remove(state, node);
   } else if (state.now() >= draining_->deadline) {
@@ -503,7 +474,8 @@ void ClusterAutoscaler::drain(ClusterState& state) {
 
 void ClusterAutoscaler::remove(ClusterState& state, schedule::NodeId node) {
   const LiveNode& live = state.nodes()[node];
-  count_node(groups_.group_of(node, live), live.price, -1);
+  --sizes_[groups_.group_of(node, live)];
+  bill_.count(state.now(), live.price, -1);
   std::erase(unneeded_, node);
   statuses_[node] = {};
   delete_node(state, node);

@@ -44,12 +44,7 @@ class TrialNodes {
     const schedule::NodeId node = add_node_like(
         cluster, shape, fmt::format("template {} {}", shape.node.name, nodes_.size()) + suffix_);
     const auto [daemons, is_new] = daemons_.try_emplace(&shape);
-    for (WorkloadIndex index = 0; is_new && index < state_.workloads().size(); ++index) {
-      const LiveWorkload& workload = state_.workload(index);
-      if (workload.kind == WorkloadKind::kDaemonSet && wants_daemon(state_, index, node, &shape)) {
-        daemons->second.push_back(&state_.spec_of(index, workload.current, -1));
-      }
-    }
+    if (is_new) daemons->second = daemons_for(state_, node, shape);
     for (const schedule::Pod* daemon : daemons->second) cluster.add_pod(*daemon, node);
     nodes_.push_back(node);
   }
@@ -200,6 +195,18 @@ std::set<const schedule::Pod*> place_on_booting(ClusterState& state, std::vector
 }
 
 }  // namespace
+
+std::vector<const schedule::Pod*> daemons_for(ClusterState& state, NodeId node,
+                                              const NodeShape& shape) {
+  std::vector<const schedule::Pod*> daemons;
+  for (WorkloadIndex index = 0; index < state.workloads().size(); ++index) {
+    const LiveWorkload& workload = state.workload(index);
+    if (workload.kind == WorkloadKind::kDaemonSet && wants_daemon(state, index, node, &shape)) {
+      daemons.push_back(&state.spec_of(index, workload.current, -1));
+    }
+  }
+  return daemons;
+}
 
 bool depends_on_order(const Demand& demand) {
   return has_hard_spread(*demand.profile, *demand.pod) ||

@@ -36,6 +36,10 @@ struct Expansion {
 std::vector<Expansion> estimate_expansions(ClusterState& state, std::vector<Demand>& demand,
                                            const std::vector<Expansion>& offers);
 
+// The pods of DaemonSets that a node of that shape gets. `node`: one that a Trial has added.
+std::vector<const schedule::Pod*> daemons_for(ClusterState& state, schedule::NodeId node,
+                                              const NodeShape& shape);
+
 // Whether a node that refuses the pod may take it once other pods have found a place.
 bool depends_on_order(const Demand& demand);
 

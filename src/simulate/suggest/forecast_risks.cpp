@@ -5,6 +5,7 @@
 #include <map>
 #include <utility>
 
+#include "cluster/budgets.hpp"
 #include "cluster/placeholders.hpp"
 #include "cluster/protection.hpp"
 

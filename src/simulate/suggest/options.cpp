@@ -11,13 +11,8 @@
 namespace tightfit {
 namespace {
 
-// Whether the option has significantly less of the measure, and at least a fifth less.
-bool has_clearly_less(const Plan& option, const Plan& than, MeasureId id) {
-  constexpr double kAtMost = 0.8;
-  if (!option.forecaster->find(id)) return false;
-  const std::vector<std::int64_t> own = option.values(id);
-  const std::vector<std::int64_t> other = than.values(id);
-  return excess_of(own, other).is_significant && mean_of(own) <= kAtMost * mean_of(other);
+bool has_less(const Plan& option, const Plan& than, MeasureId id) {
+  return option.forecaster->find(id) && has_clearly_less(option.values(id), than.values(id));
 }
 
 }  // namespace
@@ -56,7 +51,7 @@ void OptionJudge::assess(std::size_t option) {
   const std::size_t candidate = own.changes.candidate;
   const PlacementVerdict placement = candidate == 0 ? PlacementVerdict() : placing_(0, candidate);
   if (&plan != &reference_) own.verdict = plans_.judge(reference_, plan, placement);
-  own.scheduler_pays = candidate != 0 && !own.changes.raises_threshold && own.verdict.is_chosen();
+  own.scheduler_pays = candidate != 0 && !own.changes.tunes_autoscaler && own.verdict.is_chosen();
   if (!todays_cost_) return;
 
   const bool only_places_more = own.scheduler_pays && placement.places_more();
@@ -142,7 +137,7 @@ bool OptionJudge::keeps_up(std::size_t option, std::size_t best) {
   const OptionChanges& changes = options_[option].changes;
   for (std::size_t part = 1; part < options_.size() && changes.candidate != 0; ++part) {
     const OptionChanges& without = options_[part].changes;
-    if (without.candidate != 0 || without.raises_threshold != changes.raises_threshold ||
+    if (without.candidate != 0 || without.tunes_autoscaler != changes.tunes_autoscaler ||
         part == best) {
       continue;
     }
@@ -160,9 +155,8 @@ void OptionJudge::compare_with_chosen(OptionChoice& choice) {
   for (std::size_t option = 1; option < options_.size(); ++option) {
     Option& own = options_[option];
     if (option == choice.chosen || !own.verdict.is_chosen()) continue;
-    own.evicts_fewer = has_clearly_less(plan(option), plan(choice.chosen), MeasureId::kEvictions);
-    own.exposes_fewer =
-        has_clearly_less(plan(option), plan(choice.chosen), MeasureId::kDownIfNodeFails);
+    own.evicts_fewer = has_less(plan(option), plan(choice.chosen), MeasureId::kEvictions);
+    own.exposes_fewer = has_less(plan(option), plan(choice.chosen), MeasureId::kDownIfNodeFails);
     // To do the same and more is an alternative only if it is better at something.
     const bool has_a_use =
         own.changes.includes(chosen.changes)

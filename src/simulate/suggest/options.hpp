@@ -18,12 +18,13 @@ namespace tightfit {
 struct OptionChanges {
   // The user starts a node autoscaler or, with fixed nodes, removes the nodes that stay empty.
   bool removes_nodes = false;
-  bool raises_threshold = false;
+  // The user raises the threshold of cluster-autoscaler, or lets all NodePools consolidate.
+  bool tunes_autoscaler = false;
   std::size_t candidate = 0;  // the place in Suggestion::tried; 0 keeps today's scheduler
 
   // Whether these changes include all of the other ones.
   bool includes(const OptionChanges& other) const {
-    return removes_nodes >= other.removes_nodes && raises_threshold >= other.raises_threshold &&
+    return removes_nodes >= other.removes_nodes && tunes_autoscaler >= other.tunes_autoscaler &&
            (other.candidate == 0 || candidate == other.candidate);
   }
 };

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "simulate/forecast/node_addition.hpp"
 #include "simulate/forecast/scenario_run.hpp"
 
 namespace tightfit {
@@ -50,6 +51,7 @@ void Plans::extend(const std::vector<Plan*>& plans, std::size_t runs) {
     ScenarioRun one(*plan.forecaster, *plan.configuration, {}, number);
     one.run();
     plan.troubles[number] = Troubles(one.events().state());
+    if (number == 0) plan.limits = find_exceeded_limits(one.events(), *plan.forecaster, {});
     // The total is a guess, since the runs decide how many more are needed.
     if (progress_ != nullptr && ++progress_->done >= progress_->total) ++progress_->total;
     return one.values();

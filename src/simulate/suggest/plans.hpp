@@ -29,7 +29,8 @@ struct Plan {
   const Forecaster* forecaster = nullptr;
   const Configuration* configuration = nullptr;
   ComparedConfiguration made{};
-  std::vector<Troubles> troubles{};  // by run, at its end
+  std::vector<Troubles> troubles{};     // by run, at its end
+  std::vector<ExceededLimit> limits{};  // for which pods stay Pending in the first run
 
   std::size_t runs() const { return made.runs.size(); }
   std::vector<std::int64_t> costs() const { return made.column(*cost_place(*forecaster)); }

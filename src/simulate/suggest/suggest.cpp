@@ -35,7 +35,8 @@ Scenario scenario_for(const SuggestionInput& input, const SuggestionOptions& opt
   Scenario scenario;
   const NodeAutoscaling& autoscaling = options.autoscaling;
   const bool has_no_autoscaler =
-      options.has_fixed_nodes || !autoscaling.flags.scale_down_enabled ||
+      options.has_fixed_nodes ||
+      (!autoscaling.flags.scale_down_enabled && !autoscaling.has(NodeAutoscaler::kKarpenter)) ||
       (autoscaling.is_assumed() && !could_have_autoscaler(input.scene.snapshot()));
   if (needs_history || (has_no_autoscaler && !options.trace)) {
     scenario.restarts.rounds = 3;
@@ -49,13 +50,16 @@ Scenario scenario_for(const SuggestionInput& input, const SuggestionOptions& opt
         std::max(loop::kMinute, period.trace->trace->end - period.trace->trace->begin);
   }
   period.autoscaling = autoscaling;
-  if (options.has_karpenter()) {
-    // It is not modelled over time. Nearest to it is a cluster-autoscaler without a threshold.
-    period.autoscaling.chosen.reset();
-    period.autoscaling.shows_karpenter = true;
-    period.autoscaling.flags.threshold = 1;
-  }
   return scenario;
+}
+
+// Returns whether there was anything to change.
+bool tune(const Snapshot& snapshot, NodeAutoscaling& autoscaling) {
+  if (autoscaling.main() == NodeAutoscaler::kKarpenter) {
+    autoscaling.karpenter.consolidates_all = true;
+    return !pools_to_tune(snapshot).empty();
+  }
+  return std::exchange(autoscaling.flags.threshold, kHigherThreshold) < kHigherThreshold;
 }
 
 Money monthly_cost(const Prices& prices, const SnapshotNode& node) {
@@ -89,12 +93,10 @@ class Search {
         plans_(options.runs > 0 ? options.runs : made.forecaster->default_runs(),
                options.progress) {
     Scenario scenario = made.forecaster->scenario();
-    if (!scenario.period) return;
-    double& threshold = scenario.period->autoscaling.flags.threshold;
-    if (threshold >= kHigherThreshold) return;
-    threshold = kHigherThreshold;
+    if (!scenario.period || !tune(input.scene.snapshot(), scenario.period->autoscaling)) return;
     raised_.emplace(input.measurer, input.cluster, input.groups, std::move(scenario));
-    may_raise_ = !options.keeps_threshold && provider_rules(options.provider).allows_threshold;
+    may_raise_ = options.has_karpenter() ||
+                 (!options.keeps_threshold && provider_rules(options.provider).allows_threshold);
   }
 
   void run(const std::vector<Policies>& routes) {
@@ -108,7 +110,7 @@ class Search {
         plans_, plan_of(0), keeps_nodes ? std::optional(cost_today()) : std::nullopt,
         [this](std::size_t before, std::size_t after) { return placing(before, after); });
     if (keeps_nodes) judge.add({}, 0, plan_of(0));
-    if (may_raise_) judge.add({.raises_threshold = true}, kThresholdEffort, plan_of(0, true));
+    if (may_raise_) judge.add({.tunes_autoscaler = true}, kThresholdEffort, plan_of(0, true));
     for (const Policies& policies : routes) add_options(policies, judge);
     // Two runs may settle a verdict, but the saving of a history is worth a narrower range.
     if (options_.trace) judge.extend_all(kRunsOfTrace);
@@ -204,7 +206,9 @@ class Search {
     const bool is_gke_profile = options_.provider == Provider::kGke && raised_ &&
                                 made_.tried[candidate].candidate.route == Route::kPackingProfile;
     // Today's pods tell nothing about those of a trace.
-    return is_gke_profile || (options_.trace && packs(candidate)) || placement.places_more() ||
+    // Under Karpenter, packing may spare evictions where it frees no node.
+    return is_gke_profile || ((options_.trace || options_.has_karpenter()) && packs(candidate)) ||
+           placement.places_more() ||
            (packs(candidate) && (placement.frees_capacity || placement.is_too_full));
   }
 
@@ -269,12 +273,13 @@ class Search {
     for (const std::size_t each : shown) {
       const int effort = effort_of(made_.tried[each].candidate);
       if (each != lead && effort >= effort_of(made_.tried[lead].candidate)) continue;
-      judge.add({.raises_threshold = true, .candidate = each}, effort + kThresholdEffort,
+      judge.add({.tunes_autoscaler = true, .candidate = each}, effort + kThresholdEffort,
                 plan_of(each, true));
     }
   }
 
   void summarize() {
+    made_.limits = plan_of(0).limits;
     made_.best = made_.chosen().changes.candidate;
     if (made_.best != 0) made_.lead = made_.best;
     const std::vector<std::int64_t> forecast = plan_of(0).costs();
@@ -292,7 +297,9 @@ class Search {
       return each.changes.candidate != 0 &&
              made_.tried[each.changes.candidate].candidate.route == Route::kPackingProfile;
     });
-    if (!raised_ || options_.provider != Provider::kGke || profile == made_.options.end()) return;
+    if (!raised_ || options_.has_karpenter() || options_.provider != Provider::kGke ||
+        profile == made_.options.end())
+      return;
     Plan& eager = plan_of(profile->changes.candidate, true);
     plans_.extend({&eager}, profile->costs.size());
     const std::vector<std::int64_t>& baseline = made_.options.front().costs;
@@ -318,8 +325,8 @@ class Search {
   const SuggestionInput& input_;
   const SuggestionOptions& options_;
   Suggestion& made_;
-  std::optional<Forecaster> raised_;  // with kHigherThreshold, if today's is lower
-  bool may_raise_ = false;            // the user can set that threshold
+  std::optional<Forecaster> raised_;  // after tune(), if that changes anything
+  bool may_raise_ = false;            // the user can make that change
   Plans plans_;
   std::vector<Placements> placed_;  // by candidate
   std::map<std::pair<std::size_t, std::size_t>, PlacementVerdict> placings_;
@@ -365,10 +372,10 @@ SuggestionInput::SuggestionInput(const Snapshot& snapshot, const Prices& prices,
       groups(scene, prices, {}),
       placement(snapshot) {}
 
-const Option* Suggestion::find(std::size_t candidate, bool raises_threshold) const {
+const Option* Suggestion::find(std::size_t candidate, bool tunes_autoscaler) const {
   // Without a node autoscaler, today's settings are those of the baseline and of a later option.
   const auto found = std::find_if(options.rbegin(), options.rend(), [&](const Option& each) {
-    return each.changes.candidate == candidate && each.changes.raises_threshold == raises_threshold;
+    return each.changes.candidate == candidate && each.changes.tunes_autoscaler == tunes_autoscaler;
   });
   return found != options.rend() ? &*found : nullptr;
 }
@@ -402,20 +409,29 @@ Result<Suggestion, std::string> make_suggestion(const SuggestionInput& input,
   return made;
 }
 
+std::vector<const NodePool*> pools_to_tune(const Snapshot& snapshot) {
+  std::vector<const NodePool*> pools;
+  for (const NodePool& pool : snapshot.node_pools) {
+    if (karpenter::consolidating(pool)) pools.push_back(&pool);
+  }
+  return pools;
+}
+
 BlockedNodes find_blocked_nodes(const SuggestionInput& input, const SuggestionOptions& options,
                                 const Suggestion& suggestion) {
   if (!suggestion.forecaster || !suggestion.forecaster->scenario().period) return {};
   // The jobs that hold nodes now will end, and the history says what follows them.
   if (suggestion.forecaster->scenario().history() != nullptr) return {};
   NodeAutoscaling autoscaling = options.autoscaling;
-  if (suggestion.chosen().changes.raises_threshold) autoscaling.flags.threshold = kHigherThreshold;
-  ScaleDownAnswer answer =
-      forecast_scale_down(input.scene, options.today.configuration, autoscaling);
+  if (suggestion.chosen().changes.tunes_autoscaler) tune(input.scene.snapshot(), autoscaling);
+  ScaleDownAnswer answer = forecast_scale_down(input.scene, options.today.configuration,
+                                               autoscaling, input.measurer.prices());
   BlockedNodes blocked{std::move(answer.workloads), answer.blocked.size(), 0};
   for (const SnapshotNode* node : answer.blocked) {
     blocked.share += static_cast<double>(monthly_cost(input.measurer.prices(), *node)) /
                      static_cast<double>(std::max<Money>(1, suggestion.monthly));
   }
+  blocked.all = std::move(answer);
   return blocked;
 }
 

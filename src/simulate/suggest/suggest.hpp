@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Finds what a cluster can save, and by which changes. Candidates for the scheduler are first
-// placed afresh, which is cheap. Those that lose no pods become options, with and without a higher
-// threshold of the node autoscaler, and an OptionJudge chooses among them.
+// placed afresh, which is cheap. Those that lose no pods become options, with and without another
+// setting of the node autoscaler, and an OptionJudge chooses among them.
 #pragma once
 
 #include <memory>
@@ -43,11 +43,7 @@ struct SuggestionOptions {
   std::size_t runs = 0;          // of each forecast at most; 0: as many as `compare` makes
   Progress* progress = nullptr;  // counts runs
 
-  bool has_karpenter() const {
-    return autoscaling.chosen
-               ? autoscaling.chosen == NodeAutoscaler::kKarpenter
-               : autoscaling.shows_karpenter && !autoscaling.shows_cluster_autoscaler;
-  }
+  bool has_karpenter() const { return autoscaling.main() == NodeAutoscaler::kKarpenter; }
 };
 
 struct TriedCandidate {
@@ -92,12 +88,14 @@ struct Suggestion {
   Money monthly = 0;  // today's cost
   double baseline_monthly = 0;
 
+  std::vector<ExceededLimit> limits{};  // for which pods stay Pending if nothing is changed
+
   // Many pods end, and no trace says when. So the forecast cannot tell a saving.
   bool needs_history = false;
 
   const Option& chosen() const { return options[choice.chosen]; }
   // Returns the option with these settings, or null.
-  const Option* find(std::size_t candidate, bool raises_threshold) const;
+  const Option* find(std::size_t candidate, bool tunes_autoscaler) const;
 };
 
 // Fails, in one line, if the forecast is beyond its limits. The result does not depend on the
@@ -105,13 +103,17 @@ struct Suggestion {
 Result<Suggestion, std::string> make_suggestion(const SuggestionInput& input,
                                                 const SuggestionOptions& options);
 
+// Returns the NodePools whose policy an option of Karpenter changes.
+std::vector<const NodePool*> pools_to_tune(const Snapshot& snapshot);
+
 // The workloads that keep nodes from going now, and what these nodes cost.
 struct BlockedNodes {
   std::vector<BlockingWorkload> workloads;  // the one with most nodes first
   std::size_t nodes = 0;
-  double share = 0;  // of today's cost
+  double share = 0;       // of today's cost
+  ScaleDownAnswer all{};  // but for its workloads
 };
-// Applies the suggested threshold. Finds nothing for fixed nodes. Thread-safe.
+// Applies the suggested setting of the autoscaler. Finds nothing for fixed nodes. Thread-safe.
 BlockedNodes find_blocked_nodes(const SuggestionInput& input, const SuggestionOptions& options,
                                 const Suggestion& suggestion);
 

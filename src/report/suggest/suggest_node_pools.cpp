@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+// What `suggest` says about Karpenter's NodePools below its table.
+#include <fmt/format.h>
+
+#include "report/scale_down_report.hpp"
+#include "report/suggest/suggest_words.hpp"
+
+namespace tightfit {
+
+std::vector<std::string> node_pool_sentences(const SuggestView& view) {
+  const NodeAutoscaling& autoscaling = view.options.autoscaling;
+  if (!view.period() || !autoscaling.has(NodeAutoscaler::kKarpenter)) return {};
+  const Snapshot& snapshot = view.input.scene.snapshot();
+  const ScaleDownFacts facts(snapshot, autoscaling);
+  std::vector<std::string> sentences;
+  for (const NodePool& pool : snapshot.node_pools) {
+    const std::int64_t nodes = facts.pool_size(pool.name).nodes;
+    if (nodes == 0 || pool.is_static) continue;
+    if (pool.consolidate_after == "Never") {
+      sentences.push_back(fmt::format(
+          "NodePool {} has consolidateAfter: Never, so Karpenter removes none of its nodes.",
+          pool.name));
+    } else if (pool.consolidation_policy == "WhenEmpty") {
+      sentences.push_back(fmt::format(
+          "NodePool {} has consolidationPolicy: WhenEmpty, so Karpenter removes only nodes that "
+          "have no pods.",
+          pool.name));
+    }
+    if (karpenter::allowed_disruptions(pool, "Underutilized", {nodes, 0}) > 0) continue;
+    sentences.push_back(fmt::format(
+        "A budget of NodePool {} lets Karpenter consolidate no node that has pods. No option "
+        "changes spec.disruption.budgets.",
+        pool.name));
+  }
+  const bool consolidates =
+      view.options.has_karpenter() && view.suggestion.chosen().changes.tunes_autoscaler;
+  for (std::string& each : replacement_sentences(
+           view.blocked.all, nullptr,
+           consolidates ? " once it may consolidate" : ", as the forecast does")) {
+    sentences.push_back(std::move(each));
+  }
+  return sentences;
+}
+
+}  // namespace tightfit
