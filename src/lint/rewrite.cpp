@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/text.hpp"
 #include "lint/edits.hpp"
 
 namespace tightfit {
@@ -401,7 +402,9 @@ std::string tree_yaml(const Tree& tree) { return block_text(tree, "\n") + "\n"; 
 
 std::optional<std::string> rewrite_document(std::string_view text, const Tree& wanted) {
   constexpr int kMostRounds = 20;
-  std::string now(text);
+  // Edits would take the mark for indentation of the first line.
+  const std::string mark(text.starts_with(kByteOrderMark) ? kByteOrderMark : "");
+  std::string now(text.substr(mark.size()));
   // Lines are added after the line break of the line before them.
   const bool lacks_break = !now.ends_with('\n');
   if (lacks_break) now += line_break(text);
@@ -409,7 +412,8 @@ std::optional<std::string> rewrite_document(std::string_view text, const Tree& w
   for (int round = 0; round < kMostRounds; ++round) {
     const Document document = parse_document(now);
     if (document.root == nullptr || document.comments.size() < comments) break;
-    if (same_tree(tree_of(*document.root), wanted)) return round == 0 ? std::string(text) : now;
+    if (same_tree(tree_of(*document.root), wanted))
+      return round == 0 ? std::string(text) : mark + now;
     now = apply_edits(now, RewriteRound(now, document).edits_for(wanted));
   }
   return std::nullopt;
