@@ -16,6 +16,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/wait"
+	"k8s.io/client-go/discovery"
 	fakediscovery "k8s.io/client-go/discovery/fake"
 	"k8s.io/client-go/informers"
 	"k8s.io/client-go/kubernetes"
@@ -39,7 +40,12 @@ type cluster struct {
 	costs     map[string]string // of the bindings that were accepted
 }
 
-func (c *cluster) ClientSet() kubernetes.Interface                        { return c.client }
+// ownDiscovery keeps the requests that the plugin makes in the background out of those that the tests count.
+type ownDiscovery struct{ kubernetes.Interface }
+
+func (ownDiscovery) Discovery() discovery.DiscoveryInterfaces { return fake.NewClientset().Discovery() }
+
+func (c *cluster) ClientSet() kubernetes.Interface                        { return ownDiscovery{c.client} }
 func (c *cluster) SharedInformerFactory() informers.SharedInformerFactory { return c.factory }
 func (c *cluster) APICacher() fwk.APICacher                               { return c.queue }
 
