@@ -178,15 +178,22 @@ func TestSuggestedFileKeepsBothProfiles(t *testing.T) {
           nodeSelectorTerms: [{matchExpressions: [{key: pool, operator: In, values: [batch]}]}]`)
 	old := start(t, inTree, today)
 	awaitNodes(t, old, nodes)
-	createDeployment(t, "web", replicas, quantities("cpu", "500m"), nil)
-	createDeployment(t, "jobs", 0, quantities("cpu", "500m"), nil)
-	patch := fmt.Appendf(nil, `{"spec": {"replicas": %d, "template": {"spec": {"schedulerName": "batch"}}}}`, replicas)
-	_, err := client.AppsV1().Deployments("default").Patch(t.Context(), "jobs", types.MergePatchType, patch, metav1.PatchOptions{})
-	must(t, err)
+	// Each pod has a Deployment of its own, so that the default spreading of replicas does not blur the saving.
+	var names []string
+	size := quantities("cpu", "1", "memory", "4Gi")
+	for i := range replicas {
+		web, job := fmt.Sprint("web-", i), fmt.Sprint("job-", i)
+		createDeployment(t, web, 1, size, nil)
+		createDeployment(t, job, 0, size, nil)
+		patch := []byte(`{"spec": {"replicas": 1, "template": {"spec": {"schedulerName": "batch"}}}}`)
+		_, err := client.AppsV1().Deployments("default").Patch(t.Context(), job, types.MergePatchType, patch, metav1.PatchOptions{})
+		must(t, err)
+		names = append(names, web, job)
+	}
 	before := countUsedNodes(awaitHealthy(t, 2*replicas))
 
 	folder := t.TempDir()
-	out, err := exec.CommandContext(t.Context(), commandLine(t), "suggest", "--fixed-nodes", "--orders", "3",
+	out, err := exec.CommandContext(t.Context(), commandLine(t), "suggest", "--fixed-nodes",
 		"-c", writeFile(t, "today.yaml", today), "--output-dir", folder).Output()
 	if err != nil {
 		t.Fatalf("tightfit suggest: %v %s", err, stderrOf(err))
@@ -202,7 +209,7 @@ func TestSuggestedFileKeepsBothProfiles(t *testing.T) {
 		reader = ours
 	}
 	awaitNodes(t, start(t, reader, string(file)), nodes)
-	restartDeployments(t, []string{"web", "jobs"}, 0)
+	restartDeployments(t, names, 0)
 
 	pods := awaitHealthy(t, 2*replicas)
 	bound := map[string]int{}
