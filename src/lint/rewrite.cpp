@@ -412,8 +412,9 @@ std::optional<std::string> rewrite_document(std::string_view text, const Tree& w
   for (int round = 0; round < kMostRounds; ++round) {
     const Document document = parse_document(now);
     if (document.root == nullptr || document.comments.size() < comments) break;
-    if (same_tree(tree_of(*document.root), wanted))
+    if (same_tree(tree_of(*document.root), wanted)) {
       return round == 0 ? std::string(text) : mark + now;
+    }
     now = apply_edits(now, RewriteRound(now, document).edits_for(wanted));
   }
   return std::nullopt;

@@ -127,8 +127,9 @@ Answer node_answer_text(const NodeAnswer& answer, const NodeAutoscaling& autosca
   const std::vector<BlockerGroup> blockers = blocker_groups(answer.blockers);
   Answer out;
   out.say(node_headline(answer, prices));
-  if (!blockers.empty() && !answer.replacement && !answer.drifts)
+  if (!blockers.empty() && !answer.replacement && !answer.drifts) {
     out.say(blockers.front().first->remedy);
+  }
   if (blockers.empty() && !answer.being_deleted) {
     out.say(answer.utilization
                 ? "By default it waits until a node has been unneeded for 10 minutes "
@@ -416,8 +417,9 @@ Json scale_down_json(const ScaleDownAnswer& answer, const Prices& prices) {
   json["others"] = Json::object();
   for (const auto& [rule, nodes] : answer.others) json["others"][std::string(rule)] = nodes;
   json["replaced"] = Json::array();
-  for (const NodeReplacement& each : answer.replaced)
+  for (const NodeReplacement& each : answer.replaced) {
     json["replaced"].push_back(replacement_json(each));
+  }
   json["oversized"] = Json::array();
   for (const OversizedNode& each : answer.oversized) json["oversized"].push_back(each.node->name);
   json["drifted"] = node_list_json(answer.drifted, {})["nodes"];

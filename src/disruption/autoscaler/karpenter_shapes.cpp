@@ -120,8 +120,9 @@ NodeShape resized(NodeShape shape, const std::string& type, std::int64_t from, s
     *amount = scaled(*amount);
   }
   constexpr std::int64_t kKubeletDefault = 110;
-  if (to < from && node.allowed_pods != kKubeletDefault)
+  if (to < from && node.allowed_pods != kKubeletDefault) {
     node.allowed_pods = scaled(node.allowed_pods);
+  }
   const std::string old_type = type_name(node);
   for (schedule::Label& label : node.labels) {
     const auto number = integer_of(label.value);
@@ -230,8 +231,9 @@ class ShapeFinder {
       for (const schedule::Taint& taint : node.taints) {
         if (!is_transient(taint)) traits.push_back(taint.key + "=" + taint.value);
       }
-      if (seen.insert(std::move(traits)).second)
+      if (seen.insert(std::move(traits)).second) {
         kinds.push_back(shape_like(node, name, id, prices_));
+      }
     }
     return kinds;
   }
@@ -256,8 +258,9 @@ class ShapeFinder {
       }
       apply_template(pool, kind.node);
       const bool has_all_labels = has_label(cluster_.node(id).labels, kNodePoolLabel);
-      if (allows(pool, kind.node, has_all_labels ? Absence::kAbsent : Absence::kUnknown))
+      if (allows(pool, kind.node, has_all_labels ? Absence::kAbsent : Absence::kUnknown)) {
         kinds.push_back(std::move(kind));
+      }
     }
   }
 
@@ -286,8 +289,9 @@ class ShapeFinder {
   }
 
   std::set<std::string> zones_of(const NodePool& pool) const {
-    if (const auto listed = listed_values(pool, kZoneLabel))
+    if (const auto listed = listed_values(pool, kZoneLabel)) {
       return {listed->begin(), listed->end()};
+    }
     std::set<std::string> zones;
     for (const auto& [zone, id] : zones_) {
       if (allows_value(pool, std::string(kZoneLabel), zone)) zones.insert(zone);

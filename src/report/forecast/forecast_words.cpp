@@ -435,8 +435,9 @@ void add_cluster_autoscaler(const Forecaster& forecaster, std::vector<std::strin
 
 void add_period_assumptions(const Forecaster& forecaster, std::vector<std::string>& all) {
   const Period& period = *forecaster.scenario().period;
-  if (period.autoscaling.has(NodeAutoscaler::kClusterAutoscaler))
+  if (period.autoscaling.has(NodeAutoscaler::kClusterAutoscaler)) {
     add_cluster_autoscaler(forecaster, all);
+  }
   if (period.autoscaling.has(NodeAutoscaler::kKarpenter)) {
     for (std::string& each : karpenter_assumptions(period)) all.push_back(std::move(each));
   }

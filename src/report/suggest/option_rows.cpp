@@ -149,8 +149,9 @@ std::string node_autoscaler_name(const SuggestView& view) {
 
 std::string tuned_pools_text(const SuggestView& view) {
   std::vector<std::string> names;
-  for (const NodePool* pool : pools_to_tune(view.input.scene.snapshot()))
+  for (const NodePool* pool : pools_to_tune(view.input.scene.snapshot())) {
     names.push_back(pool->name);
+  }
   return (names.size() == 1 ? "NodePool " : "the NodePools ") + listed_names(names);
 }
 

@@ -105,8 +105,9 @@ NodeGroups::NodeGroups(const Scene& scene, const Prices& prices,
   }
   std::map<std::pair<std::string, std::string>, std::vector<NodeShape>> offered;
   for (NodeShape& shape : karpenter::known_shapes(scene.snapshot_cluster(), prices)) {
-    if (!defined.contains(shape.group))
+    if (!defined.contains(shape.group)) {
       offered[{shape.group, shape.zone}].push_back(std::move(shape));
+    }
   }
   std::set<std::string_view> pools;
   for (auto& [key, types] : offered) {
@@ -128,8 +129,9 @@ NodeGroups::NodeGroups(const Scene& scene, const Prices& prices,
 std::vector<const NodeShape*> NodeGroups::find(std::string_view name) const {
   std::vector<const NodeShape*> found;
   for (const NodeShape& shape : shapes_) {
-    if ((shape.is_usual && shape.group == name) || shape_name(shape) == name)
+    if ((shape.is_usual && shape.group == name) || shape_name(shape) == name) {
       found.push_back(&shape);
+    }
   }
   return found;
 }

@@ -298,8 +298,9 @@ class Search {
              made_.tried[each.changes.candidate].candidate.route == Route::kPackingProfile;
     });
     if (!raised_ || options_.has_karpenter() || options_.provider != Provider::kGke ||
-        profile == made_.options.end())
+        profile == made_.options.end()) {
       return;
+    }
     Plan& eager = plan_of(profile->changes.candidate, true);
     plans_.extend({&eager}, profile->costs.size());
     const std::vector<std::int64_t>& baseline = made_.options.front().costs;
