@@ -213,6 +213,12 @@ class OverTime(unittest.TestCase):
         items = [*self.IDLE, *group, pod("dns-1", "g0", cpu="3"), pool(consolidationPolicy="WhenEmpty")]
         self.assertEqual(after(items)["nodes"], 7)
         self.assertEqual(after(items, "--autoscaler-flag=scale-down-enabled=true")["nodes"], 5)
+        booting = [*items, pod("index-1", cpu="4")]  # when the period ends
+        self.assertEqual(after(booting, "--autoscaler-flag=scale-down-enabled=true", duration="1m")["podsWaiting"], 0)
+
+    def test_a_node_is_tried_again_when_another_one_has_settled(self):
+        pinned = meta(pod("db-1", "n1"), annotations={"karpenter.sh/do-not-disrupt": "true"})
+        self.assertEqual(after([*machines(2), *web(1), pinned, pool(consolidateAfter="1h")])["nodes"], 1)
 
     def test_a_history_of_jobs(self):
         jobs = "name,start,duration,cpu,memory,count\nbuild,2026-12-01T12:00:00Z,1h,3,1Gi,5\nlint,2026-12-01T18:00:00Z,10m,1,1Gi,1\n"

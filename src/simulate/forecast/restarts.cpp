@@ -145,7 +145,8 @@ PeriodResult run_period(loop::EventLoop& events, const loop::NodeGroups& groups,
   autoscaler.stop_scale_down();
   const Millis latest = state.now() + 6 * loop::kHour;
   for (int calm = 0; calm < 2 && state.now() < latest;) {
-    events.run_until(autoscaler.next_scan());
+    // With two autoscalers, the second one may be due now.
+    events.run_until(std::max(autoscaler.next_scan(), state.now() + 1));
     calm = autoscaler.is_busy() || state.next_timer() ? 0 : calm + 1;
   }
   events.set_periodic(nullptr);

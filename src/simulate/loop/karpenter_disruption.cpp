@@ -125,6 +125,12 @@ std::vector<NodeId> Karpenter::find_candidates(const ClusterState& state) {
   const Millis retry = std::min(kHour, kRetryForEachNode * bill_.nodes);
   std::vector<NodeId> due;
   next_candidate_ = INT64_MAX;
+  // A node that has settled takes pods again, which is a change for the others.
+  Millis last_settled = INT64_MIN;
+  for (NodeId id = 0; id < statuses_.size(); ++id) {
+    if (statuses_[id].delay == 0 || settles(state, id) > state.now()) continue;
+    last_settled = std::max(last_settled, settles(state, id));
+  }
   for (NodeId id = 0; id < statuses_.size(); ++id) {
     NodeStatus& status = statuses_[id];
     if (status.pool == nullptr || status.is_leaving) continue;
@@ -132,10 +138,8 @@ std::vector<NodeId> Karpenter::find_candidates(const ClusterState& state) {
     if (from <= state.now()) {
       inspect(state, id);
       next_candidate_ = std::min(next_candidate_, status.recheck);
-      if ((!status.may_consolidate && !status.may_drift) ||
-          status.tried_cluster == state.version()) {
-        continue;
-      }
+      const bool is_known = status.tried_cluster == state.version() && status.tried >= last_settled;
+      if (is_known || (!status.may_consolidate && !status.may_drift)) continue;
       if (status.tried_version == status.version) from = status.tried + retry;
     }
     if (from <= state.now()) {
