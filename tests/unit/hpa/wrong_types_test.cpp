@@ -108,6 +108,8 @@ constexpr const char* kSchedulingObjects = R"([
   {"apiVersion":"karpenter.sh/v1","kind":"NodePool","metadata":{"name":"a"},
     "spec":{"disruption":{"consolidationPolicy":"WhenEmpty","consolidateAfter":"1m",
       "budgets":[{"nodes":"10%","reasons":["Empty"]}]}}},
+  {"apiVersion":"karpenter.sh/v1","kind":"NodeClaim","metadata":{"name":"a"},
+    "status":{"nodeName":"n"}},
   {"apiVersion":"resource.k8s.io/v1","kind":"DeviceClass","metadata":{"name":"a"},
     "spec":{"extendedResourceName":"example.com/gpu","selectors":[{"cel":{"expression":"true"}}]}},
   {"apiVersion":"resource.k8s.io/v1","kind":"ResourceSlice","metadata":{"name":"a"},
