@@ -130,16 +130,18 @@ func compareQueues(t *testing.T, kind string, waiting queue, schedulers []conten
 	rows := regexp.MustCompile(*queueRows)
 	schedulers = slices.DeleteFunc(slices.Clone(schedulers), func(s contender) bool { return !rows.MatchString(kind + "/" + s.name) })
 	made := map[string]drained{}
+	allRan := true // t.Failed would also be true after a missed gate of an earlier table.
 	for round := range *queueRounds {
 		for i := range schedulers {
 			s := schedulers[(round+i)%len(schedulers)] // another one begins each round
-			t.Run(kind+"/"+s.name, func(t *testing.T) {
+			ran := t.Run(kind+"/"+s.name, func(t *testing.T) {
 				perSecond, cpu := drain(t, waiting, s)
 				made[s.name] = drained{append(made[s.name].perSecond, perSecond), append(made[s.name].cpuMillis, cpu)}
 			})
+			allRan = allRan && ran
 		}
 	}
-	if t.Failed() {
+	if !allRan {
 		return
 	}
 	for _, s := range schedulers {
