@@ -192,7 +192,7 @@ def check_caveats(case: Case, answer: Object) -> Iterator[str]:
     recommends = advised(answer) or answer["verdict"].startswith("Change nothing") or any(each["recommended"] for each in answer.get("options", []))
     if recommends and not answer["certain"]:
         yield "it recommends although it is not sure"
-    elif recommends and (case.dump == "few pods" or case.load == "jobs") and "placed afresh" not in answer["verdict"]:
+    elif recommends and (case.dump == "few pods" or case.load == "jobs") and "placed again" not in answer["verdict"]:
         yield "it recommends although the forecast cannot model this input"
     if case.dump == "few pods" and answer["saving"]["percent"] != 0:
         yield "it gives a saving for an input that lacks most pods"

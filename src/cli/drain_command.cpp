@@ -17,7 +17,7 @@
 namespace tightfit::cli {
 namespace {
 
-// Tables begin with the warnings, which need not be on one screen twice.
+// Tables have the warnings too, and these need not be on one screen twice.
 bool shows_warnings_on_screen(const OutputStyle& style) {
   return style.is_text() && isatty(STDOUT_FILENO) != 0 && isatty(STDERR_FILENO) != 0;
 }
@@ -89,7 +89,7 @@ class DrainCommand final : public Command {
     config_.define(app);
     autoscaler_.define(app);
     prices_.define(app);
-    add_output(app);
+    add_output(app, {"html"});
   }
 
   Outcome run(Invocation& invocation) override {
@@ -117,7 +117,8 @@ class DrainCommand final : public Command {
     listing.rules = rules_;
     listing.has_named_nodes = !nodes.empty();
     ASSIGN_OR_RETURN(autoscaling, autoscaler_.find(scene.snapshot(), invocation.semantics));
-    if (nodes.empty() && (listing.style.is_text() || listing.style.is_document())) {
+    const OutputFormat format = listing.style.format;
+    if (nodes.empty() && format != OutputFormat::kCsv && format != OutputFormat::kName) {
       listing.scale_down = forecast_scale_down(scene, configuration, autoscaling, prices);
     }
     warn_of_unpriced(scene, listing.prices, invocation);
@@ -139,7 +140,9 @@ class DrainCommand final : public Command {
     });
     add_caveats(listing.caveats, found, evicts ? kMayBeWorse : 0);
     if (!shows_warnings_on_screen(listing.style)) {
-      for (const std::string& warning : drain_warnings(scene, plan, listing)) log_warning(warning);
+      for (const std::string& warning : drain_warnings(scene, plan, listing).all()) {
+        log_warning(warning);
+      }
       // For other formats the renderer does this.
       if (listing.style.is_text() && listing.style.headers && !is_certain(listing.caveats)) {
         for (const std::string& each : caveat_sentences(listing.caveats)) log_warning(each);

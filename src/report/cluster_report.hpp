@@ -75,11 +75,9 @@ Answer placement_report(const Measurer& measurer, const Comparison& comparison,
 
 // Its first sentences for simulate: "7 of 9 pods would find a node, and 2 pods would be preempted.
 // 8 of 12 nodes would be used, 7 are now."
-std::string simulation_headline(const Measurer& measurer, const Comparison& comparison);
+Statement simulation_verdict(const Measurer& measurer, const Comparison& comparison);
 // That, then where the pods would go by group, which would wait, and the measures.
 Answer simulation_text(const StudyView& study);
-// An HTML page to share. It needs no network, and is readable without scripts.
-Answer placement_page(const StudyView& study);
 
 // "worker-1 (2), worker-3", for the nodes of some pods. With `most`: that many, the fullest first.
 std::string nodes_text(const Scene& scene, const std::vector<schedule::NodeId>& nodes,
@@ -160,7 +158,13 @@ void add_measures(const std::vector<Measure>& measures, const std::vector<Measur
 void add_compared_measures(const StudyView& study, const std::string& note, Answer& out,
                            std::vector<std::size_t> places = {});
 
-inline constexpr char kNotAForecast[] = "Not a forecast: all pods are placed afresh at one moment.";
+// Adds those of these measures that the study has to the key figures of a page.
+void add_key_figures(const StudyView& study, const std::vector<MeasureId>& ids, Answer& out);
+
+// Lists the names of the configurations, for the title of a page.
+std::string compared_names(const Comparison& comparison);
+
+inline constexpr char kNotAForecast[] = "Not a forecast: all pods are placed again at one moment.";
 
 // Says what NOW leaves out to count the price as the runs do, and the currency;
 // "" if there is nothing to say.
@@ -169,8 +173,8 @@ std::string price_note(const Measurer& measurer, const Comparison& comparison,
 // The same as members of a document, where they apply.
 void add_price_note(Json& json, const Measurer& measurer, const Comparison& comparison);
 
-// What each configuration would change compared with the first one, in a few sentences each.
-std::vector<std::string> comparison_verdicts(const Measurer& measurer,
-                                             const Comparison& comparison);
+// Says what a configuration would do, and how that differs from the first one.
+Statement comparison_verdict(const Measurer& measurer, const Comparison& comparison,
+                             std::size_t configuration);
 
 }  // namespace tightfit

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The headline of a comparison, which claims only what a placement at one moment can show.
+// The verdict of a comparison, which claims only what a placement at one moment can show.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -11,6 +11,7 @@
 #include <string_view>
 #include <vector>
 
+#include "base/text.hpp"
 #include "cluster/protection.hpp"
 #include "kube/objects/workload_name.hpp"
 #include "report/cluster_report.hpp"
@@ -67,18 +68,14 @@ std::string exposure_text(const Scene& scene, const ComparedConfiguration& first
                      counted(after, "workload"), first.name, before);
 }
 
-std::string comparison_verdict(const Measurer& measurer, const ComparedConfiguration& first,
-                               const ComparedConfiguration& other) {
+// The sentences that follow the verdict, each after a space.
+std::string consequences(const Measurer& measurer, const ComparedConfiguration& first,
+                         const ComparedConfiguration& other) {
   const auto more = [&](MeasureId id) -> std::int64_t {
     const auto place = find_measure(measurer.measures(), id);
     return place ? other.median(*place) - first.median(*place) : 0;
   };
-  const std::size_t used = measurer.place(MeasureId::kNodesUsed);
-  std::string text =
-      fmt::format("{} uses {} of {}, {} uses {}.", other.name, other.median(used),
-                  counted(static_cast<std::int64_t>(measurer.scene().node_count()), "node"),
-                  first.name, first.median(used));
-
+  std::string text;
   const std::int64_t lost = other.highest(measurer.place(MeasureId::kPodsLost));
   const std::int64_t waiting = more(MeasureId::kPodsWaiting);
   if (lost > 0) {
@@ -106,19 +103,25 @@ std::string comparison_verdict(const Measurer& measurer, const ComparedConfigura
 
 }  // namespace
 
-std::vector<std::string> comparison_verdicts(const Measurer& measurer,
-                                             const Comparison& comparison) {
-  const std::vector<ComparedConfiguration>& all = comparison.configurations;
-  std::vector<std::string> verdicts = {kNotAForecast};
-  for (std::size_t i = 1; i < all.size(); ++i) {
-    verdicts.push_back(comparison_verdict(measurer, all.front(), all[i]) +
-                       crowding_text(measurer.scene(), all.front(), all[i]));
+Statement comparison_verdict(const Measurer& measurer, const Comparison& comparison,
+                             std::size_t configuration) {
+  const ComparedConfiguration& first = comparison.configurations.front();
+  const ComparedConfiguration& other = comparison.configurations[configuration];
+  const std::size_t used = measurer.place(MeasureId::kNodesUsed);
+  const std::size_t waiting = measurer.place(MeasureId::kPodsWaiting);
+  const std::size_t lost = measurer.place(MeasureId::kPodsLost);
+  std::string_view harm = other.highest(lost) > 0 ? " but can leave pods Pending" : "";
+  if (other.median(lost) > 0 || other.median(waiting) > first.median(waiting)) {
+    harm = " but leaves pods Pending";
   }
-  if (verdicts.size() > 1) {
-    verdicts[0] += " " + verdicts[1];
-    verdicts.erase(verdicts.begin() + 1);
-  }
-  return verdicts;
+  const std::string outcome = fmt::format(
+      "If all pods are placed again, {} uses {} of {}{}", other.name, other.median(used),
+      counted(static_cast<std::int64_t>(measurer.scene().node_count()), "node"), harm);
+  if (configuration == 0) return {outcome + "."};
+  const std::string rest =
+      consequences(measurer, first, other) + crowding_text(measurer.scene(), first, other);
+  return {.sentence = fmt::format("{}; {} uses {}.", outcome, first.name, first.median(used)),
+          .rest = std::string(trimmed(rest))};
 }
 
 }  // namespace tightfit

@@ -34,8 +34,8 @@ std::string loss_text(const PlacementVerdict& placement) {
     const std::string title = workload_title(workload_name(*pod));
     if (std::ranges::count(titles, title) == 0) titles.push_back(title);
   }
-  return fmt::format("{} {} (up to {} Pending in {} of {} fresh placements)",
-                     placement.loses_pods ? "crowds out" : "may crowd out",
+  return fmt::format("{} {} (up to {} Pending in {} of {} runs)",
+                     placement.loses_pods ? "leaves no room for" : "may leave no room for",
                      titles.empty() ? "pods" : listed_names(titles, 2),
                      counted(placement.loss.most, "more pod"), placement.loss.higher,
                      placement.loss.runs);
@@ -46,7 +46,7 @@ std::string crowding_text(const Scene& scene, const ComparedConfiguration& first
   if (other.first.refused.empty()) return "";
   const auto crowding = find_crowding(scene, find_required_nodes(scene), first.first, other.first);
   if (!crowding) return "";
-  return fmt::format(" {}{} {}", other.runs.size() > 1 ? "In the first order, " : "", other.name,
+  return fmt::format(" {}{} {}", other.runs.size() > 1 ? "In the first run,  " : "", other.name,
                      crowding_advice(*crowding));
 }
 

@@ -16,7 +16,7 @@ std::string required_nodes_text(const RequiredNodes& set);
 // tightfit suggest."
 std::string crowding_advice(const Crowding& crowding);
 
-// "crowds out shop/statefulset/search (up to 3 more pods Pending in 9 of 11 fresh placements)"
+// "leaves no room for shop/statefulset/search (up to 3 more pods Pending in 9 of 11 runs)"
 // REQUIRES: the placement has a loss.
 std::string loss_text(const PlacementVerdict& placement);
 

@@ -16,6 +16,7 @@
 #include "cluster/snapshot_cluster.hpp"
 #include "report/cluster_report.hpp"
 #include "report/explain_words.hpp"
+#include "report/node_map.hpp"
 #include "report/removal_words.hpp"
 #include "report/render/amount_text.hpp"
 #include "report/render/document_text.hpp"
@@ -78,7 +79,7 @@ HoldLabel hold_label(HoldReason reason) {
     case HoldReason::kRolloutStalls:
       return {"RolloutStalls", "the next rollout would stall"};
     case HoldReason::kNotVerified:
-      return {"NotVerified", "no list with it was found that passes all replays"};
+      return {"NotVerified", "no plan with this node was found that works in all simulated drains"};
   }
   return {"NoNode", "no other node"};
 }
@@ -261,7 +262,7 @@ Json holds_json(const std::vector<Hold>& holds, HoldCauses& causes) {
 void add_hold_causes(const Scene& scene, const DrainPlan& plan, const DrainListing& listing,
                      Answer& out) {
   constexpr std::size_t kInTable = 3;
-  const bool is_wide = listing.style.format == OutputFormat::kWide;
+  const bool is_wide = listing.style.format != OutputFormat::kTable;
   HoldCauses causes(scene.snapshot(), listing.rules);
   std::set<std::string> seen;
   std::vector<std::string> texts;
@@ -275,7 +276,8 @@ void add_hold_causes(const Scene& scene, const DrainPlan& plan, const DrainListi
       if (text.empty() || !seen.insert(scope + text).second) continue;
       // What is free depends on where the pods before this one have gone.
       const bool is_of_replay = std::holds_alternative<FreeRoom>(hold.cause);
-      texts.push_back(fmt::format("{}{}: {}", about, is_of_replay ? ", in one replay" : "", text));
+      texts.push_back(
+          fmt::format("{}{}: {}", about, is_of_replay ? ", in one simulated drain" : "", text));
     }
   }
   const std::size_t shown = is_wide ? texts.size() : std::min(kInTable, texts.size());
@@ -290,7 +292,7 @@ double remaining_percent(const DrainPlan& plan, std::size_t resource) {
 
 Answer drain_document(const Scene& scene, const DrainPlan& plan, const DrainListing& listing) {
   Json document = make_document("Drain");
-  document["warnings"] = drain_warnings(scene, plan, listing);
+  document["warnings"] = drain_warnings(scene, plan, listing).all();
   for (const std::string& each : caveat_sentences(listing.caveats))
     document["warnings"].push_back(each);
   document["semantics"] = semantics_name(listing.semantics);
@@ -355,35 +357,100 @@ Answer drain_names(const Scene& scene, const DrainPlan& plan) {
   return out;
 }
 
-std::string drain_headline(const Scene& scene, const DrainPlan& plan, const Prices& prices) {
+std::ptrdiff_t drained_count(const DrainPlan& plan) {
+  return std::ranges::count_if(plan.nodes, [](const auto& one) { return one.holds.empty(); });
+}
+
+Statement drain_verdict(const Scene& scene, const DrainPlan& plan, const Prices& prices) {
   const auto& nodes = plan.nodes;
-  const auto drained =
-      std::count_if(nodes.begin(), nodes.end(), [](const auto& one) { return one.holds.empty(); });
-  std::string text = fmt::format("{} of {} could be drained{}.", drained,
-                                 counted(static_cast<std::int64_t>(nodes.size()), "node"),
-                                 drained > 1 ? " together, in this order" : "");
-  if (drained == 0) return text;
+  const auto drained = drained_count(plan);
+  Statement verdict{fmt::format("{} of {} could be drained{}.", drained,
+                                counted(static_cast<std::int64_t>(nodes.size()), "node"),
+                                drained > 1 ? " together, in this order" : "")};
+  if (drained == 0) return verdict;
   const Money saved = monthly_saving(scene, plan, prices);
-  if (saved > 0) text += " It saves " + money_text(saved, prices.currency) + " a month.";
+  if (saved > 0) verdict.add("It saves " + money_text(saved, prices.currency) + " a month.");
   const auto loses_pods = [](const DrainedNode& one) {
     return std::ranges::count(one.warnings, HoldReason::kNotRecreated, &Hold::reason) > 0;
   };
   if (std::ranges::any_of(nodes, loses_pods)) {
-    text += " But not all of the evicted pods would come back.";
+    verdict.add("But not all of the evicted pods would come back.");
   } else if (std::ranges::any_of(nodes, [](const auto& one) { return !one.moved.empty(); })) {
-    text += fmt::format(" Every recreated pod found a node in all {} replays.", plan.replays);
+    verdict.add(
+        fmt::format("Every recreated pod found a node in all {} simulated drains.", plan.replays));
   }
-  if (plan.remaining.allocatable[0] <= 0) return text;
-  return text + fmt::format(" The remaining nodes would be at cpu {:.1f}%, memory {:.1f}%.",
-                            remaining_percent(plan, 0), remaining_percent(plan, 1));
+  if (plan.remaining.allocatable[0] <= 0) return verdict;
+  verdict.add(fmt::format("The remaining nodes would be at cpu {:.1f}%, memory {:.1f}%.",
+                          remaining_percent(plan, 0), remaining_percent(plan, 1)));
+  return verdict;
+}
+
+NodeMap drain_map(const Scene& scene, const DrainPlan& plan) {
+  const schedule::Cluster& cluster = scene.cluster();
+  NodeMap map(scene, Measurer(scene, {}).fill(nodes_now(scene)));
+  map.gone = "drained";
+  map.remark = "The map shows where the pods go in one of the simulated drains.";
+  MapPicture then{"Then", map.pictures.front().fill};
+  std::map<const SnapshotPod*, schedule::NodeId> targets;
+  for (const DrainedNode& one : plan.nodes) {
+    if (!one.holds.empty()) continue;
+    then.fill[one.node].reset();
+    for (const MovedPod& moved : one.moved) targets[moved.pod] = moved.to;
+  }
+  std::map<schedule::NodeId, Utilization> loads;
+  for (schedule::PodId id = 0; id < cluster.pods().size(); ++id) {
+    if (cluster.pods()[id].node == schedule::kNoNode) continue;
+    const auto target = targets.find(&scene.snapshot_cluster().pod(id));
+    if (target == targets.end()) continue;
+    const auto [load, is_new] = loads.try_emplace(target->second);
+    if (is_new) load->second.add_node(cluster, target->second);
+    for (const schedule::Amount& each : cluster.facts().load(cluster.pods()[id].load).requested) {
+      if (each.resource <= schedule::kMemory) load->second.requested[each.resource] += each.amount;
+    }
+  }
+  for (const auto& [node, load] : loads) {
+    then.fill[node] = NodeFill{true, {load.tenths(0) / 10, load.tenths(1) / 10}};
+  }
+  map.pictures.push_back(std::move(then));
+  return map;
+}
+
+void add_page_parts(const Scene& scene, const DrainPlan& plan, const DrainListing& listing,
+                    Answer& out) {
+  PageParts& page = out.page;
+  page.title = "Which nodes can be drained?";
+  page.facts = "A cluster of " + counted(static_cast<std::int64_t>(scene.node_count()), "node");
+  const auto drained = drained_count(plan);
+  page.key_figures = {{"nodes",
+                       {{std::to_string(drained), "can be drained"},
+                        {std::to_string(std::ssize(plan.nodes) - drained), "are held"}}}};
+  if (const Money saved = monthly_saving(scene, plan, listing.prices); saved > 0) {
+    page.key_figures.push_back(
+        {"saving", {{money_text(saved), listing.prices.currency + " a month"}}});
+  }
+  if (drained > 0 && plan.remaining.allocatable[0] > 0) {
+    page.key_figures.push_back({"requested on the remaining nodes",
+                                {{fmt::format("{:.1f}%", remaining_percent(plan, 0)), "cpu"},
+                                 {fmt::format("{:.1f}%", remaining_percent(plan, 1)), "memory"}}});
+  }
+  page.assumptions = {
+      fmt::format("This simulates kubectl drain --ignore-daemonsets by the rules of {}.",
+                  semantics_name(listing.semantics)),
+      fmt::format("Pods may request at most {}% of the cpu and of the memory of the remaining "
+                  "nodes (--max-utilization).",
+                  listing.rules.max_utilization)};
+  add_node_map(drain_map(scene, plan), out);
 }
 
 Answer drain_tables(const Scene& scene, const DrainPlan& plan, const DrainListing& listing) {
   const OutputStyle& style = listing.style;
-  Answer out;
-  for (const std::string& warning : drain_warnings(scene, plan, listing))
-    out.say(warning, "Warning: ");
-  out.say(drain_headline(scene, plan, listing.prices));
+  const bool is_page = style.format == OutputFormat::kHtml;
+  Answer out{.verdict = drain_verdict(scene, plan, listing.prices)};
+  const DrainWarnings warnings = drain_warnings(scene, plan, listing);
+  out.warnings = warnings.doubts;
+  if (is_page && !warnings.effects.empty()) out.add(Heading{"Warnings"});
+  for (const std::string& each : warnings.effects)
+    out.add(Paragraph{each, Tone::kRisk, "Warning: "});
 
   const NodeNames names(scene.snapshot(), style);
   Table gone({{"DRAINED"}, {"PODS", true}, {"WHICH GO TO"}});
@@ -398,26 +465,35 @@ Answer drain_tables(const Scene& scene, const DrainPlan& plan, const DrainListin
       held.add({{name}, {holds_text(one.holds)}});
     }
   }
+  if (is_page && !gone.empty()) out.add(Heading{"Nodes that can be drained"});
   out.add_section(std::move(gone));
+  if (is_page && !held.empty()) out.add(Heading{"Nodes that are held"});
   out.add_section(std::move(held));
   out.put(names.legend());
   add_hold_causes(scene, plan, listing, out);
   if (listing.scale_down) add_scale_down(*listing.scale_down, listing.prices, style, out);
+  if (is_page) add_page_parts(scene, plan, listing, out);
   return out;
 }
 
 }  // namespace
 
-std::vector<std::string> drain_warnings(const Scene& scene, const DrainPlan& plan,
-                                        const DrainListing& listing) {
-  std::vector<std::string> warnings;
+std::vector<std::string> DrainWarnings::all() const {
+  std::vector<std::string> texts = doubts;
+  texts.insert(texts.end(), effects.begin(), effects.end());
+  return texts;
+}
+
+DrainWarnings drain_warnings(const Scene& scene, const DrainPlan& plan,
+                             const DrainListing& listing) {
+  DrainWarnings warnings;
   std::vector<std::string> deleted;
   std::vector<std::string> jobs;
   std::vector<std::string> other_platform;
   std::set<std::string> controllers;
   for (const DrainedNode& one : plan.nodes) {
     if (!one.warnings.empty()) {
-      warnings.push_back(scene.node(one.node).name + ": " + holds_text(one.warnings));
+      warnings.doubts.push_back(scene.node(one.node).name + ": " + holds_text(one.warnings));
     }
     for (const SnapshotPod* pod : one.deleted) deleted.push_back(pod_title(*pod));
     for (const MovedPod& moved : one.moved) {
@@ -433,39 +509,48 @@ std::vector<std::string> drain_warnings(const Scene& scene, const DrainPlan& pla
       }
     }
   }
-  const auto add_list = [&](const char* words, const std::vector<std::string>& names) {
-    if (!names.empty()) warnings.push_back(words + listed_names(names));
+  const auto add_list = [](std::vector<std::string>& to, const char* words,
+                           const std::vector<std::string>& names) {
+    if (!names.empty()) to.push_back(words + listed_names(names));
   };
   if (const auto overdue = overdue_pods(scene, plan, listing); !overdue.empty()) {
-    warnings.push_back(fmt::format(
+    warnings.doubts.push_back(fmt::format(
         "kubectl drain will wait for pods that are stuck in Terminating: {}. An operator's budget "
         "may wait for them, too. Look at their finalizers, and at the kubelet",
         listed_names(overdue)));
   }
-  add_list("deleted for good, having no controller: ", deleted);
-  add_list("assumed to recreate their pods unchanged: controllers of the kind ",
+  add_list(warnings.effects, "deleted for good, having no controller: ", deleted);
+  add_list(warnings.doubts, "assumed to recreate their pods unchanged: controllers of the kind ",
            {controllers.begin(), controllers.end()});
-  add_list("Jobs lose their work, and may reach their backoffLimit: ", jobs);
-  add_list("may move to another OS or architecture: ", other_platform);
-  add_list("all replicas may end up on one node: ", workloads_on_one_node(scene, plan));
+  add_list(warnings.effects, "Jobs lose their work, and may reach their backoffLimit: ", jobs);
+  add_list(warnings.effects, "may move to another OS or architecture: ", other_platform);
+  add_list(warnings.effects,
+           "all replicas may end up on one node: ", workloads_on_one_node(scene, plan));
 
   const bool drains = plan.replays > 0;
   const std::int64_t limit = listing.rules.max_utilization;
   // An idle pool behind a taint can hide that the others are full.
   if (drains && plan.remaining.above(limit).empty() && !plan.untainted.above(limit).empty()) {
-    warnings.push_back("the nodes without taints would be at " + plan.untainted.above(limit));
+    warnings.effects.push_back("the nodes without taints would be at " +
+                               plan.untainted.above(limit));
   }
   if (drains && plan.unschedulable_pods > 0) {
-    warnings.push_back("unschedulable already: " +
-                       counted(static_cast<std::int64_t>(plan.unschedulable_pods), "Pending pod"));
+    warnings.effects.push_back(
+        "the cluster already has " +
+        counted(static_cast<std::int64_t>(plan.unschedulable_pods), "Pending pod") +
+        " for which no node fits");
   }
-  if (drains) add_list("Pending, and may need a drained node: ", unjudged_pending_pods(scene));
+  if (drains)
+    add_list(warnings.doubts,
+             "Pending, and may need a drained node: ", unjudged_pending_pods(scene));
 
   return warnings;
 }
 
 Answer drain_report(const Scene& scene, const DrainPlan& plan, const DrainListing& listing) {
-  if (listing.style.is_text()) return drain_tables(scene, plan, listing);
+  if (listing.style.is_text() || listing.style.format == OutputFormat::kHtml) {
+    return drain_tables(scene, plan, listing);
+  }
   if (listing.style.is_document()) return drain_document(scene, plan, listing);
   return listing.style.format == OutputFormat::kCsv ? Answer::of(drain_csv(scene, plan))
                                                     : drain_names(scene, plan);

@@ -23,11 +23,18 @@ struct DrainListing {
 };
 
 // What to know before carrying out the plan, one line each.
-std::vector<std::string> drain_warnings(const Scene& scene, const DrainPlan& plan,
-                                        const DrainListing& listing);
+struct DrainWarnings {
+  std::vector<std::string> doubts;   // They can change the verdict, so they stand above it.
+  std::vector<std::string> effects;  // They follow the verdict.
 
-// The warnings; which nodes can be drained, and where their pods would go; and what holds the rest.
-// CSV and names have no warnings, and names that no node can have are left out.
+  std::vector<std::string> all() const;
+};
+
+DrainWarnings drain_warnings(const Scene& scene, const DrainPlan& plan,
+                             const DrainListing& listing);
+
+// Says how many nodes can be drained, then the effects, where the pods would go, and what holds
+// the other nodes. CSV and names have no warnings, and names that no node can have are left out.
 Answer drain_report(const Scene& scene, const DrainPlan& plan, const DrainListing& listing);
 
 }  // namespace tightfit

@@ -13,6 +13,7 @@
 #include "report/cause_words.hpp"
 #include "report/removal_words.hpp"
 #include "report/render/amount_text.hpp"
+#include "report/render/statement.hpp"
 
 namespace tightfit {
 namespace {
@@ -58,29 +59,36 @@ std::string taint_text(const schedule::Taint& taint) {
   return text;
 }
 
-// Why this node was chosen: the text after its name.
-std::string choice_text(const SnapshotCluster& cluster, const PodAnswer& answer) {
+// Completes `start`, which ends with the name of the node, by why that node was chosen.
+std::string choice_text(const SnapshotCluster& cluster, const PodAnswer& answer,
+                        const std::string& start) {
   const Placement& placement = answer.placement;
   if (placement.account.nominated && !placement.account.nominated->refusal) {
-    return ", which its status names (nominatedNodeName)";
+    return start + ", which its status names (nominatedNodeName).";
   }
   if (placement.ranking.size() == 1 && placement.passed_over.empty()) {
-    return ", the only node where it fits";
+    return start + ", the only node where it fits.";
   }
-  if (placement.account.scores.empty()) return ", the first where it fits: no plugin scores";
+  if (placement.account.scores.empty()) {
+    return start + ", the first where it fits: no plugin scores.";
+  }
   const std::int64_t total = *placement.total(0);
   if (placement.tied > 1 && answer.rival.value_or(0) < placement.tied) {
     const std::size_t others = placement.tied - 1;
-    return " or to " +
-           (others == 1 ? node_name(cluster, placement.node(1)) + ", which scores"
-                        : "one of " + std::to_string(others) + " more nodes, which score") +
-           " the same: " + counted(total, "point");
+    const std::string tie =
+        start + " or to " +
+        (others == 1 ? node_name(cluster, placement.node(1)) + ", which scores"
+                     : "one of " + std::to_string(others) + " more nodes, which score") +
+        " the same";
+    const std::string points = counted(total, "point") + ".";
+    return tie + (is_short(tie + ": " + points) ? ": " : ". Each has ") + points;
   }
   const std::size_t rival = answer.rival.value_or(1);
   const std::int64_t lead = total - *placement.total(rival);
   // Another node can have more points only if kube-scheduler does not try all nodes.
-  return ": " + counted(total, "point") + ", " + std::to_string(std::abs(lead)) +
-         (lead < 0 ? " fewer than " : " more than ") + node_name(cluster, placement.node(rival));
+  return start + ": " + counted(total, "point") + ", " + std::to_string(std::abs(lead)) +
+         (lead < 0 ? " fewer than " : " more than ") + node_name(cluster, placement.node(rival)) +
+         ".";
 }
 
 // Other pods that may take the room before this one.
@@ -119,25 +127,31 @@ std::string departure_text(const SnapshotCluster& cluster, const PodAnswer& answ
          (answer.placement.asked.nominated_node_name == node ? ", its nominated node." : ".");
 }
 
-// Why no node takes the pod, and what could let it on one all the same: what follows "it fits".
-std::string nowhere_text(const SnapshotCluster& cluster, const PodAnswer& answer) {
-  return (std::ranges::none_of(answer.doubts, &Doubt::admits)
-              ? "nowhere: "
-              : "nowhere, as far as the input tells: ") +
-         short_failure_message(cluster, answer.placement) + preemption_text(cluster, answer);
+// Completes `start`, such as "It fits", by why no node takes the pod, and by what could let it on
+// one all the same.
+std::string nowhere_text(const SnapshotCluster& cluster, const PodAnswer& answer,
+                         const std::string& start) {
+  const bool is_sure = std::ranges::none_of(answer.doubts, &Doubt::admits);
+  return with_reason(start + (is_sure ? " nowhere" : " nowhere, as far as the input tells"),
+                     short_failure_message(cluster, answer.placement))
+             .text() +
+         preemption_text(cluster, answer);
 }
 
-// What would happen to the pod, as the end of a sentence.
-std::string outcome_text(const SnapshotCluster& cluster, const PodAnswer& answer) {
+// Completes `start`, such as "It would", by what would happen to the pod.
+std::string outcome_text(const SnapshotCluster& cluster, const PodAnswer& answer,
+                         const std::string& start) {
   const Placement& placement = answer.placement;
   if (placement.kubelet) {
-    return "bypass kube-scheduler and go to " + placement.pod->node_name + " (spec.nodeName)" +
-           (answer.rejection.empty() ? "." : ", but " + answer.rejection + ".");
+    const std::string bypass =
+        start + " bypass kube-scheduler and go to " + placement.pod->node_name + " (spec.nodeName)";
+    if (answer.rejection.empty()) return bypass + ".";
+    return with_clause(bypass, "but " + answer.rejection, ", ").text();
   }
-  if (!placement.placed()) return "fit " + nowhere_text(cluster, answer);
+  if (!placement.placed()) return nowhere_text(cluster, answer, start + " fit");
   const std::string& node = node_name(cluster, placement.decision.node);
   const bool stays = placement.pod->state == PodState::kBound && placement.pod->node_name == node;
-  return (stays ? "go there again" : "go to " + node) + choice_text(cluster, answer) + "." +
+  return choice_text(cluster, answer, start + (stays ? " go there again" : " go to " + node)) +
          competitors_sentence(answer);
 }
 
@@ -235,70 +249,76 @@ std::string headline(const SnapshotCluster& cluster, const PodAnswer& answer) {
            " runs it, and kube-scheduler never places it.";
   }
   if (answer.unserved && !answer.creation) return unserved_headline(answer);
-  const std::string would =
-      is_certain(pod_caveats(cluster, placement, answer.doubts)) ? "would " : "may ";
-  const std::string outcome = outcome_text(cluster, answer);
+  const char* const would =
+      is_certain(pod_caveats(cluster, placement, answer.doubts)) ? " would" : " may";
+  const auto outcome = [&](const std::string& subject) {
+    return outcome_text(cluster, answer, subject + would);
+  };
   if (answer.creation) {
-    return (pod.state == PodState::kTemplate ? "A new pod of " : "") + title +
-           " would not be created: " + answer.creation->message + ". Otherwise it " + would +
-           outcome;
+    const std::string subject = (pod.state == PodState::kTemplate ? "A new pod of " : "") + title;
+    return with_reason(subject + " would not be created", answer.creation->message).text() + " " +
+           outcome("Otherwise it");
   }
   if (const std::string resize = resize_text(pod, answer.placement.profile->semantics);
       !resize.empty()) {
-    return title + " is on " + pod.node_name + ". " + resize + " As a new pod of that size it " +
-           would + outcome;
+    return title + " is on " + pod.node_name + ". " + resize + " " +
+           outcome("As a new pod of that size it");
   }
   std::string text;
   if (answer.refused_rival && !answer.rival &&
       !placement.kubelet) {  // the user asked about that node
-    text = (pod.state == PodState::kTemplate ? "A pod of " : "") + title + " cannot go to " +
-           node_name(cluster, *answer.refused_rival) + ": " + obstacles_text(answer.obstacles) +
-           ". ";
+    text = with_reason((pod.state == PodState::kTemplate ? "A pod of " : "") + title +
+                           " cannot go to " + node_name(cluster, *answer.refused_rival),
+                       obstacles_text(answer.obstacles))
+               .text() +
+           " ";
     title = "It";
   }
   switch (pod.state) {
     case PodState::kTerminal:
-      return text + title + " has finished. If it were created again, it " + would + outcome;
+      return text + title + " has finished. " + outcome("If it were created again, it");
     case PodState::kTemplate:
       if (!pod.gates.empty() && text.empty()) {
         return "A pod of " + title +
                " would wait for its schedulingGates to be removed: " + listed_names(pod.gates) +
-               ". Without them it " + would + outcome;
+               ". " + outcome("Without them it");
       }
       if (answer.rest_refused) {
-        return text + title + " would get only " + std::to_string(answer.admitted) + " of " +
-               counted(answer.fitting(), "pod") + ": then " + answer.rest_refused->message + ".";
+        return text + with_clause(title + " would get only " + std::to_string(answer.admitted) +
+                                      " of " + counted(answer.fitting(), "pod"),
+                                  "then " + answer.rest_refused->message)
+                          .text();
       }
       if (is_daemon(pod) && placement.placed()) {
         return text + (text.empty() ? title : "The DaemonSet") +
                " has a pod on each node that takes it: " + std::to_string(answer.fitting()) +
                " of " + std::to_string(cluster.scheduled().node_count()) + ".";
       }
-      return text + (text.empty() ? "A pod of " : "") + title + " " + would + outcome;
+      return text + outcome((text.empty() ? "A pod of " : "") + title);
     case PodState::kPending:
       if (pod.gated) {
         return text + title + " waits for its schedulingGates to be removed" +
-               (pod.gates.empty() ? "" : ": " + listed_names(pod.gates)) + ". Without them it " +
-               would + outcome;
+               (pod.gates.empty() ? "" : ": " + listed_names(pod.gates)) + ". " +
+               outcome("Without them it");
       }
       if (pod.terminating) {
-        return text + title + " is being deleted, so kube-scheduler skips it. Otherwise it " +
-               would + outcome;
+        return text + title + " is being deleted, so kube-scheduler skips it. " +
+               outcome("Otherwise it");
       }
       if (const std::string reason(unconsidered_reason(answer)); !reason.empty()) {
-        return text + title + " waits, as its status says: " + reason + ". Otherwise it " + would +
-               outcome;
+        return text + with_reason(title + " waits, as its status says", reason).text() + " " +
+               outcome("Otherwise it");
       }
-      if (placement.placed()) return text + title + " " + would + outcome;
+      if (placement.placed()) return text + outcome(title);
       if (answer.departure) {
-        text += title + departure_text(cluster, answer);
-        title = " Until then it";
+        text += title + departure_text(cluster, answer) + " ";
+        title = "Until then it";
       }
-      return text + title + " fits " + nowhere_text(cluster, answer);
+      return text + nowhere_text(cluster, answer, title + " fits");
     case PodState::kBound:
       break;
   }
-  return text + title + " is on " + pod.node_name + ". Placed now, it " + would + outcome;
+  return text + title + " is on " + pod.node_name + ". " + outcome("Placed now, it");
 }
 
 std::string failure_message(const SnapshotCluster& cluster, const Placement& placement) {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "report/hpa_report.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <cmath>
 #include <cstdio>
@@ -49,8 +51,33 @@ std::string verdict_text(const hpa::Explanation& each, const std::string& reason
          "  its status: " + status + "\n";
 }
 
+// Says in few words what the sync would do, because the reasons that follow are long.
+std::string sync_verdict(const std::vector<hpa::Explanation>& explanations) {
+  std::size_t scaling = 0;
+  std::size_t lacking = 0;
+  bool is_sure = true;
+  for (const hpa::Explanation& each : explanations) {
+    if (each.decision.rescale) ++scaling;
+    if (each.decision.path == hpa::SyncPath::kMetricsFailed) ++lacking;
+    is_sure = is_sure && each.notes.empty() && !each.failure;
+  }
+  const char* const would = is_sure ? "would" : "would probably";
+  if (explanations.size() != 1) {
+    return fmt::format("{} of {} autoscalers {} scale{}", scaling, explanations.size(), would,
+                       lacking == 0 ? ""
+                                    : fmt::format(", and {} {} a metric", lacking,
+                                                  lacking == 1 ? "lacks" : "lack"));
+  }
+  const std::string& name = explanations.front().autoscaler;
+  const hpa::Decision& decision = explanations.front().decision;
+  if (lacking > 0) return name + " lacks a metric";
+  if (scaling == 0) return fmt::format("{} {} not scale", name, would);
+  return fmt::format("{} {} scale from {} to {} replicas", name, would, decision.current_replicas,
+                     decision.desired_replicas);
+}
+
 Answer explanation_text(const std::vector<hpa::Explanation>& explanations, hpa::Millis now) {
-  std::string text = "At " + time_text(now) + ":\n";
+  std::string text;
   for (const hpa::Explanation& each : explanations) {
     const hpa::KedaExplanation keda = each.keda.value_or(hpa::KedaExplanation());
     text += verdict_text(each, keda.decides ? keda.message : "");
@@ -72,7 +99,7 @@ Answer explanation_text(const std::vector<hpa::Explanation>& explanations, hpa::
     }
   }
   // The library writes its explanation as indented lines, for the C ABI too.
-  Answer out;
+  Answer out{.verdict = {fmt::format("At {}, {}.", time_text(now), sync_verdict(explanations))}};
   for (std::size_t at = 0; at < text.size();) {
     const std::size_t end = text.find('\n', at);
     const std::size_t first = text.find_first_not_of(' ', at);
@@ -434,10 +461,10 @@ Answer sweep_report(const std::string& autoscaler, const hpa::MetricSpec& metric
     cells.push_back({best ? "yes" : "no", best ? CellStyle::kGood : CellStyle::kPlain});
     table.add(std::move(cells));
   }
-  Answer out = Answer::of(std::move(table));
-  if (csv || !style.headers) return out;
-  out.put("\n");
+  if (csv || !style.headers) return Answer::of(std::move(table));
+  Answer out;
   out.say(sweep_advice(metric, rows, choice));
+  out.add_section(std::move(table));
   return out;
 }
 

@@ -68,7 +68,7 @@ std::string why_no_choice(const std::vector<hpa::SweepRow>& rows) {
 std::string why_chosen(const hpa::SweepRow& chosen, const hpa::SweepRow& current) {
   if (chosen.current) {
     return fmt::format(
-        "it needs {} replica hours and leaves {} of the demand unmet, and no setting "
+        "It needs {} replica hours and leaves {} of the demand unmet, and no setting "
         "that serves as much is clearly cheaper.",
         replica_hours_text(chosen), unmet_percent(chosen));
   }
@@ -78,7 +78,7 @@ std::string why_chosen(const hpa::SweepRow& chosen, const hpa::SweepRow& current
           : fmt::format(" The number of reversals goes from {} to {}.", current.totals.reversals,
                         chosen.totals.reversals);
   return fmt::format(
-      "it needs {} replica hours (now {}) and leaves {} of the demand unmet (now {}).{}",
+      "It needs {} replica hours (now {}) and leaves {} of the demand unmet (now {}).{}",
       replica_hours_text(chosen), replica_hours_text(current), unmet_percent(chosen),
       unmet_percent(current), reversals);
 }
@@ -93,7 +93,7 @@ std::string sweep_advice(const hpa::MetricSpec& metric, const std::vector<hpa::S
   const auto name = [&](const hpa::SweepRow& row) {
     return changed_fields(metric, row.setting, current.setting);
   };
-  std::string text = fmt::format("{} {}: {}", chosen.current ? "Keep" : "Take", name(chosen),
+  std::string text = fmt::format("{} {}. {}", chosen.current ? "Keep" : "Take", name(chosen),
                                  why_chosen(chosen, current));
   if (choice->safer && *choice->safer != choice->current) {
     const hpa::SweepRow& row = rows[*choice->safer];

@@ -121,6 +121,30 @@ void add_measures(const std::vector<Measure>& measures, const std::vector<Measur
   out.say(note);
 }
 
+void add_key_figures(const StudyView& study, const std::vector<MeasureId>& ids, Answer& out) {
+  const std::string& currency = study.measurer.prices().currency;
+  for (const MeasureId id : ids) {
+    const std::optional<std::size_t> place = find_measure(study.measures, id);
+    if (!place) continue;
+    const Measure& measure = study.measures[*place];
+    const auto text = [&](std::int64_t value) {
+      return measure_text(measure, value, OutputFormat::kHtml);
+    };
+    const std::int64_t now = study.comparison.baseline[*place];
+    KeyFigure figure{measure.title, {{text(now), "now"}}};
+    if (measure.unit == MeasureUnit::kMoney && !currency.empty()) figure.label += " in " + currency;
+    for (const ComparedConfiguration& compared : study.comparison.configurations) {
+      const std::int64_t lowest = compared.lowest(*place);
+      const std::int64_t highest = compared.highest(*place);
+      std::string of = study.listing.compares ? compared.name : "then";
+      if (lowest != highest) of += " (" + text(lowest) + " to " + text(highest) + ")";
+      figure.values.push_back(
+          {text(compared.median(*place)), std::move(of), is_harm(measure) && highest > now});
+    }
+    out.page.key_figures.push_back(std::move(figure));
+  }
+}
+
 void add_compared_measures(const StudyView& study, const std::string& note, Answer& out,
                            std::vector<std::size_t> places) {
   if (places.empty()) {

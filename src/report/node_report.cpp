@@ -278,10 +278,11 @@ std::string count_sentence(const Capacity& capacity, const std::vector<std::stri
   if (capacity.short_of.empty()) return text + ".";
   const std::string resource =
       capacity.short_of == kPods ? "the number of pods on a node" : capacity.short_of;
-  if (several) return text + "; then " + shapes[capacity.stopper] + " lacks " + resource + ".";
-  if (capacity.pods == 0) return text + ": it lacks " + resource + ".";
-  return text + "; then " + resource +
-         (capacity.short_of == kPods ? " is at its limit." : " runs out.");
+  if (!several && capacity.pods == 0) return with_clause(text, "it lacks " + resource).text();
+  const std::string end =
+      several ? shapes[capacity.stopper] + " lacks " + resource
+              : resource + (capacity.short_of == kPods ? " is at its limit" : " runs out");
+  return with_clause(text, "then " + end, "; ").text();
 }
 
 std::string stop_sentence(const Capacity& capacity, const std::vector<std::string>& shapes) {

@@ -299,12 +299,15 @@ std::string headline(const PodRequests& requests, const Names& names, OutputForm
   const std::string now = amounts(current_requests(requests));
   const std::string anew = amounts(requests.filtered);
   const std::string scored = amounts(current_scored(requests));
-  std::string text = title + " requests " + now;
+  const std::string score = "NodeResourcesFit scores it as " + scored;
   if (now != anew) {
-    text = title + " uses " + now + " on " + requests.pod->node_name +
-           "; placed again it would request " + anew;
+    Statement resized = with_clause(title + " uses " + now + " on " + requests.pod->node_name,
+                                    "placed again it would request " + anew, "; ");
+    if (scored != now) resized.add(score + ".");
+    return resized.text();
   }
-  return text + (scored == now ? "." : "; NodeResourcesFit scores it as " + scored + ".");
+  const std::string text = title + " requests " + now;
+  return scored == now ? text + "." : with_clause(text, score, "; ").text();
 }
 
 }  // namespace

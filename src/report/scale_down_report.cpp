@@ -115,9 +115,12 @@ std::string node_headline(const NodeAnswer& answer, const Prices& prices) {
   const std::string& node = answer.node->name;
   if (answer.being_deleted && answer.blockers.empty()) return node + " is being deleted.";
   if (!answer.blockers.empty()) {
-    const std::string start = answer.being_deleted ? node + " is being deleted, but"
-                                                   : fmt::format("{} keeps {}:", who, node);
-    return start + " " + blocker_groups(answer.blockers).front().text();
+    const std::string blocker = blocker_groups(answer.blockers).front().text();
+    if (!answer.being_deleted) {
+      return with_reason(fmt::format("{} keeps {}", who, node), blocker).text();
+    }
+    const std::string whole = fmt::format("{} is being deleted, but {}", node, blocker);
+    return is_short(whole) ? whole : fmt::format("{} is being deleted. But {}", node, blocker);
   }
   std::string pods = fmt::format("its {} pods fit on other nodes", answer.moves.size());
   if (answer.moves.size() == 1) pods = "its pod fits on another node";

@@ -71,13 +71,13 @@ std::string nodes_text(const Scene& scene, const std::vector<schedule::NodeId>& 
   return listed_names(texts, most.value_or(SIZE_MAX));
 }
 
-std::string simulation_headline(const Measurer& measurer, const Comparison& comparison) {
+Statement simulation_verdict(const Measurer& measurer, const Comparison& comparison) {
   const std::vector<std::int64_t>& now = comparison.now;
   const std::vector<std::int64_t>& then = comparison.configurations.front().runs.front();
   const std::size_t preempted = comparison.configurations.front().first.preempted.size();
   const std::int64_t placed = then[measurer.place(MeasureId::kPodsPlaced)];
   const auto pods = static_cast<std::int64_t>(measurer.scene().asked_count());
-  if (pods == 0) return "No pod needs a node.";
+  if (pods == 0) return {"No pod needs a node."};
   const std::size_t used = measurer.place(MeasureId::kNodesUsed);
   std::string text =
       placed == pods
@@ -86,18 +86,18 @@ std::string simulation_headline(const Measurer& measurer, const Comparison& comp
   text += preempted == 0 ? "."
                          : ", and " + counted(static_cast<std::int64_t>(preempted), "pod") +
                                " would be preempted.";
-  return text + " " + std::to_string(then[used]) + " of " +
-         counted(static_cast<std::int64_t>(measurer.scene().node_count()), "node") +
-         " would be used, " + std::to_string(now[used]) +
-         (now[used] == 1 ? " is now." : " are now.");
+  return {.sentence = std::move(text),
+          .rest = std::to_string(then[used]) + " of " +
+                  counted(static_cast<std::int64_t>(measurer.scene().node_count()), "node") +
+                  " would be used, " + std::to_string(now[used]) +
+                  (now[used] == 1 ? " is now." : " are now.")};
 }
 
 Answer simulation_text(const StudyView& study) {
   const Scene& scene = study.measurer.scene();
   const SimulationRun& run = study.comparison.configurations.front().first;
   const OutputStyle& style = study.listing.style;
-  Answer out;
-  out.say(simulation_headline(study.measurer, study.comparison));
+  Answer out{.verdict = simulation_verdict(study.measurer, study.comparison)};
   if (scene.asked_count() == 0) return out;
   const NodeNames names(scene.snapshot(), style);
   Table placed({{"PODS", true}, {"POD"}, {"NODES"}});

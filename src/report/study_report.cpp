@@ -7,6 +7,7 @@
 #include "base/text.hpp"
 #include "report/cluster_report.hpp"
 #include "report/explain_words.hpp"
+#include "report/node_map.hpp"
 
 namespace tightfit {
 namespace {
@@ -43,7 +44,70 @@ Table runs_csv(const StudyView& study) {
   return table;
 }
 
+// The verdict is about the second configuration, if there is one.
+Statement main_verdict(const StudyView& study) {
+  return comparison_verdict(study.measurer, study.comparison, study.outcomes.size() > 1 ? 1 : 0);
+}
+
+std::vector<std::string> further_verdicts(const StudyView& study) {
+  std::vector<std::string> paragraphs;
+  for (std::size_t i = 2; i < study.outcomes.size(); ++i) {
+    paragraphs.push_back(comparison_verdict(study.measurer, study.comparison, i).text());
+  }
+  paragraphs.emplace_back(kNotAForecast);
+  return paragraphs;
+}
+
+Answer placement_page(const StudyView& study) {
+  const Scene& scene = study.measurer.scene();
+  const std::vector<ComparedConfiguration>& all = study.comparison.configurations;
+  Answer out;
+  PageParts& page = out.page;
+  page.facts = fmt::format("{} and {} to place", counted(std::ssize(study.fill_now), "node"),
+                           counted(static_cast<std::int64_t>(study.pods), "pod"));
+  page.assumptions = {
+      fmt::format("Pods are placed by the rules of {}.", semantics_name(study.listing.semantics))};
+  if (study.listing.compares) {
+    out.verdict = main_verdict(study);
+    page.title = compared_names(study.comparison) + ": all pods placed again";
+    page.lead = further_verdicts(study);
+  } else {
+    out.verdict = simulation_verdict(study.measurer, study.comparison);
+    page.title = "Where the pods would go";
+  }
+  NodeMap map(scene, study.fill_now);
+  if (const std::size_t orders = all.front().runs.size(); orders > 1) {
+    page.assumptions.push_back(
+        fmt::format("The figures are the medians of {} runs, with their range in brackets. In each "
+                    "run, the pods arrive in another order.",
+                    orders));
+    map.remark = "The map shows the first of the runs.";
+  }
+  add_key_figures(study,
+                  {MeasureId::kNodesUsed, MeasureId::kMonthlyPrice, MeasureId::kPodsWaiting,
+                   MeasureId::kPodsLost},
+                  out);
+  out.add(Heading{"Side by side"});
+  add_compared_measures(study, price_note(study.measurer, study.comparison), out);
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    add_waiting(study, i, out);
+    add_preempted(study, i, out);
+    const Outcomes& then = *study.outcomes[i];
+    map.pictures.push_back({study.listing.compares ? all[i].name : "Then",
+                            {then.fill.begin(), then.fill.end()},
+                            ties_text(then.ties)});
+  }
+  add_node_map(map, out);
+  return out;
+}
+
 }  // namespace
+
+std::string compared_names(const Comparison& comparison) {
+  std::vector<std::string> names;
+  for (const ComparedConfiguration& each : comparison.configurations) names.push_back(each.name);
+  return listed_names(names);
+}
 
 Json study_document(std::string_view kind, const StudyListing& listing, std::string_view caveat) {
   Json document = make_document(kind);
@@ -170,7 +234,8 @@ Answer placement_report(const Measurer& measurer, const Comparison& comparison,
   }
   if (!style.is_text()) return study_rows(study);
   if (!listing.compares) return simulation_text(study);
-  for (const std::string& sentence : comparison_verdicts(measurer, comparison)) out.say(sentence);
+  out.verdict = main_verdict(study);
+  for (const std::string& each : further_verdicts(study)) out.say(each);
   out.put("\n");
   add_compared_measures(study, price_note(measurer, comparison), out);
   for (std::size_t i = 0; i < outcomes.size(); ++i) add_waiting(study, i, out);

@@ -92,7 +92,7 @@ class StatefulSets(unittest.TestCase):
     def test_a_pending_pod_of_the_old_template_has_to_be_deleted(self):
         items = [*map(node, "abc"), member("db-0", "a"), member("db-1", "b"), member("db-2", cpu="40")]
         text = update(items, workload("db", 3, "StatefulSet", cpu="2"))
-        self.assertIn("stalls at 0 of 3 pods: it waits for pod db-2, which is Pending with the old template. "
+        self.assertIn("stalls at 0 of 3 pods. Reason: it waits for pod db-2, which is Pending with the old template. "
                       "Delete pod db-2 after applying, and it finishes.", text)
         self.assertNotIn("--add-nodes", text)
         self.assertIn("Deleting that pod is not enough: 0/3 nodes are available: 3 Insufficient memory.",
@@ -253,7 +253,7 @@ class SharedVolumes(unittest.TestCase):
             self.assertEqual(outcome(items, "--remove-nodes=a")["highest"]["podsLost"], 0)
 
     def test_another_workload_holds_it_in_an_update(self):
-        self.assertIn("stalls at 0 of 1 pod: the volume of claim data is ReadWriteOnce",
+        self.assertIn("stalls at 0 of 1 pod. Reason: the volume of claim data is ReadWriteOnce",
                       update(self.cluster(), workload("app", 1, "StatefulSet", cpu="2", volumes=DATA)))
 
 

@@ -185,7 +185,8 @@ class Advice(unittest.TestCase):
     def test_warnings_come_first_and_reach_stderr(self):
         items = [node("a", meta=DO_NOT_DISRUPT), pod("web-1", "a"), *kept("b", 4)]
         self.assertRegex(run(items, "drain", "a").stdout, "^Not sure: .*PodDisruptionBudgets.*\nWarning: .*do-not-disrupt")
-        for form in ("table", "wide", "json", "yaml", "csv", "name"):
+        self.assertRegex(run(items, "drain", "a", "-o", "html").stdout, "(?s)role=alert>Warning: [^<]*do-not-disrupt.*<h1>")
+        for form in ("table", "wide", "json", "yaml", "csv", "name", "html"):
             self.assertRegex(run(items, "drain", "a", "-o", form).stderr, "(?s)do-not-disrupt.*PodDisruptionBudgets")
 
     def test_warns_of_replicas_on_one_node(self):
@@ -245,7 +246,7 @@ class Advice(unittest.TestCase):
     def test_risks_that_hold_no_node(self):
         items = [node("a", labels={"kubernetes.io/arch": "amd64"}), pod("job", "a", owner="batch/v1/Job"),
                  pod("other", "", phase="Pending", schedulerName="volcano"), *kept("b", 4, labels={"kubernetes.io/arch": "arm64"})]
-        self.assertRegex(run(items, "drain", "-o", "name").stderr, "(?s)backoffLimit.*architecture.*Pending.*default/other")
+        self.assertRegex(run(items, "drain", "-o", "name").stderr, "(?s)Pending.*default/other.*backoffLimit.*architecture")
 
     def test_empty_nodes_come_first(self):
         self.assertEqual(listed([node("a"), node("b"), node("c"), pod("x", "a")]), ["b", "c"])
@@ -266,7 +267,7 @@ class Compare(unittest.TestCase):
 
     def test_says_what_a_saving_rests_on(self):
         items = [node("a"), node("b"), pod("x", "a", 0.5)]
-        self.assertRegex(self.headline([*items, pod("y", "b")]), "^Not a forecast.*730.00 less.*Draining alone")
+        self.assertRegex(self.headline([*items, pod("y", "b")]), "^If all pods are placed again.*730.00 less.*Draining alone.*Not a forecast")
         protected = self.headline([*items, pod("y", "b", meta=DO_NOT_DISRUPT)])
         self.assertIn("do-not-disrupt", protected)
         self.assertNotIn("Draining alone", protected)

@@ -27,7 +27,7 @@ ANSWERS = {
     "hpa sweep web -n shop --series web-cpu.csv": "Take averageUtilization",
 }
 # A fact about the cluster, which drain always mentions.
-PENDING = "warning: unschedulable already: 1 pending pod"
+PENDING = "warning: the cluster already has 1 pending pod for which no node fits"
 
 
 def ask(question):

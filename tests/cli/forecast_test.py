@@ -385,7 +385,7 @@ class Page(unittest.TestCase):
     def test_it_opens_with_the_decision_and_keeps_text_as_text(self):
         items = [*nodes("a1 a2"), *pods("web", "a1 a2", cpu="3")]
         page = said(items, "compare", "default", "pack-nodes", "--rollouts", "1", "--price", "1", "--currency", "<b>EUR", "-o", "html")
-        marks = ["<h1>Keep default", "<h2>Risks", "as of 2026-12-01", "Prices are in &lt;b&gt;EUR", "<h2>Assumptions", "<svg", 'class="n bad"']
+        marks = ["as of 2026-12-01", "Prices are in &lt;b&gt;EUR", "<h1>Keep default", "<svg", "<h2>Risks", 'class="n bad"', "<h2>Assumptions"]
         self.assertRegex(page, ".*".join(map(re.escape, marks)))
         self.assertNotIn("<b>EUR", page)
 

@@ -209,7 +209,7 @@ def plan():
                         ["requests", "rich"], ["simulate", "--from-empty"], ["drain", "--force", "--price-label", "zone"])
         for answer in formats([*command, "-f", "cluster.json"], FORMATS)
     ] + formats(["plot", "rich", "-f", "cluster.json"], ["terminal", "svg", "json", "yaml"]) + formats(
-        ["compare", "c.json", "-f", "cluster.json"], [*FORMATS, "html"])
+        ["compare", "c.json", "-f", "cluster.json"], [*FORMATS, "html"]) + formats(["drain", "--force", "-f", "cluster.json"], ["html"])
     of_config = formats(["validate", "c.json", "-f", "cluster.json"], LINT_FORMATS) + [
         ("text", ["migrate", "c.json"]), ("csv", ["score", "-c", "c.json", "-f", "cluster.json", "-o", "csv"]),
         ("text", ["explain", "rich", "-c", "c.json", "-f", "cluster.json"]), ("svg", ["plot", "-c", "c.json", "-o", "svg"]),

@@ -192,11 +192,11 @@ class Sweep(unittest.TestCase):
 
     def test_a_wasteful_target_is_not_best(self):
         self.assertEqual(self.best(20, "--target", "70"), ["70"])
-        self.assertRegex(self.ask(said, 20, "sweep"), r"Take averageUtilization: [7-9]0 for cpu: it needs [\d.]+ replica hours \(now")
+        self.assertRegex(self.ask(said, 20, "sweep"), r"Take averageUtilization: [7-9]0 for cpu\. It needs [\d.]+ replica hours \(now")
 
     def test_a_cheap_target_that_leaves_demand_unmet_is_not_best(self):
         self.assertEqual(self.best(70, "--target", "200"), ["70"])
-        self.assertRegex(self.ask(said, 70, "sweep", "--target", "200"), "Keep the current setting: .*cheaper setting leaves at least")
+        self.assertRegex(self.ask(said, 70, "sweep", "--target", "200"), "Keep the current setting. .*cheaper setting leaves at least")
 
     def test_one_setting_is_not_best(self):
         self.assertEqual(self.best(20, "--target", "20"), [])

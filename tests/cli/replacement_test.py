@@ -210,7 +210,7 @@ class Caveats(unittest.TestCase):
         for words, items in cases.items():
             for each in with_snapshots([node("a", linux), node("b", linux), node("c", windows), *items]):
                 text = said(each, "simulate", "--remove-nodes", first_node(each), "--orders=1")
-                self.assertRegex(text, f"^Not sure: this does not consider [^:]*{words}" if words else "^Without")
+                self.assertRegex(text, f"^Not sure: this does not consider [^:]*{words}" if words else "^The loss of node")
 
 
 class Start(unittest.TestCase):
@@ -228,7 +228,7 @@ class Start(unittest.TestCase):
         return update(items, manifest)
 
     def test_a_volume_on_another_node_stalls_an_update_that_surges(self):
-        self.assertIn("stalls at 0 of 1 pod: the volume of claim data is ReadWriteOnce, and attached to another node", self.outcome())
+        self.assertIn("stalls at 0 of 1 pod. Reason: the volume of claim data is ReadWriteOnce, and attached to another node", self.outcome())
 
     def test_otherwise_it_finishes(self):
         for change in ({"mode": "ReadWriteMany"}, {"attached": False}, {"others": ""}, {"strategy": {"type": "Recreate"}},

@@ -55,7 +55,7 @@ class Case(unittest.TestCase):
 class SharedClaims(Case):
     def test_the_driver_tells_whether_an_update_stalls(self):
         manifests = [claim(), workload("web", 2, cpu="2500m", volumes=DATA)]
-        self.assertIn("stalls at 1 of 2 pods: " + STUCK, self.apply(cluster(), manifests, *STALLED, status=1))
+        self.assertIn("stalls at 1 of 2 pods. Reason: " + STUCK, self.apply(cluster(), manifests, *STALLED, status=1))
         self.assertIn("cannot pass: a pod of team/deployment/web does not start", self.apply(cluster(), manifests, *WAITING, status=3))
         self.assertRegex(self.apply(cluster(attaches=False), manifests, *STALLED, *WAITING), "^The update of team/deployment/web finishes")
 
@@ -170,7 +170,7 @@ class Hooks(Case):
     def test_one_that_cannot_start_stalls_the_update(self):
         for hook in self.hook("pre-upgrade", "9"), self.hook("PreSync", "9", key=ARGO):
             answer = self.apply(ONE_NODE, [hook, workload("web", cpu="2")], *STALLED, status=1)
-            self.assertIn("stalls at 0 of 1 pod: it waits for the hook team/job/migrate: 0/1 nodes are available", answer)
+            self.assertIn("stalls at 0 of 1 pod. Reason: it waits for the hook team/job/migrate: 0/1 nodes are available", answer)
             self.assertNotIn("it finishes", answer)
         self.assertIn("nothing else is applied", self.apply(ONE_NODE, [self.hook("pre-install", "9"), workload("app")], *WAITING, status=1))
 

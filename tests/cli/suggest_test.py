@@ -275,8 +275,8 @@ class Options(unittest.TestCase):
         for flags in "--rollouts=3", "--duration=1d":
             for form in "table", "html":
                 self.assertRegex(said(SSD, "compare", "default", "pack-nodes", flags, "-o", form),
-                                 "Keep default: pack-nodes crowds out shop/statefulset/search .* the 3 nodes with disk=ssd")
-        self.assertRegex(said(SSD, "suggest", "--fixed-nodes"), "Without addedAffinity it crowds out shop/statefulset/search")
+                                 "Keep default: pack-nodes can leave pods Pending .* leaves no room for shop/statefulset/search .* the 3 nodes with disk=ssd")
+        self.assertRegex(said(SSD, "suggest", "--fixed-nodes"), "Without addedAffinity it leaves no room for shop/statefulset/search")
 
     def test_more_runs_narrow_the_range_and_keep_the_verdict(self):
         widths = []

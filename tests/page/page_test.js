@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What `tightfit compare` and `simulate -o html` write, in headless Chromium: it loads nothing, says nothing on the
+// What tightfit writes with `-o html`, in headless Chromium: it loads nothing, says nothing on the
 // console, passes axe-core's accessibility rules in both themes at two widths, and can be read without
 // script. run.sh runs this. SCREENSHOTS: a folder to put pictures into.
 import assert from "node:assert/strict";
@@ -17,6 +17,17 @@ const axe = createRequire(import.meta.url).resolve("axe-core/axe.min.js");
 const folder = mkdtempSync(join(tmpdir(), "tightfit-page-"));
 const pages = {};
 let browser;
+// One question for each kind of page about the example cluster.
+const SHOP = {
+  suggest: "suggest --no-files",
+  drain: "drain",
+  placed: "compare default ../shop/most-allocated.yaml pack-gpus --runs 3",
+  zone: "simulate --remove-nodes europe-west4-a",
+  added: "simulate --add-nodes auto",
+  update: "simulate --pods ../shop/checkout.yaml",
+  restarts: "compare ../shop/most-allocated.yaml pack-gpus --rollouts 3",
+  week: "compare default ../shop/most-allocated.yaml pack-gpus --duration 7d",
+};
 
 function run(program, ...words) {
   return execFileSync(program, words, { cwd: join(root, "configs/examples/compare"), maxBuffer: 1 << 30 });
@@ -32,6 +43,10 @@ before(async () => {
   pages.small = write("small.html", run(tightfit, ...compared, "cluster.json", "--prices", "prices.csv", "--orders", "5"));
   pages.simulated = write("simulated.html", run(tightfit, "simulate", "-f", "cluster.json", "-c", "../../scheduler/pack.yaml", "--from-empty", "-o", "html"));
   pages.large = write("large.html", run(tightfit, ...compared, large));
+  for (const [name, question] of Object.entries(SHOP)) {
+    const input = ["-f", "../shop/cluster.json", "--prices", "../shop/prices.csv", "--currency", "USD"];
+    pages[name] = write(`${name}.html`, run(tightfit, ...question.split(" "), ...input, "-o", "html"));
+  }
   browser = await chromium.launch({ executablePath: process.env.CHROMIUM });
 });
 
@@ -68,11 +83,28 @@ function smallTexts() {
     .map(({ text, size }) => `${text}: ${size.toFixed(1)}px`);
 }
 
+// Text is cut off if it reaches beyond the screen or its drawing, or if one has to scroll sideways to it.
+function cutTexts() {
+  const cut = [];
+  for (const element of document.querySelectorAll("main *")) {
+    if (!element.checkVisibility()) continue;
+    const box = element.getBoundingClientRect();
+    const drawing = element.tagName === "text" && element.ownerSVGElement.getBoundingClientRect();
+    const frame = drawing || { left: 0, right: innerWidth, top: -Infinity, bottom: Infinity };
+    const outside = Math.max(frame.left - box.left, box.right - frame.right, frame.top - box.top, box.bottom - frame.bottom);
+    const overflows = element instanceof HTMLElement && element.clientWidth > 0 && element.scrollWidth > element.clientWidth + 1;
+    if (outside > 1 || overflows) cut.push(`${element.tagName}: ${element.textContent.trim().slice(0, 60)}`);
+  }
+  return cut;
+}
+
 async function look(name, colorScheme, width) {
   const { page, noted, close } = await open(name, { colorScheme, viewport: { width, height: 900 } });
   if (process.env.SCREENSHOTS) {
     await page.screenshot({ path: join(process.env.SCREENSHOTS, `${name}-${colorScheme}-${width}.png`), fullPage: true });
   }
+  if (width === 390) await page.evaluate(() => document.querySelector("details")?.setAttribute("open", ""));
+  assert.deepEqual(await page.evaluate(cutTexts), []);
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), width, "the page scrolls sideways");
   assert.deepEqual(await page.evaluate(smallTexts), []);
   assert.deepEqual(noted, []);
@@ -84,6 +116,9 @@ async function look(name, colorScheme, width) {
 
 for (const colorScheme of ["light", "dark"]) {
   for (const width of [1280, 390]) test(`${colorScheme}, ${width} wide`, () => look("small", colorScheme, width));
+}
+for (const name of Object.keys(SHOP)) {
+  for (const width of [1280, 390]) test(`${name}, ${width} wide`, () => look(name, "light", width));
 }
 test("a simulation", () => look("simulated", "light", 390));
 test("5,000 nodes", () => look("large", "dark", 1280));
@@ -115,7 +150,8 @@ test("a node says its name under the pointer", async () => {
 
 test("without script everything is there, and on paper too", async () => {
   const { page, close } = await open("small", { javaScriptEnabled: false });
-  assert.match(await page.locator("h1").innerText(), /^Not a forecast.* pack.yaml uses 7 of 12 nodes/);
+  assert.match(await page.locator("h1").innerText(), /^If all pods are placed again, pack.yaml uses 7 of 12 nodes but leaves pods Pending/);
+  assert.match(await page.locator("#verdict").innerText(), /Not a forecast/);
   assert.equal(await page.locator("figure").count(), 3);
   assert.match(await page.locator("main").innerText(), /3 Insufficient cpu/);
   await page.locator("summary").click();

@@ -118,7 +118,7 @@ Json forecast_json(const ForecastView& view) {
   const std::int64_t taken = view.forecaster.cluster().taken;
   Json json;
   json["summary"] = Json::array();
-  for (const ForecastSentence& each : forecast_summary(view)) json["summary"].push_back(each.text);
+  for (const Statement& each : forecast_summary(view)) json["summary"].push_back(each.text());
   json["assumptions"] = forecast_assumptions(view);
   json["runs"] = view.compared(0).runs.size();
   json["inputTime"] = taken > 0 ? Json(time_text(taken * 1000)) : Json();

@@ -4,11 +4,13 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
 #include <utility>
 
 #include "base/time.hpp"
 #include "core/policy.hpp"
 #include "report/explain_words.hpp"
+#include "report/node_map.hpp"
 #include "simulate/loop/live_measures.hpp"
 
 namespace tightfit {
@@ -111,12 +113,15 @@ std::vector<Chart> forecast_charts(const ForecastView& view) {
 
 Answer forecast_text(const ForecastView& view, const StudyView& study) {
   Answer out;
-  std::string paragraph;
-  for (const ForecastSentence& sentence : forecast_summary(view)) {
-    paragraph += (paragraph.empty() ? "" : " ") + sentence.text;
-    if (view.count() > 1) out.say(std::exchange(paragraph, ""));
+  const std::vector<Statement> summary = forecast_summary(view);
+  out.verdict = summary.front();
+  for (std::size_t i = 1; i < summary.size(); ++i) {
+    if (view.count() > 1) {
+      out.say(summary[i].text());
+    } else {
+      out.verdict.add(summary[i].text());
+    }
   }
-  out.say(paragraph);
   out.say(forecast_caveat(view.forecaster));
   if (view.forecaster.scenario().period) {
     out.put("\n");
@@ -144,31 +149,86 @@ std::string facts_line(const ForecastView& view) {
                      : " Prices are in " + view.currency() + ".");
 }
 
+std::string page_title(const ForecastView& view) {
+  const Scenario& scenario = view.forecaster.scenario();
+  std::vector<std::string> steps;
+  if (scenario.finds_additions || !scenario.additions.empty()) steps.emplace_back("added nodes");
+  if (!view.forecaster.changes().empty()) steps.emplace_back("applied manifests");
+  if (scenario.restarts.rounds > 0) steps.push_back(counted(scenario.restarts.rounds, "restart"));
+  if (scenario.loss.kind != NodeLoss::Kind::kNone) steps.emplace_back("lost nodes");
+  if (scenario.period) steps.push_back(spelled_period(scenario.period->duration));
+  return fmt::format("{}: {}",
+                     view.listing.compares ? compared_names(view.forecast.comparison) : "Forecast",
+                     steps.empty() ? "the cluster as it is" : listed_names(steps, steps.size()));
+}
+
+std::vector<MeasureId> key_measures(const Scenario& scenario) {
+  using enum MeasureId;
+  if (scenario.period) return {kNodeHours, kTotalPrice, kEvictions, kPodsWaiting};
+  if (scenario.loss.kind != NodeLoss::Kind::kNone) {
+    return {kNodes, kWorkloadsDown, kPodsLost, kPodsWaiting};
+  }
+  const bool adds = scenario.finds_additions || !scenario.additions.empty();
+  return {adds ? kNodes : kNodesUsed, kMonthlyPrice, kPodsWaiting, kRolloutsStalled};
+}
+
+NodeMap forecast_map(const ForecastView& view, const StudyView& study) {
+  const Scenario& scenario = view.forecaster.scenario();
+  NodeMap map(study.measurer.scene(), study.fill_now);
+  if (scenario.loss.kind != NodeLoss::Kind::kNone) {
+    map.by_zone = true;
+    map.gone = scenario.period ? "lost or removed" : "lost";
+  }
+  if (view.compared(0).runs.size() > 1) {
+    map.remark =
+        fmt::format("The map shows the end of the {} run.", scenario.period ? "first" : "worst");
+  }
+  // Runs reuse the names of added nodes, also for another instance type or zone.
+  std::map<std::pair<std::string, const SnapshotNode*>, std::size_t> places;
+  for (std::size_t i = 0; i < map.nodes.size(); ++i) {
+    places[{map.nodes[i].name, map.nodes[i].source}] = i;
+  }
+  for (std::size_t i = 0; i < view.count(); ++i) {
+    const RunDetails& details = view.details(i);
+    MapPicture picture{view.listing.compares ? view.compared(i).name : "Then", {}};
+    for (std::size_t at = 0; at < details.nodes.size(); ++at) {
+      const NamedNode& node = details.nodes[at];
+      const auto [place, is_new] = places.try_emplace({node.name, node.source}, map.nodes.size());
+      if (is_new) map.nodes.push_back({node.name, node.source});
+      picture.fill.resize(map.nodes.size());
+      picture.fill[place->second] = details.fill[at];
+    }
+    map.pictures.push_back(std::move(picture));
+  }
+  return map;
+}
+
 // A page to decide by.
 Answer forecast_page(const ForecastView& view, const StudyView& study) {
-  Answer out;
-  out.title = "tightfit forecast";
-  const auto aside = [&](const std::string& text) { out.add(Paragraph{text, Tone::kAside}); };
-  if (view.forecaster.scenario().period) aside(forecast_caveat(view.forecaster));
-  std::vector<ForecastSentence> summary = forecast_summary(view);
-  const auto risks = std::stable_partition(summary.begin() + 1, summary.end(),
-                                           [](const auto& each) { return !each.is_risk; });
-  for (auto each = summary.begin(); each != summary.end(); ++each) {
-    if (each == risks) out.add(Heading{"Risks"});
-    out.add(Paragraph{each->text, each->is_risk ? Tone::kRisk : Tone::kPlain});
-  }
-  aside(facts_line(view));
-  out.add(Heading{"Assumptions"});
-  for (const std::string& each : forecast_assumptions(view)) out.say(each, "- ");
-  if (std::vector<Chart> charts = forecast_charts(view); !charts.empty()) {
-    out.add(Heading{"Over time"});
-    aside("One of the runs.");
-    out.add(Figure{std::move(charts)});
+  const std::vector<Statement> summary = forecast_summary(view);
+  Answer out{.verdict = summary.front(),
+             .page = {.title = page_title(view),
+                      .facts = facts_line(view),
+                      .assumptions = forecast_assumptions(view)}};
+  out.page.assumptions.insert(out.page.assumptions.begin(), forecast_caveat(view.forecaster));
+  add_key_figures(study, key_measures(view.forecaster.scenario()), out);
+  for (const bool is_risk : {true, false}) {
+    bool has_heading = false;
+    for (std::size_t i = 1; i < summary.size(); ++i) {
+      if (summary[i].is_risk != is_risk) continue;
+      if (!std::exchange(has_heading, true)) out.add(Heading{is_risk ? "Risks" : "What happens"});
+      out.add(Paragraph{summary[i].text(), is_risk ? Tone::kRisk : Tone::kPlain});
+    }
   }
   out.add(Heading{"Side by side"});
-  aside("The median of the runs, and their range.");
+  out.add(Paragraph{"The median of the runs, and their range.", Tone::kAside});
   add_forecast_measures(view, study, out);
   for (std::size_t i = 0; i < view.count(); ++i) add_details(view, study, i, out);
+  add_node_map(forecast_map(view, study), out);
+  if (std::vector<Chart> charts = forecast_charts(view); !charts.empty()) {
+    out.page.picture.emplace_back(Heading{"Over time, in that run"});
+    out.page.picture.emplace_back(Figure{std::move(charts)});
+  }
   return out;
 }
 
@@ -191,8 +251,8 @@ StudyView ForecastView::study() const {
 std::vector<std::string> forecast_warnings(const ForecastView& view) {
   std::vector<std::string> warnings;
   if (view.forecaster.scenario().period) warnings.push_back(forecast_caveat(view.forecaster));
-  for (ForecastSentence& sentence : forecast_summary(view)) {
-    if (sentence.is_risk) warnings.push_back(std::move(sentence.text));
+  for (const Statement& each : forecast_summary(view)) {
+    if (each.is_risk) warnings.push_back(each.text());
   }
   return warnings;
 }

@@ -49,13 +49,8 @@ Answer forecast_report(const ForecastView& view);
 
 // The sentences and tables that all formats share.
 
-struct ForecastSentence {
-  std::string text;
-  bool is_risk = false;  // pods are lost, or a rollout stalls
-};
-
 // The answer: with several configurations a recommendation, then what happens with each.
-std::vector<ForecastSentence> forecast_summary(const ForecastView& view);
+std::vector<Statement> forecast_summary(const ForecastView& view);
 // What the answer rests on, with the flags that change it.
 std::vector<std::string> forecast_assumptions(const ForecastView& view);
 

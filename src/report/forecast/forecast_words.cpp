@@ -57,7 +57,8 @@ class Story {
     return place ? range(*place) : Range();
   }
 
-  std::vector<ForecastSentence> tell() {
+  // Returns at least one statement.
+  std::vector<Statement> tell() {
     if (details_.loss.control_plane) say(control_plane_text(details_.loss), true);
     if (scenario_.finds_additions) tell_additions();
     tell_updates();
@@ -78,20 +79,27 @@ class Story {
   std::int64_t now(MeasureId measure) const {
     return view_.forecast.comparison.now[*forecaster_.find(measure)];
   }
-  void say(std::string text, bool is_risk = false) {
-    sentences_.push_back({std::move(text), is_risk});
+  void say(std::string text, bool is_risk = false) { say(Statement{std::move(text)}, is_risk); }
+  void say(Statement statement, bool is_risk = false) {
+    statement.is_risk = is_risk;
+    sentences_.push_back(std::move(statement));
   }
 
-  // "3 nodes (2 of m5/a, 1 of m5/b) for 420.00 a month".
-  std::string additions_text() const {
+  // Says "START 3 nodes (m5/a=2, m5/b=1) for 420.00 a month."
+  void say_additions(std::string_view start) {
     std::vector<std::string> parts;
     for (const auto& [shape, nodes] : view_.forecast.configurations[configuration_].additions) {
       parts.push_back(fmt::format("{}={}", shape_name(*shape), nodes));
     }
-    std::string text =
-        fmt::format("{} ({})", range(MeasureId::kNodesAdded).of("node"), fmt::join(parts, ", "));
-    if (!forecaster_.find(MeasureId::kAddedPrice)) return text;
-    return text + " for " + range(MeasureId::kAddedPrice).money(view_.currency()) + " a month";
+    const std::string nodes = fmt::format("{} {}", start, range(MeasureId::kNodesAdded).of("node"));
+    const std::string price =
+        forecaster_.find(MeasureId::kAddedPrice)
+            ? " for " + range(MeasureId::kAddedPrice).money(view_.currency()) + " a month."
+            : ".";
+    const std::string whole = fmt::format("{} ({}){}", nodes, fmt::join(parts, ", "), price);
+    if (is_short(whole)) return say(whole);
+    say(Statement{.sentence = nodes + price,
+                  .rest = fmt::format("These are {}.", fmt::join(parts, ", "))});
   }
 
   void tell_additions() {
@@ -101,12 +109,13 @@ class Story {
                          missing.front().labels);
     }
     if (range(MeasureId::kNodesAdded).highest > 0) {
-      say("The cheapest addition found is " + additions_text() + ".");
+      say_additions("The cheapest addition found is");
       if (!details_.missing_nodes.empty()) say("That is not enough" + need + ".", true);
     } else if (range(MeasureId::kPodsWaiting).highest + range(MeasureId::kPodsLost).highest == 0) {
       say("No node needs to be added.");
     } else if (pool_with_unknown_type(forecaster_) != nullptr) {
-      say("No known instance type fits. Whether Karpenter finds another one is not known.");
+      say(Statement{.sentence = "No known instance type fits.",
+                    .rest = "Whether Karpenter finds another one is not known."});
     } else if (scenario_.loss.selectors.empty() || details_.loss.control_plane) {
       // In a zone that is lost, the nodes of another group are lost too.
       const bool is_open = details_.needs_nodes && details_.loss.zone.empty();
@@ -114,8 +123,9 @@ class Story {
               ? "No node of the known groups would help" + need + "."
               : "No new node would help.");
     } else {
-      say("No new node would help, since those that match the selector are lost too. Name the lost "
-          "nodes to find replacements.");
+      say(Statement{
+          .sentence = "No new node would help, since those that match the selector are lost too.",
+          .rest = "Name the lost nodes to find replacements."});
     }
   }
 
@@ -147,25 +157,26 @@ class Story {
       updated = {std::min(updated.lowest, pods), std::max(updated.highest, pods)};
     }
     const Stall& stall = details_.stalls[update];
-    std::string cause = without_long_end(stall.cause);
-    if (!cause.ends_with('.')) cause += '.';
     const std::string where =
-        fmt::format("stalls at {} of {}: {}", updated.text(),
-                    range(forecaster_.place(update, UpdateValue::kWanted)).of("pod"), cause);
+        fmt::format("stalls at {} of {}", updated.text(),
+                    range(forecaster_.place(update, UpdateValue::kWanted)).of("pod"));
     const std::size_t stalled = stalled_runs(view_, configuration_, update);
-    std::string text =
-        stalled == runs.size()
-            ? fmt::format("The update of {} {}", title, where)
-            : fmt::format(
-                  "Whether the update of {} finishes depends on timing. In {} of {} runs it {}",
-                  title, stalled, runs.size(), where);
-    const std::string& settings = view_.forecast.configurations[configuration_].settings[update];
-    if (!settings.empty()) text += " With " + settings + " it finishes.";
-    if (!stall.remedy.empty()) text += " " + stall.remedy;
-    if (settings.empty() && stall.needs_room && !scenario_.finds_additions) {
-      text += " --add-nodes auto looks for nodes that would help.";
+    Statement told = with_reason(
+        stalled == runs.size() ? fmt::format("The update of {} {}", title, where)
+                               : fmt::format("In {} of {} runs it {}", stalled, runs.size(), where),
+        without_long_end(stall.cause));
+    if (stalled < runs.size()) {
+      told = {
+          .sentence = fmt::format("Whether the update of {} finishes depends on timing.", title),
+          .rest = told.text()};
     }
-    say(std::move(text), true);
+    const std::string& settings = view_.forecast.configurations[configuration_].settings[update];
+    if (!settings.empty()) told.add("With " + settings + " it finishes.");
+    told.add(stall.remedy);
+    if (settings.empty() && stall.needs_room && !scenario_.finds_additions) {
+      told.add("--add-nodes auto looks for nodes that would help.");
+    }
+    say(std::move(told), true);
   }
 
   void tell_skew(std::size_t update, const std::string& title) {
@@ -208,7 +219,8 @@ class Story {
     }
     for (const auto& [update, title] : finishing) {
       if (finishing.size() <= kMostTold) {
-        say(fmt::format("The update of {} finishes. {}", title, peak_text(update)));
+        say(Statement{.sentence = fmt::format("The update of {} finishes.", title),
+                      .rest = peak_text(update)});
       }
       tell_skew(update, title);
     }
@@ -250,21 +262,42 @@ class Story {
 
   void tell_restarts() {
     const Range used = range(MeasureId::kNodesUsed);
-    std::string text = fmt::format(
-        "After {}, {} of {} {} used{}; {} now.", counted(scenario_.restarts.rounds, "restart"),
-        used.text(), range(MeasureId::kNodes).of("node"), used.verb("is", "are"),
+    const std::string then = fmt::format(
+        "After {}, {} of {} {} used{}", counted(scenario_.restarts.rounds, "restart"), used.text(),
+        range(MeasureId::kNodes).of("node"), used.verb("is", "are"),
         forecaster_.find(MeasureId::kMonthlyPrice)
             ? ", for " + range(MeasureId::kMonthlyPrice).money(view_.currency()) + " a month"
-            : "",
-        fmt::format("{} {}", now(MeasureId::kNodesUsed),
-                    now(MeasureId::kNodesUsed) == 1 ? "is" : "are"));
-    say(std::move(text));
+            : "");
+    const std::int64_t today = now(MeasureId::kNodesUsed);
+    say(with_clause(then, fmt::format("{} {} now", today, today == 1 ? "is" : "are"), "; "));
+  }
+
+  // How many pods need a new node does not tell whether the cluster copes.
+  void tell_loss_verdict(const std::string& what) {
+    const Range down = range(MeasureId::kWorkloadsDown);
+    const Range lost = range(MeasureId::kPodsLost);
+    std::string text = fmt::format("The loss of {} takes down {}", what,
+                                   down.highest == 0 ? "no workload" : down.of("workload"));
+    if (lost.highest > 0) {
+      text += fmt::format(", {} {} {} than now", down.highest == 0 ? "but" : "and",
+                          lost.of("fewer pod"), lost.verb("runs", "run"));
+    }
+    say(text + ".", down.highest > 0 || lost.highest > 0);
+    has_loss_verdict_ = true;
   }
 
   void tell_loss() {
     const LossResult& loss = details_.loss;
     const std::string nodes = counted(std::ssize(loss.nodes), "node");
-    std::string text = "Without " + (loss.nodes.size() == 1 ? loss.nodes.front() : nodes) + ",";
+    const std::string named = loss.nodes.size() == 1 ? loss.nodes.front() : nodes;
+    if (sentences_.empty() && view_.count() == 1) {
+      // Each run chooses its own worst zone or node, so the ranges are not those of a named one.
+      tell_loss_verdict(!loss.zone.empty()                                  ? "the worst zone"
+                        : scenario_.loss.kind == NodeLoss::Kind::kWorstNode ? "the worst node"
+                        : loss.nodes.size() == 1                            ? "node " + named
+                                                                            : named);
+    }
+    std::string text = "Without " + named + ",";
     if (!loss.zone.empty()) {
       text = fmt::format("The worst zone to lose is {}. Without its {},", loss.zone, nodes);
     } else if (scenario_.loss.kind == NodeLoss::Kind::kWorstNode) {
@@ -275,7 +308,7 @@ class Story {
     Range down = range(MeasureId::kWorkloadsDown);
     if (loss.control_plane) down = {down.lowest - 1, down.highest - 1};
     if (down.highest == 0) {
-      if (!loss.control_plane) say("Every workload keeps a replica.");
+      if (!loss.control_plane && !has_loss_verdict_) say("Every workload keeps a replica.");
       return;
     }
     std::vector<std::string> names;
@@ -294,11 +327,12 @@ class Story {
       return hours.of("node-hour") + (has_prices ? " for " + price.money(currency) : "");
     };
     const std::int64_t price = has_prices ? now(MeasureId::kTotalPrice) : 0;
-    say(fmt::format(
-        "In {} the cluster needs {}; today's nodes would be {}.",
-        period_text(scenario_.period->duration),
-        bill(range(MeasureId::kNodeHours), range(MeasureId::kTotalPrice)),
-        bill({now(MeasureId::kNodeHours), now(MeasureId::kNodeHours)}, {price, price})));
+    say(with_clause(
+        fmt::format("In {} the cluster needs {}", period_text(scenario_.period->duration),
+                    bill(range(MeasureId::kNodeHours), range(MeasureId::kTotalPrice))),
+        "today's nodes would be " +
+            bill({now(MeasureId::kNodeHours), now(MeasureId::kNodeHours)}, {price, price}),
+        "; "));
     const Range evictions = range(MeasureId::kEvictions);
     const std::int64_t longest = range(MeasureId::kLongestWaitSeconds).highest;
     say(fmt::format("{} {} evicted, and {}.", evictions.of("pod"), evictions.verb("is", "are"),
@@ -315,11 +349,11 @@ class Story {
   void tell_pods() {
     const bool is_plain = sentences_.empty();
     if (!scenario_.finds_additions && !scenario_.additions.empty()) {
-      say("This adds " + additions_text() + ".");
+      say_additions("This adds");
     }
     const Range lost = range(MeasureId::kPodsLost);
     const Range waiting = range(MeasureId::kPodsWaiting);
-    if (lost.highest > 0) {
+    if (lost.highest > 0 && !has_loss_verdict_) {
       say(fmt::format("In the end {} {} than now.", lost.of("fewer pod"), lost.verb("runs", "run")),
           true);
     }
@@ -349,11 +383,12 @@ class Story {
   const Scenario& scenario_;
   std::size_t configuration_;
   const RunDetails& details_;
-  std::vector<ForecastSentence> sentences_;
+  std::vector<Statement> sentences_;
+  bool has_loss_verdict_ = false;
 };
 
 // The cost of packing.
-void tell_exposure(const ForecastView& view, std::vector<ForecastSentence>& sentences) {
+void tell_exposure(const ForecastView& view, std::vector<Statement>& sentences) {
   const Story first(view, 0);
   for (std::size_t i = 1; i < view.count(); ++i) {
     const Story other(view, i);
@@ -499,15 +534,15 @@ std::string forecast_caveat(const Forecaster& forecaster) {
                 : "";
 }
 
-std::vector<ForecastSentence> forecast_summary(const ForecastView& view) {
+std::vector<Statement> forecast_summary(const ForecastView& view) {
   if (view.count() == 1) return Story(view, 0).tell();
-  std::vector<ForecastSentence> sentences = recommendation_sentences(view);
+  std::vector<Statement> sentences = recommendation_sentences(view);
   for (std::size_t i = 0; i < view.count(); ++i) {
-    const std::vector<ForecastSentence> story = Story(view, i).tell();
+    const std::vector<Statement> story = Story(view, i).tell();
     for (const bool is_risk : {false, true}) {
       std::string text;
-      for (const ForecastSentence& each : story) {
-        if (each.is_risk == is_risk) text += " " + each.text;
+      for (const Statement& each : story) {
+        if (each.is_risk == is_risk) text += " " + each.text();
       }
       if (!text.empty()) sentences.push_back({view.compared(i).name + ":" + text, is_risk});
     }

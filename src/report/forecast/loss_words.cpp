@@ -31,22 +31,18 @@ constexpr std::array<DelayWords, 4> kDelayWords = {{
 
 }  // namespace
 
-std::string control_plane_text(const LossResult& loss) {
+Statement control_plane_text(const LossResult& loss) {
   using Cause = ControlPlaneFailure::Cause;
   const auto [cause, members, left] = *loss.control_plane;
   if (cause == Cause::kNoApiServer) {
-    return "The control plane fails: none of its nodes is left, so no pod is replaced.";
+    return {"The control plane fails: none of its nodes is left, so no pod is replaced."};
   }
-  const char* const verb = left == 1 ? "is" : "are";
-  if (cause == Cause::kQuorum) {
-    return fmt::format(
-        "The control plane fails: {} of {} {} left, which is no quorum, so no pod is replaced.",
-        left, counted(members, "etcd member"), verb);
-  }
-  return fmt::format(
-      "The control plane fails if etcd runs on its nodes: {} of {} {} left, which is no quorum, so "
-      "no pod is replaced.",
-      left, members, verb);
+  const bool is_known = cause == Cause::kQuorum;
+  return with_clause(
+      is_known ? "The control plane fails" : "The control plane fails if etcd runs on its nodes",
+      fmt::format("{} of {} {} left, which is no quorum, so no pod is replaced", left,
+                  is_known ? counted(members, "etcd member") : std::to_string(members),
+                  left == 1 ? "is" : "are"));
 }
 
 std::vector<std::string> delay_texts(const LossResult& loss) {

@@ -7,12 +7,13 @@
 #include <string_view>
 #include <vector>
 
+#include "report/render/statement.hpp"
 #include "simulate/forecast/node_loss.hpp"
 
 namespace tightfit {
 
 // REQUIRES: the control plane fails.
-std::string control_plane_text(const LossResult& loss);
+Statement control_plane_text(const LossResult& loss);
 
 // Returns the delayed workloads and the remedy, for each cause.
 std::vector<std::string> delay_texts(const LossResult& loss);

@@ -16,6 +16,10 @@ namespace {
 
 using Reason = Recommendation::Reason;
 
+// Without these words, a verdict that rests on a PlacementVerdict would seem to contradict the
+// measures of the forecast below it.
+constexpr std::string_view kSeparateCheck = "The table does not show that separate check:";
+
 std::int64_t whole_percent(double share) {
   return std::llround(std::clamp(share, -1e6, 1e6) * 100);
 }
@@ -36,21 +40,27 @@ std::string saving_text(const ForecastView& view, const Recommendation& verdict)
                      scenario.period ? "in " + period_text(scenario.period->duration) : "a month");
 }
 
-std::vector<ForecastSentence> choice_sentences(const ForecastView& view, std::size_t chosen,
-                                               const Recommendation& verdict) {
+std::vector<Statement> choice_sentences(const ForecastView& view, std::size_t chosen,
+                                        const Recommendation& verdict) {
   const std::string& name = view.compared(chosen).name;
   const PlacementVerdict& placement = view.forecast.placements[chosen];
   const auto evictions = [&](std::size_t i) {
     return std::llround(
         mean_of(view.compared(i).column(*view.forecaster.find(MeasureId::kEvictions))));
   };
-  const std::string gain = verdict.reason == Reason::kSaves
-                               ? "it saves " + saving_text(view, verdict)
-                           : verdict.reason == Reason::kEvictsFewer
-                               ? fewer_evictions_text(evictions(0), evictions(chosen),
-                                                      view.forecaster.scenario().period->duration)
-                               : gain_text(placement);
-  std::vector<ForecastSentence> sentences = {{fmt::format("Choose {}: {}.", name, gain)}};
+  const std::string choice = "Choose " + name;
+  std::vector<Statement> sentences;
+  if (verdict.reason == Reason::kSaves) {
+    sentences.push_back(with_clause(choice, "it saves " + saving_text(view, verdict)));
+  } else if (verdict.reason == Reason::kEvictsFewer) {
+    sentences.push_back(
+        with_clause(choice, fewer_evictions_text(evictions(0), evictions(chosen),
+                                                 view.forecaster.scenario().period->duration)));
+  } else {
+    sentences.push_back(
+        {.sentence = choice + ": it finds room for more pods if all pods are placed again.",
+         .rest = fmt::format("{} {}.", kSeparateCheck, gain_text(placement))});
+  }
   if (view.forecaster.scenario().history() != nullptr) {
     sentences.push_back(
         {fmt::format("With {}, {}.", name,
@@ -120,7 +130,7 @@ std::string gain_text(const PlacementVerdict& placement) {
     gains.push_back(
         fmt::format("Pending pods {}{}", gains.empty() ? "go " : "", figures(*placement.pending)));
   }
-  return fmt::format("with all pods placed afresh, {}", fmt::join(gains, ", and "));
+  return fmt::format("with all pods placed again, {}", fmt::join(gains, ", and "));
 }
 
 std::string fewer_evictions_text(std::int64_t before, std::int64_t after, loop::Millis duration) {
@@ -130,7 +140,6 @@ std::string fewer_evictions_text(std::int64_t before, std::int64_t after, loop::
 
 std::string refusal_text(const Recommendation& verdict, const PlacementVerdict& placement,
                          bool frees_nodes) {
-  if (verdict.reason == Reason::kCrowdsOut) return loss_text(placement);
   if (verdict.harm.exists()) return "does harm: " + harm_text(verdict);
   const Saving& saving = verdict.saving;
   const Estimate& share = saving.share;
@@ -142,7 +151,7 @@ std::string refusal_text(const Recommendation& verdict, const PlacementVerdict& 
     return fmt::format("{} (0 of {}){}", frees_nodes ? "frees no node" : "saves nothing", runs,
                        !placement.is_checked || placement.is_too_full ? ""
                        : placement.frees_capacity ? ", though it would if all pods moved at once"
-                                                  : ", not even if all pods are placed afresh");
+                                                  : ", not even if all pods are placed again");
   }
   if (verdict.reason == Reason::kUnclear) {
     return fmt::format("saves {}, which is not clear from {} (--runs)", estimate_text(share), runs);
@@ -153,7 +162,7 @@ std::string refusal_text(const Recommendation& verdict, const PlacementVerdict& 
                          : "not");
 }
 
-std::vector<ForecastSentence> recommendation_sentences(const ForecastView& view) {
+std::vector<Statement> recommendation_sentences(const ForecastView& view) {
   const Forecaster& forecaster = view.forecaster;
   const ComparedConfiguration& first = view.compared(0);
   const std::vector<PlacementVerdict>& placements = view.forecast.placements;
@@ -169,33 +178,40 @@ std::vector<ForecastSentence> recommendation_sentences(const ForecastView& view)
 
   if (lacks_history(forecaster) && !verdicts[best].is_harmful() &&
       !placements[best].places_more()) {
-    return {{"No configuration is recommended without a full history of the jobs."}};
+    return {Statement{"No configuration is recommended without a full history of the jobs."}};
   }
-  std::vector<ForecastSentence> sentences;
+  std::vector<Statement> sentences;
   if (verdicts[best].is_chosen()) sentences = choice_sentences(view, best, verdicts[best]);
   for (std::size_t i = 1; sentences.empty() && i < view.count(); ++i) {
     const Recommendation back = recommend(forecaster, view.compared(i), first, {});
     if (!back.harm.is_real() || verdicts[i].is_harmful() || verdicts[i].harm.exists()) continue;
-    sentences.push_back({fmt::format("Consider {}: with {}, {}.", view.compared(i).name, first.name,
-                                     harm_text(back))});
+    sentences.push_back(with_clause("Consider " + view.compared(i).name,
+                                    fmt::format("with {}, {}", first.name, harm_text(back))));
+  }
+  if (sentences.empty() && verdicts[best].reason == Reason::kCrowdsOut) {
+    const std::string& name = view.compared(best).name;
+    sentences.push_back(
+        {fmt::format("Keep {}: {} can leave pods Pending if all pods are placed again.", first.name,
+                     name),
+         true, fmt::format("{} {} {}.", kSeparateCheck, name, loss_text(placements[best]))});
   }
   if (sentences.empty()) {
     const Recommendation& verdict = verdicts[best];
     const std::string& name = view.compared(best).name;
     std::string why = name + " is not safer";
-    if (verdict.reason != Reason::kCrowdsOut && verdict.harm.exists()) {
+    if (verdict.harm.exists()) {
       why = fmt::format("with {}, {}", name, harm_text(verdict));
     } else if (verdict.is_harmful() || cost_place(forecaster)) {
       why = name + " " +
             refusal_text(verdict, placements[best], !forecaster.scenario().pays_empty_nodes());
     }
-    sentences.push_back({fmt::format("Keep {}: {}.", first.name, why),
-                         verdict.is_harmful() || verdict.harm.exists()});
+    sentences.push_back(with_reason("Keep " + first.name, why));
+    sentences.back().is_risk = verdict.is_harmful() || verdict.harm.exists();
   }
   for (std::size_t i = 1; i < view.count(); ++i) {
     if (!placements[i].loses_pods || !placements[i].crowding) continue;
-    sentences.front().text += fmt::format(" Placed afresh, {} {}", view.compared(i).name,
-                                          crowding_advice(*placements[i].crowding));
+    sentences.front().add(fmt::format("If all pods are placed again, {} {}", view.compared(i).name,
+                                      crowding_advice(*placements[i].crowding)));
   }
   return sentences;
 }

@@ -151,6 +151,7 @@ Rendered render(Answer answer, const OutputStyle& style) {
   } else if (!answer.document.is_null()) {
     out = document_text(qualified_document(answer), style.format);
   } else if (style.format == OutputFormat::kHtml) {
+    for (const std::string& each : answer.warnings) above.push_back("Warning: " + each);
     out = page_html(answer, above, notes);
   } else if (style.format == OutputFormat::kSvg) {
     const Figure& figure = std::get<Figure>(answer.blocks.front());
@@ -158,6 +159,13 @@ Rendered render(Answer answer, const OutputStyle& style) {
                               : svg_bars(figure.bars, figure.heading, above, notes);
   } else {
     if (!for_people) above.clear();
+    std::vector<Block> opening;
+    opening.reserve(answer.warnings.size() + 1);
+    for (const std::string& each : answer.warnings) {
+      opening.emplace_back(Paragraph{each, Tone::kRisk, "Warning: "});
+    }
+    if (!answer.verdict.sentence.empty()) opening.emplace_back(Paragraph{answer.verdict.text()});
+    answer.blocks.insert(answer.blocks.begin(), opening.begin(), opening.end());
     out = blocks_text(above, answer.blocks, style);
     if (!for_people) rendered.notes.swap(notes);
     if (!notes.empty() && !out.empty()) out += '\n';

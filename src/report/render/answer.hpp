@@ -15,6 +15,7 @@
 #include "kube/objects/input_record.hpp"
 #include "report/render/chart.hpp"
 #include "report/render/document_text.hpp"
+#include "report/render/statement.hpp"
 #include "report/render/table.hpp"
 
 namespace tightfit {
@@ -28,7 +29,7 @@ enum class ExitCode : std::uint8_t {
   kInvalidConfig = 4,
 };
 
-// How a page shows a paragraph. Its first one that is no aside is the headline.
+// How a page shows a paragraph.
 enum class Tone : std::uint8_t { kPlain, kRisk, kAside };
 
 // Sentences, which are wrapped.
@@ -62,6 +63,28 @@ struct Markup {
 
 using Block = std::variant<Paragraph, Heading, Lines, Table, Figure, Markup>;
 
+// One of the few measures that a page shows in large type.
+struct KeyFigure {
+  struct Value {
+    std::string text;
+    std::string of;  // It tells the values of a figure apart: "now".
+    bool is_bad = false;
+  };
+  std::string label;
+  std::vector<Value> values;
+};
+
+// What a page has besides the verdict and the blocks, which are its details. The renderer puts the
+// parts in this order, with the verdict after the facts and the details after the picture.
+struct PageParts {
+  std::string title{};
+  std::string facts{};              // They say in one line which cluster this is about.
+  std::vector<std::string> lead{};  // These paragraphs qualify the verdict.
+  std::vector<KeyFigure> key_figures{};
+  std::vector<Block> picture{};
+  std::vector<std::string> assumptions{};
+};
+
 struct Answer {
   static Answer of(Block block);
 
@@ -76,8 +99,14 @@ struct Answer {
   void name(const std::string& name);
 
   Caveats caveats{};
-  InputRecord input{};  // with a version only if its rules are not known
-  std::string title{};  // of a page
+  InputRecord
+      input{};  // with a version only if its rules are not known
+                // In text and on a page, these stand above the verdict, because they can change it.
+  std::vector<std::string> warnings{};
+  // Text opens with the verdict, and its first sentence is the heading of a page. Listings have
+  // none.
+  Statement verdict{};
+  PageParts page{};
   std::vector<Block> blocks{};
   // If it has the members certain and notConsidered, render() sets them by the caveats.
   Json document{};

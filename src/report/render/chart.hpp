@@ -60,6 +60,9 @@ std::string svg_charts(const std::vector<Chart>& charts, const std::string& head
                        const std::vector<std::string>& warnings = {},
                        const std::vector<std::string>& notes = {});
 
+// Draws one chart for a page. It is narrow enough for a phone.
+std::string narrow_svg_chart(const Chart& chart);
+
 // A horizontal bar on an axis from 0 to at least 1, below its name and its value.
 struct Bar {
   std::string name;

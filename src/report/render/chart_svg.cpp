@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 #include "base/text.hpp"
 #include "report/render/chart.hpp"
@@ -11,6 +12,7 @@ namespace {
 
 // Sizes in pixels.
 constexpr double kWidth = 960;
+constexpr double kNarrowWidth = 390;
 constexpr double kHeading = 36;
 constexpr double kPanel = 326;  // height of a chart with its title and legend
 constexpr double kLeft = 60;
@@ -22,6 +24,7 @@ constexpr double kBoldCharacter = 7.5;
 constexpr double kLine = 18;
 constexpr std::size_t kMostIntervals = 5;
 constexpr std::size_t kMostTimes = 9;
+constexpr std::size_t kMostNarrowTimes = 4;
 
 // CSS classes, in the order of ChartColor.
 constexpr const char* kColorClasses[] = {"blue", "green", "orange", "red", "grey"};
@@ -68,6 +71,29 @@ class Panel {
       : chart_(chart), width_(width - kLeft - kRight), y_ticks_(y_ticks(chart, kMostIntervals)) {}
 
   std::string svg() const {
+    return chart_.x.empty() ? plot(0) : plot(kMostTimes) + legend(legend_top());
+  }
+
+  // Returns the drawing and its height. Each name of the legend has lines of its own.
+  std::pair<std::string, double> narrow_svg() const {
+    std::string out = plot(kMostNarrowTimes);
+    double y = legend_top();
+    for (const ChartSeries& series : chart_.series) {
+      if (chart_.series.size() == 1) break;
+      out += path(series, 'M' + pixels(kLeft) + ' ' + pixels(y - 4) + "h20");
+      for (const std::string& line :
+           folded(series.name, static_cast<std::size_t>(width_ / kBoldCharacter), " /-.")) {
+        out += text_at(kLeft + 26, y, "class=\"faint\"", line);
+        y += kLine;
+      }
+    }
+    return {std::move(out), y};
+  }
+
+ private:
+  double legend_top() const { return kFoot + (chart_.x_title.empty() ? 40 : 58); }
+
+  std::string plot(std::size_t most_times) const {
     std::string out = text_at(kLeft, 20, "class=\"title\"", fitted(chart_.title)) +
                       text_at(kLeft, 38, "class=\"faint\"", fitted(chart_.subtitle));
     if (chart_.x.empty()) return out;
@@ -77,7 +103,7 @@ class Panel {
       out += text_at(kLeft - 6, y + 4, "class=\"faint\" text-anchor=\"end\"", tick.label);
     }
     constexpr const char* kCentred = "class=\"faint\" text-anchor=\"middle\"";
-    for (const ChartTick& tick : x_ticks(chart_, chart_.time ? kMostTimes : kMostIntervals)) {
+    for (const ChartTick& tick : x_ticks(chart_, chart_.time ? most_times : kMostIntervals)) {
       const double x = x_of(tick.at);
       out += path("grid", 'M' + pixels(x) + ' ' + pixels(kTop) + 'V' + pixels(kFoot + 4));
       out += text_at(x, kFoot + 17, kCentred, tick.label);
@@ -88,12 +114,10 @@ class Panel {
     for (const ChartMark& mark : chart_.marks) {
       out += circle(x_of(static_cast<double>(mark.x)), y_of(mark.y), mark);
     }
-    if (chart_.x_title.empty()) return out + legend(kFoot + 40);
-    return out + text_at(kLeft + width_ / 2, kFoot + 35, kCentred, chart_.x_title) +
-           legend(kFoot + 58);
+    if (chart_.x_title.empty()) return out;
+    return out + text_at(kLeft + width_ / 2, kFoot + 35, kCentred, chart_.x_title);
   }
 
- private:
   double x_of(double x) const {
     return kLeft + width_ * share_between(x, static_cast<double>(chart_.x.front()),
                                           static_cast<double>(chart_.x.back()));
@@ -154,6 +178,15 @@ class Panel {
 };
 
 }  // namespace
+
+std::string narrow_svg_chart(const Chart& chart) {
+  // The label of the last time is centred on the end of the axis, and needs room beyond it.
+  constexpr double kOverhang = 12;
+  const auto [body, height] = Panel(chart, kNarrowWidth - kOverhang).narrow_svg();
+  return "<svg role=img viewBox=\"0 0 " + pixels(kNarrowWidth) + ' ' + pixels(height) +
+         "\">\n<title>" + xml_text(chart.title) + "</title>\n<style>" + std::string(kStyle) +
+         "</style>\n" + body + "</svg>\n";
+}
 
 std::string svg_charts(const std::vector<Chart>& charts, const std::string& heading,
                        const std::vector<std::string>& warnings,

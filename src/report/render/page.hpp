@@ -14,7 +14,7 @@ namespace tightfit {
 // An element with this text, which is escaped. `tag` may have attributes: "p class=soft".
 std::string element(std::string_view tag, const std::string& text);
 
-// The blocks, with the sentences of `warnings` above them and `notes` below.
+// The sentences of `warnings` stand above the verdict, and `notes` follow the assumptions.
 std::string page_html(const Answer& answer, const std::vector<std::string>& warnings,
                       const std::vector<std::string>& notes);
 

@@ -89,6 +89,9 @@ class Table {
   std::size_t keep_first(std::size_t most);
   const std::vector<TableColumn>& columns() const { return columns_; }
   const std::vector<std::vector<Cell>>& rows() const { return rows_; }
+  bool shown(std::size_t column, OutputFormat format) const;
+  // The width of the widest cell, unfolded ("") or folded.
+  std::size_t cells_width(std::size_t column, std::string_view breaks) const;
 
   // For kTable, kWide or kCsv. On a narrow terminal the gaps between columns shrink first. If that
   // is not enough, headings and cells are folded, long names last, unless the lines would still be
@@ -109,11 +112,8 @@ class Table {
   };
 
   Layout layout(const OutputStyle& style) const;
-  // The width of the widest cell, unfolded ("") or folded.
-  std::size_t cells_width(std::size_t column, std::string_view breaks) const;
   void put_row(std::string& out, const Layout& layout, const std::vector<Line>& cells) const;
   std::string csv(bool headers) const;
-  bool shown(std::size_t column, OutputFormat format) const;
 
   std::vector<TableColumn> columns_;
   std::vector<std::vector<Cell>> rows_;

@@ -184,8 +184,7 @@ void add_details(const SuggestWords& words, Answer& out) {
 }
 
 Answer suggest_text(const SuggestView& view, const SuggestWords& words, bool is_wide) {
-  Answer out{.caveats = view.own_caveats};
-  out.say(words.headline);
+  Answer out{.caveats = view.own_caveats, .verdict = {words.headline}};
   for (const std::string& each : words.qualifiers) out.say(each);
   if (!words.baseline.empty()) out.put("\n");
   out.say(words.baseline);
@@ -224,18 +223,44 @@ void add_code(const std::string& heading, const std::vector<std::string>& lines,
     html += element(each.starts_with('#') ? "span class=soft" : "code", each);
     html += '\n';
   }
-  out.add(Markup{"<pre tabindex=0>" + html + "</pre>\n"});
+  out.add(Markup{"<pre>" + html + "</pre>\n"});
+}
+
+// Compares the chosen option with the first one, which changes nothing.
+std::vector<KeyFigure> key_figures(const SuggestView& view, const SuggestWords& words) {
+  std::vector<std::size_t> options = {0};
+  if (view.suggestion.choice.chosen != 0) options.push_back(view.suggestion.choice.chosen);
+  KeyFigure saving{"saving", {}};
+  KeyFigure nodes{view.period() ? "nodes on average" : "nodes", {}};
+  KeyFigure evictions{"evictions", {}};
+  for (const std::size_t option : options) {
+    const OptionRow& row = words.rows[option];
+    nodes.values.push_back({row.nodes_text(), row.name});
+    if (row.evictions) evictions.values.push_back({std::to_string(*row.evictions), row.name});
+    // A saving in large type would read as a recommendation.
+    if (option == 0 || !words.recommends()) continue;
+    saving.values.push_back({row.saving.percent_text(), row.name});
+    if (row.saving.money.empty()) continue;
+    saving.values.push_back({row.saving.money, row.saving.currency + " a month"});
+  }
+  std::vector<KeyFigure> figures = {saving, nodes, evictions};
+  std::erase_if(figures, [](const KeyFigure& each) { return each.values.empty(); });
+  return figures;
 }
 
 Answer suggest_page(const SuggestView& view, const SuggestWords& words) {
-  Answer out{.caveats = view.own_caveats, .title = view.cluster_name + ": what can it save?"};
-  out.add(Paragraph{fmt::format("{}: {}", view.cluster_name, words.facts), Tone::kAside});
-  out.say(words.headline);
-  for (const std::string& each : words.qualifiers) out.say(each);
-  out.say(words.baseline);
+  Answer out{.caveats = view.own_caveats,
+             .verdict = {words.headline},
+             .page = {.title = view.cluster_name + ": what can it save?",
+                      .facts = fmt::format("{}: {}", view.cluster_name, words.facts),
+                      .lead = words.qualifiers,
+                      .assumptions = words.assumptions}};
+  PageParts& page = out.page;
+  page.lead.push_back(words.baseline);
+  page.assumptions.insert(page.assumptions.end(), words.idle_notes.begin(), words.idle_notes.end());
   if (view.has_options()) {
-    out.add(Heading{"Options"});
-    out.add(options_figure(view, words));
+    page.key_figures = key_figures(view, words);
+    page.picture = {Heading{"Options"}, options_figure(view, words)};
     out.add(options_table(view, words));
   }
   add_details(words, out);
@@ -248,9 +273,6 @@ Answer suggest_page(const SuggestView& view, const SuggestWords& words) {
   add_code("To undo what Helm has done", shell_lines(words.undo), out);
   if (!view.idle.workloads.empty()) out.add(Heading{"Requested but idle"});
   add_idle(view, words, kIdleRows, out);
-  if (view.has_options()) out.add(Heading{"Assumptions"});
-  for (const std::string& each : words.assumptions) out.say(each, "- ");
-  for (const std::string& each : words.idle_notes) out.say(each, "- ");
   return out;
 }
 

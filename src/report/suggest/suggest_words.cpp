@@ -6,7 +6,6 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <cctype>
 #include <cmath>
 #include <map>
 
@@ -26,11 +25,6 @@ using Source = TodaysScheduler::Source;
 
 std::string counted_size(std::size_t count, const std::string& one) {
   return counted(static_cast<std::int64_t>(count), one);
-}
-
-std::string with_capital(std::string sentence) {
-  sentence.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(sentence.front())));
-  return sentence;
 }
 
 std::string provider_sentence(const SuggestView& view) {
@@ -212,7 +206,13 @@ void OptionWriter::write_headline() {
                                     : fmt::format("In the forecast, {}.", nothing_pays));
   } else if (chosen != 0) {
     words_.outcome = SuggestOutcome::kChange;
-    words_.headline = with_capital(fmt::format("{}: {}.", row(chosen).action, gain(chosen)));
+    Statement advice = with_clause(with_capital(row(chosen).action), gain(chosen));
+    // An action can name many NodePools.
+    if (!is_short(advice.sentence)) {
+      advice = {.sentence = fmt::format("Take the {}.", named(chosen)), .rest = advice.text()};
+    }
+    words_.headline = advice.sentence;
+    if (!advice.rest.empty()) words_.qualifiers.push_back(advice.rest);
   } else if (!unjudged.empty() || (runs_disagree(choice_.marginal) &&
                                    row(choice_.marginal).saving.percent >= kWorthwhile * 100)) {
     words_.headline = "No option is recommended, but not all options could be judged.";
@@ -516,7 +516,7 @@ std::string why_no_option(const SuggestView& view, std::size_t candidate) {
   const std::string reason =
       placement.loses_pods ? loss_text(placement)
       : placement.device.empty()
-          ? "frees no node, not even if all pods are placed afresh"
+          ? "frees no node, not even if all pods are placed again"
           : fmt::format("frees no node and allocates no more {} to today's pods", placement.device);
   return fmt::format("{} is no option, because it {}.", policy_name(tried.candidate), reason);
 }

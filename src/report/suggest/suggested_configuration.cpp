@@ -87,7 +87,7 @@ Answer suggested_configuration(const SuggestionInput& input, const TodaysSchedul
     out.add_section(candidates_table(measurer, suggestion));
     out.put("\n");
     out.say(fmt::format(
-        "Not a forecast: {} placed afresh in {} orders of arrival; medians and ranges. LOST pods "
+        "Not a forecast: {} placed again in {} orders of arrival; medians and ranges. LOST pods "
         "are Pending ones that run now. A candidate loses pods if it has more of either than the "
         "first row. Its gain is that of a forecast: see tightfit suggest.",
         counted(static_cast<std::int64_t>(scene.asked_count()), "pod"), chosen.placed.runs.size()));

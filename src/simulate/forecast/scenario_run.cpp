@@ -328,6 +328,7 @@ RunDetails ScenarioRun::details() {
   for (schedule::NodeId id = 0; id < state.nodes().size(); ++id) {
     const loop::LiveNode& node = state.nodes()[id];
     if (node.source == nullptr) continue;
+    details.nodes.push_back({std::string(state.cluster().node_name(id)), node.source});
     const std::string& group = forecaster_.groups().group_of(id, node);
     if (!group.empty()) ++details.group_sizes[group];
   }

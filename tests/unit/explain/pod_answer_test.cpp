@@ -240,19 +240,21 @@ TEST_F(PodAnswerTest, IsNotSureThatAPodFitsNowhere) {
   ask("{affinity: {podAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: "
       "disk, labelSelector: {}, namespaceSelector: {matchLabels: {team: a}}}]}}, containers: "
       "[{name: c}]}");
-  EXPECT_EQ(headline(),
-            "Not sure: the input has no labels of Namespaces. "
-            "default/new fits nowhere, as far as the input tells: 0/3 nodes are available: 1 "
-            "node(s) had untolerated taint(s), 2 node(s) didn't match pod affinity rules.");
+  EXPECT_EQ(
+      headline(),
+      "Not sure: the input has no labels of Namespaces. "
+      "default/new fits nowhere, as far as the input tells. Reason: 0/3 nodes are available: 1 "
+      "node(s) had untolerated taint(s), 2 node(s) didn't match pod affinity rules.");
   const std::string device = "{containers: [{name: c, resources: {limits: {a.io/fpga: 1}}}]}";
   EXPECT_TRUE(ask(device).doubts.empty());
   ask(device, "new", "",
       "- {kind: DeviceClass, apiVersion: resource.k8s.io/v1, metadata: {name: fpga}, spec: "
       "{extendedResourceName: a.io/fpga}}\n");
-  EXPECT_EQ(headline(),
-            "Not sure: this does not consider a.io/fpga by a DeviceClass. "
-            "default/new fits nowhere, as far as the input tells: 0/3 nodes are available: 1 "
-            "node(s) had untolerated taint(s), 2 Insufficient a.io/fpga.");
+  EXPECT_EQ(
+      headline(),
+      "Not sure: this does not consider a.io/fpga by a DeviceClass. "
+      "default/new fits nowhere, as far as the input tells. Reason: 0/3 nodes are available: 1 "
+      "node(s) had untolerated taint(s), 2 Insufficient a.io/fpga.");
 }
 
 TEST_F(PodAnswerTest, MissesTheRuntimeClassOfANewPod) {
