@@ -120,7 +120,9 @@ Statement comparison_verdict(const Measurer& measurer, const Comparison& compari
   if (configuration == 0) return {outcome + "."};
   const std::string rest =
       consequences(measurer, first, other) + crowding_text(measurer.scene(), first, other);
-  return {.sentence = fmt::format("{}; {} uses {}.", outcome, first.name, first.median(used)),
+  const bool is_first_worse = harm.empty() && first.median(waiting) > other.median(waiting);
+  return {.sentence = fmt::format("{}; {} uses {}{}.", outcome, first.name, first.median(used),
+                                  is_first_worse ? " but leaves pods Pending" : ""),
           .rest = std::string(trimmed(rest))};
 }
 

@@ -531,7 +531,7 @@ DrainWarnings drain_warnings(const Scene& scene, const DrainPlan& plan,
   const std::int64_t limit = listing.rules.max_utilization;
   // An idle pool behind a taint can hide that the others are full.
   if (drains && plan.remaining.above(limit).empty() && !plan.untainted.above(limit).empty()) {
-    warnings.effects.push_back("the nodes without taints would be at " +
+    warnings.effects.push_back("the nodes without a taint or cordon would be at " +
                                plan.untainted.above(limit));
   }
   if (drains && plan.unschedulable_pods > 0) {

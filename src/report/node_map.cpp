@@ -57,7 +57,7 @@ std::optional<NodeFill> fill_in(const MapPicture& picture, std::size_t node) {
 std::string legend_item(const std::string& css_class, std::string_view outline,
                         const std::string& name) {
   return fmt::format(
-      "<li><svg aria-hidden=true viewBox=\"0 0 10 10\"><path class={} d=\"{}\"/></svg>{}</li>",
+      R"(<li><svg aria-hidden=true viewBox="0 0 10 10"><path class={} d="{}"/></svg>{}</li>)",
       css_class, outline, xml_text(name));
 }
 
@@ -194,14 +194,13 @@ class MapWriter {
     std::string bars;
     for (std::size_t i = 0; i < counts.size(); ++i) {
       const auto height = static_cast<std::size_t>(counts[i] * std::int64_t{kHeight} / most);
-      const std::string x = std::to_string(i * step + step / 2);
-      bars += "<rect class=f" + std::to_string(i) + " x=" + std::to_string(i * step + 4) +
-              " y=" + std::to_string(16 + kHeight - height) + " width=" + std::to_string(step - 8) +
-              " height=" + std::to_string(height) + " />" + "<text text-anchor=middle x=" + x +
-              " y=" + std::to_string(12 + kHeight - height) + ">" + std::to_string(counts[i]) +
-              "</text><text text-anchor=middle x=" + x + " y=" + std::to_string(kHeight + 30) +
-              ">" + band_name(i) + "</text>";
-      label += " " + band_name(i) + ": " + std::to_string(counts[i]) + ".";
+      bars += fmt::format("<rect class=f{} x={} y={} width={} height={} />", i, i * step + 4,
+                          16 + kHeight - height, step - 8, height);
+      bars += fmt::format(
+          "<text text-anchor=middle x={0} y={1}>{2}</text>"
+          "<text text-anchor=middle x={0} y={3}>{4}</text>",
+          i * step + step / 2, 12 + kHeight - height, counts[i], kHeight + 30, band_name(i));
+      label += fmt::format(" {}: {}.", band_name(i), counts[i]);
     }
     out_ += "<svg class=histogram role=img aria-label=\"" + xml_text(label) + "\" viewBox=\"0 0 " +
             std::to_string(kWidth) + " " + std::to_string(kHeight + 34) + "\">" + bars + "</svg>\n";

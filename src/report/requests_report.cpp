@@ -317,7 +317,7 @@ Answer requests_detail(const PodRequests& requests, Semantics semantics, const O
   const ResourceColumnChoice resources = resources_of({requests});
   const Names names = resources.names(style.format);
   Answer out;
-  out.say(headline(requests, names, style.format));
+  out.say(headline(requests, resources.names(OutputFormat::kWide), style.format));
   bool marked = false;
   const auto add = [&](const std::string& title, const RequestBreakdown& breakdown) {
     marked = add_breakdown(title, breakdown, names, style, out) || marked;

@@ -2,7 +2,9 @@
 // The one report of simulate and compare. A forecast adds its own sentences and members to it.
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <deque>
+#include <tuple>
 
 #include "base/text.hpp"
 #include "report/cluster_report.hpp"
@@ -44,14 +46,27 @@ Table runs_csv(const StudyView& study) {
   return table;
 }
 
-// The verdict is about the second configuration, if there is one.
+// The verdict is about the alternative that places the most pods, on the fewest nodes.
+std::size_t best_alternative(const StudyView& study) {
+  const std::vector<ComparedConfiguration>& all = study.comparison.configurations;
+  if (all.size() == 1) return 0;
+  const auto rank = [&](const ComparedConfiguration& each) {
+    return std::tuple(each.highest(study.measurer.place(MeasureId::kPodsLost)),
+                      each.median(study.measurer.place(MeasureId::kPodsWaiting)),
+                      each.median(study.measurer.place(MeasureId::kNodesUsed)));
+  };
+  return static_cast<std::size_t>(std::ranges::min_element(all.begin() + 1, all.end(), {}, rank) -
+                                  all.begin());
+}
+
 Statement main_verdict(const StudyView& study) {
-  return comparison_verdict(study.measurer, study.comparison, study.outcomes.size() > 1 ? 1 : 0);
+  return comparison_verdict(study.measurer, study.comparison, best_alternative(study));
 }
 
 std::vector<std::string> further_verdicts(const StudyView& study) {
   std::vector<std::string> paragraphs;
-  for (std::size_t i = 2; i < study.outcomes.size(); ++i) {
+  for (std::size_t i = 1; i < study.outcomes.size(); ++i) {
+    if (i == best_alternative(study)) continue;
     paragraphs.push_back(comparison_verdict(study.measurer, study.comparison, i).text());
   }
   paragraphs.emplace_back(kNotAForecast);
@@ -105,6 +120,7 @@ Answer placement_page(const StudyView& study) {
 
 std::string compared_names(const Comparison& comparison) {
   std::vector<std::string> names;
+  names.reserve(comparison.configurations.size());
   for (const ComparedConfiguration& each : comparison.configurations) names.push_back(each.name);
   return listed_names(names);
 }

@@ -98,6 +98,19 @@ class Verdicts(unittest.TestCase):
     def test_a_comparison_names_pods_that_few_runs_lose(self):
         self.assertIn("but can leave pods Pending", first_sentence(f"compare default ../scheduler/pack.yaml --runs 11 {SHOP}"))
 
+    def test_the_order_of_the_alternatives_does_not_change_the_verdict(self):
+        for flags in "", "--duration 7d":
+            with self.subTest(flags):
+                self.assertEqual(first_sentence(f"compare default LeastAllocated pack-gpus {flags} {SHOP}"),
+                                 first_sentence(f"compare default pack-gpus LeastAllocated {flags} {SHOP}"))
+
+    def test_a_comparison_says_if_only_the_first_configuration_loses_pods(self):
+        self.assertRegex(first_sentence(f"compare pack-nodes default {SMALL}"), "pack-nodes uses 7 but leaves pods Pending")
+
+    def test_a_bill_says_if_pods_are_lost(self):
+        question = f"simulate --duration 7d --autoscaler-flag scale-down-utilization-threshold=0.7 --currency USD {SHOP}"
+        self.assertRegex(first_sentence(question), r"^(\S+ ){1,16}can lose running pods\.$")
+
     def test_a_verdict_says_if_the_table_does_not_show_its_reason(self):
         self.assertRegex(page(CROWDED), "if all pods are placed again.</h1>\n<p>The table does not show that .* leaves no room for")
 

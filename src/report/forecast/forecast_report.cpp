@@ -183,6 +183,9 @@ NodeMap forecast_map(const ForecastView& view, const StudyView& study) {
     map.remark =
         fmt::format("The map shows the end of the {} run.", scenario.period ? "first" : "worst");
   }
+  if (map.by_zone && (scenario.finds_additions || !scenario.additions.empty())) {
+    map.remark += " It leaves out added nodes that are lost too.";
+  }
   // Runs reuse the names of added nodes, also for another instance type or zone.
   std::map<std::pair<std::string, const SnapshotNode*>, std::size_t> places;
   for (std::size_t i = 0; i < map.nodes.size(); ++i) {

@@ -327,9 +327,12 @@ class Story {
       return hours.of("node-hour") + (has_prices ? " for " + price.money(currency) : "");
     };
     const std::int64_t price = has_prices ? now(MeasureId::kTotalPrice) : 0;
+    // A cluster that loses pods needs fewer nodes, which must not read as a saving.
+    const char* const lost =
+        range(MeasureId::kPodsLost).highest > 0 ? ", but can lose running pods" : "";
     say(with_clause(
-        fmt::format("In {} the cluster needs {}", period_text(scenario_.period->duration),
-                    bill(range(MeasureId::kNodeHours), range(MeasureId::kTotalPrice))),
+        fmt::format("In {} the cluster needs {}{}", period_text(scenario_.period->duration),
+                    bill(range(MeasureId::kNodeHours), range(MeasureId::kTotalPrice)), lost),
         "today's nodes would be " +
             bill({now(MeasureId::kNodeHours), now(MeasureId::kNodeHours)}, {price, price}),
         "; "));

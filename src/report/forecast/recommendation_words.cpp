@@ -6,6 +6,8 @@
 
 #include <algorithm>
 #include <cmath>
+#include <numeric>
+#include <tuple>
 
 #include "report/crowding_text.hpp"
 #include "report/explain_words.hpp"
@@ -38,6 +40,21 @@ std::string saving_text(const ForecastView& view, const Recommendation& verdict)
   const double money = mean_of(first.column(*cost_place(forecaster))) * verdict.saving.share.mean;
   return fmt::format("{}, about {} {}", text, rough_money(money, view.currency()),
                      scenario.period ? "in " + period_text(scenario.period->duration) : "a month");
+}
+
+// Lists the configurations after the first one, beginning with the one that does the least harm.
+std::vector<std::size_t> alternatives_by_harm(const ForecastView& view) {
+  std::vector<std::size_t> order(view.count() - 1);
+  std::iota(order.begin(), order.end(), 1);
+  std::ranges::stable_sort(order, {}, [&](std::size_t i) {
+    const auto mean = [&](MeasureId id) {
+      const auto place = view.forecaster.find(id);
+      return place ? mean_of(view.compared(i).column(*place)) : 0;
+    };
+    return std::tuple(mean(MeasureId::kPodsLost), mean(MeasureId::kPodsWaiting),
+                      mean(MeasureId::kRolloutsStalled));
+  });
+  return order;
 }
 
 std::vector<Statement> choice_sentences(const ForecastView& view, std::size_t chosen,
@@ -182,7 +199,8 @@ std::vector<Statement> recommendation_sentences(const ForecastView& view) {
   }
   std::vector<Statement> sentences;
   if (verdicts[best].is_chosen()) sentences = choice_sentences(view, best, verdicts[best]);
-  for (std::size_t i = 1; sentences.empty() && i < view.count(); ++i) {
+  for (const std::size_t i : alternatives_by_harm(view)) {
+    if (!sentences.empty()) break;
     const Recommendation back = recommend(forecaster, view.compared(i), first, {});
     if (!back.harm.is_real() || verdicts[i].is_harmful() || verdicts[i].harm.exists()) continue;
     sentences.push_back(with_clause("Consider " + view.compared(i).name,

@@ -54,7 +54,8 @@ std::string svg_bars(const std::vector<Bar>& bars, const std::string& heading,
     const std::string_view classes = bar.color == ChartColor::kGrey ? "faint" : "plain";
     y += kBarsLine;
     put(bar.name, classes);
-    if (display_width(bar.name) + display_width(bar.value) > kBarsCharacters) y += kBarsLine;
+    constexpr std::size_t kGap = 3;
+    if (display_width(bar.name) + kGap + display_width(bar.value) > kBarsCharacters) y += kBarsLine;
     put(bar.value, classes, true);
     y += 6;
     body += fmt::format(
