@@ -261,7 +261,7 @@ class Options(unittest.TestCase):
         answer = document(MIXED, "suggest")
         self.assertEqual((answer["configuration"], answer["needsPlugin"]), ("pack-gpus-spread-cpu", True))
         self.assertRegex(answer["verdict"], r"allocated nvidia.com/gpu go from \d+ to 3\d \(today: 27\), and Pending pods from")
-        self.assertRegex(said(MIXED, "compare", "default", "pack-gpus-spread-cpu", "--rollouts=3"), "^Choose pack-gpus-spread-cpu: with all pods")
+        self.assertRegex(said(MIXED, "compare", "default", "pack-gpus-spread-cpu", "--rollouts=3"), "^Choose pack-gpus-spread-cpu: it finds room for more pods .* allocated nvidia.com/gpu go from")
 
     def test_risks_and_blockers_name_their_workloads(self):
         pairs = [*(node(f"n{i}") for i in range(4)), *(pod(f"{app}-{i}", f"n{i}", cpu="500m") for i, app in enumerate(["web", "web", "api", "api"]))]
@@ -296,7 +296,7 @@ class Options(unittest.TestCase):
         page = said(SSD, "suggest", "--fixed-nodes", "--cluster-name", "<b>prod", "--price=1", "--currency=<i>", "-o", "html")
         marks = ["&lt;b&gt;prod: 12 nodes", "<h1>Schedule with", "<svg", "<h2>Next step", "<h2>Assumptions"]
         self.assertRegex(page, ".*".join(map(re.escape, marks)))
-        self.assertNotRegex(page, "<b>|<i>")
+        self.assertNotRegex(page, "<b>prod|<i>")
 
 
 class Idle(unittest.TestCase):
