@@ -46,7 +46,7 @@ std::string crowding_text(const Scene& scene, const ComparedConfiguration& first
   if (other.first.refused.empty()) return "";
   const auto crowding = find_crowding(scene, find_required_nodes(scene), first.first, other.first);
   if (!crowding) return "";
-  return fmt::format(" {}{} {}", other.runs.size() > 1 ? "In the first run,  " : "", other.name,
+  return fmt::format(" {}{} {}", other.runs.size() > 1 ? "In the first run, " : "", other.name,
                      crowding_advice(*crowding));
 }
 

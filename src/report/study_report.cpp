@@ -64,9 +64,10 @@ Statement main_verdict(const StudyView& study) {
 }
 
 std::vector<std::string> further_verdicts(const StudyView& study) {
+  const std::size_t best = best_alternative(study);
   std::vector<std::string> paragraphs;
   for (std::size_t i = 1; i < study.outcomes.size(); ++i) {
-    if (i == best_alternative(study)) continue;
+    if (i == best) continue;
     paragraphs.push_back(comparison_verdict(study.measurer, study.comparison, i).text());
   }
   paragraphs.emplace_back(kNotAForecast);

@@ -317,9 +317,9 @@ class Recordings(unittest.TestCase):
     def test_packing_spares_evictions_and_compare_agrees(self):
         answer = self.ask("rest-one-8", "suggest", "--no-files", self.PRICED)
         self.assertEqual(answer["outcome"], "Change")
-        self.assertIn("bill stays the same, but Karpenter evicts about", answer["verdict"])
+        self.assertIn("The bill stays the same, but Karpenter evicts about", answer["verdict"])
         compared = self.ask("rest-one-8", "compare", "default", answer["configuration"], "--duration=7d", "--autoscaler=karpenter", self.PRICED)
-        self.assertIn("bill stays the same, but Karpenter evicts about", json.dumps(compared))
+        self.assertIn("the bill stays the same, but Karpenter evicts about", json.dumps(compared))
 
 
 main()

@@ -296,7 +296,7 @@ class Options(unittest.TestCase):
         page = said(SSD, "suggest", "--fixed-nodes", "--cluster-name", "<b>prod", "--price=1", "--currency=<i>", "-o", "html")
         marks = ["&lt;b&gt;prod: 12 nodes", "<h1>Schedule with", "<svg", "<h2>Next step", "<h2>Assumptions"]
         self.assertRegex(page, ".*".join(map(re.escape, marks)))
-        self.assertNotRegex(page, "<b>prod|<i>")
+        self.assertNotRegex(page.replace("<dd><b>", "<dd>"), "<b>|<i>")  # Key figures are bold.
 
 
 class Idle(unittest.TestCase):

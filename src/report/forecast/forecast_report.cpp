@@ -149,10 +149,14 @@ std::string facts_line(const ForecastView& view) {
                      : " Prices are in " + view.currency() + ".");
 }
 
+bool adds_nodes(const Scenario& scenario) {
+  return scenario.finds_additions || !scenario.additions.empty();
+}
+
 std::string page_title(const ForecastView& view) {
   const Scenario& scenario = view.forecaster.scenario();
   std::vector<std::string> steps;
-  if (scenario.finds_additions || !scenario.additions.empty()) steps.emplace_back("added nodes");
+  if (adds_nodes(scenario)) steps.emplace_back("added nodes");
   if (!view.forecaster.changes().empty()) steps.emplace_back("applied manifests");
   if (scenario.restarts.rounds > 0) steps.push_back(counted(scenario.restarts.rounds, "restart"));
   if (scenario.loss.kind != NodeLoss::Kind::kNone) steps.emplace_back("lost nodes");
@@ -168,8 +172,8 @@ std::vector<MeasureId> key_measures(const Scenario& scenario) {
   if (scenario.loss.kind != NodeLoss::Kind::kNone) {
     return {kNodes, kWorkloadsDown, kPodsLost, kPodsWaiting};
   }
-  const bool adds = scenario.finds_additions || !scenario.additions.empty();
-  return {adds ? kNodes : kNodesUsed, kMonthlyPrice, kPodsWaiting, kRolloutsStalled};
+  return {adds_nodes(scenario) ? kNodes : kNodesUsed, kMonthlyPrice, kPodsWaiting,
+          kRolloutsStalled};
 }
 
 NodeMap forecast_map(const ForecastView& view, const StudyView& study) {
@@ -183,7 +187,7 @@ NodeMap forecast_map(const ForecastView& view, const StudyView& study) {
     map.remark =
         fmt::format("The map shows the end of the {} run.", scenario.period ? "first" : "worst");
   }
-  if (map.by_zone && (scenario.finds_additions || !scenario.additions.empty())) {
+  if (map.by_zone && adds_nodes(scenario)) {
     map.remark += " It leaves out added nodes that are lost too.";
   }
   // Runs reuse the names of added nodes, also for another instance type or zone.
