@@ -5,6 +5,8 @@
 set -euo pipefail
 
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
+# shellcheck source=plugins/go-flags.sh
+source plugins/go-flags.sh
 cmake --preset release >/dev/null
 cmake --build --preset release --target tightfit tightfit_hpa --parallel "${TIGHTFIT_JOBS:-$(nproc)}" >&2
 digest="$(plugins/internal/loader/ldflags.sh)"

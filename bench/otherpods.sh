@@ -7,6 +7,8 @@
 set -euo pipefail
 
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
+# shellcheck source=plugins/go-flags.sh
+source plugins/go-flags.sh
 program="$(mktemp -d)"
 trap 'rm -rf "$program"' EXIT
 go build -o "$program/bench" ./plugins/test/otherpodsbench

@@ -9,6 +9,8 @@
 set -euo pipefail
 
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
+# shellcheck source=plugins/go-flags.sh
+source plugins/go-flags.sh
 built="$(mktemp -d)"
 trap 'rm -rf "$built"' EXIT
 gates="$PWD/bench/gates.json"
@@ -19,6 +21,6 @@ go test -c -vet=off -tags schedulerperf -o "$built/workload" ./test/schedulerper
 workloads="$(go list -f '{{.Dir}}' k8s.io/kubernetes/test/integration/scheduler_perf)"
 grep -m 1 "model name" /proc/cpuinfo || true
 # With -trimpath in GOFLAGS, upstream's test server finds its own files only by these two variables.
-if [[ "$(go env GOFLAGS)" == *-trimpath* ]]; then export TEST_SRCDIR="${workloads%%/k8s.io/*}" TEST_WORKSPACE=.; fi
+export TEST_SRCDIR="${workloads%%/k8s.io/*}" TEST_WORKSPACE=.
 PATH="$built:$PATH" "$built/schedulerperf" --binary "$built/workload" --workloads "$workloads" --gates "$gates" \
   --results "$PWD/../build/scheduler_perf" "$@"

@@ -41,8 +41,10 @@ out="${2:-$plugins/bin}"
 if [[ "$out" != /* ]]; then out="$PWD/$out"; fi
 
 cd "$plugins"
+# shellcheck source=plugins/go-flags.sh
+source ./go-flags.sh
 settings="$(./kubernetes-env.sh "$minor")"
 eval "$settings"
 flags="-s -w $(./kubernetes-version.sh)"
 if [[ "$option" == --static ]]; then flags+=" -linkmode=external -extldflags=-static"; fi
-go build -trimpath -ldflags "$flags" -o "$out/" ./cmd/tightfit-scheduler
+go build -ldflags "$flags" -o "$out/" ./cmd/tightfit-scheduler

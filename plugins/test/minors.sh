@@ -21,6 +21,8 @@ TEXT
 
 plugins="$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)"
 cd "$plugins"
+# shellcheck source=plugins/go-flags.sh
+source ./go-flags.sh
 bindings=""
 minors=()
 for argument in "$@"; do
@@ -52,7 +54,7 @@ trap 'rm -rf "$bin"' EXIT
 
 # test_minor MINOR: tests everything with one minor.
 test_minor() (
-  export GOFLAGS="${GOFLAGS:--buildvcs=false -trimpath} -vet=off"
+  export GOFLAGS="$GOFLAGS -buildvcs=false -vet=off"
   settings="$(./kubernetes-env.sh "$1")"
   eval "$settings"
   ldflags="$(internal/loader/ldflags.sh)"

@@ -93,7 +93,7 @@ def follow(scratch, arguments):
                 binds = [(go_env(name), path) for name, path in CACHES.items()]
                 environment = {"PATH": "/usr/local/go/bin:/usr/sbin:/usr/bin:/sbin:/bin", "GOTOOLCHAIN": "local",
                                "GOMODCACHE": CACHES["GOMODCACHE"], "GOPROXY": go_env("GOPROXY"),
-                               "GOFLAGS": go_env("GOFLAGS"), **arguments}  # otherwise the cache is useless
+                               **arguments}
             inside(image, rest, binds, workdir=workdir, environment=environment, stdout=subprocess.DEVNULL)
         elif instruction == "ENTRYPOINT":
             entrypoint = shlex.join(json.loads(rest))

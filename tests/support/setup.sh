@@ -3,6 +3,7 @@
 # Sourced by plugins/demo.sh, tests/run.sh and bench/run.sh: what they need. On Debian 12 and 13 it is
 # announced and installed, elsewhere it is named. What is there already is used. Needs progress.sh.
 
+SETUP_ROOT="$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)"
 # Exit status when something is missing that cannot be installed from here.
 SETUP_MISSING=3
 # The Go version that go.mod requires, and the one that is fetched if the machine's is older.
@@ -160,13 +161,13 @@ setup_go_minor() {
   if [[ "$version" =~ ^go1\.([0-9]+) ]]; then echo "${BASH_REMATCH[1]}"; else echo 0; fi
 }
 
-# Removes everything from the environment that would change the build. With -trimpath Go's cache
-# serves vendored copies of a package as well as the module cache's. Without the debugger's data Kubernetes
-# compiles in a seventh less time, and links in a quarter less. Whoever sets -ldflags repeats -w.
+# Removes everything from the environment that would change the build.
 setup_go_environment() {
   unset GOROOT GOOS GOARCH GOEXPERIMENT GODEBUG CGO_CFLAGS CGO_CPPFLAGS CGO_CXXFLAGS CGO_LDFLAGS
   export GO111MODULE=on GOWORK=off CGO_ENABLED=1 GOTOOLCHAIN=local
-  export GOFLAGS="-buildvcs=false -trimpath -gcflags=all=-dwarf=false -ldflags=-w"
+  GOFLAGS=-buildvcs=false
+  # shellcheck source=plugins/go-flags.sh
+  source "$SETUP_ROOT/plugins/go-flags.sh"
 }
 
 # setup_go LOG: puts a Go that can build the plugin first in PATH.

@@ -66,6 +66,8 @@ while (($# > 0)); do
 done
 
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
+# shellcheck source=plugins/go-flags.sh
+source ./go-flags.sh
 ldflags="-s -w $(internal/loader/ldflags.sh)"
 result=0
 bin="$(mktemp -d)"
