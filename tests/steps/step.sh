@@ -23,6 +23,18 @@ go_tests() {
   go test -C plugins -vet=off -count=1 -v -timeout=40m -ldflags "$digest" "$@"
 }
 
+# cli_tests 'NAME|NAME...': runs each of these scripts, also after one has failed. CTest is no help here, because
+# another step may be building in its folder. The summary of tests/run.sh counts lines of this form.
+cli_tests() {
+  local name result status=0
+  for name in ${1//|/ }; do
+    result=PASS
+    python3 "tests/cli/${name}_test.py" build/release/bin || result=FAIL status=1
+    echo "--- $result: ${name}_test.py"
+  done
+  return "$status"
+}
+
 upstream_tests() {
   local suite
   for suite in upstream upstreamotherpods upstreamhpa; do "plugins/test/$suite/run.sh" "$@"; done
@@ -36,7 +48,7 @@ long_end_to_end+='|RestartedAPIServer|NodesFailWhilePodsWait|HostileRequests|Mem
 long_end_to_end+='|Soak|NextPodFaresAsForecast|SuggestedFileLeavesNoPodPending|WithHelm.*)$'
 
 run() {
-  local name packages version
+  local packages version
   case "$1" in
     core)
       build test golden_scorer documented_scores_test golden_test
@@ -51,7 +63,7 @@ run() {
       build test
       cpp_tests test -E "^cli\.($long_cli_tests)\$"
       ;;
-    limits) for name in ${long_cli_tests//|/ }; do python3 "tests/cli/${name}_test.py" build/release/bin; done ;;
+    limits) cli_tests "$long_cli_tests" ;;
     go)
       packages="$(go list ./plugins/... | grep -vE '/test/(e2e|differential|api|vectors)')"
       # shellcheck disable=SC2086 # Import paths have no blanks.
