@@ -86,7 +86,7 @@ for step in "${steps[@]}"; do
   esac
   case "$step" in
     core | build | cpp | limits | subproject | asan | tsan | analyzer | policies | clang | shared | instructions | pages) ;;
-    warnings | conda) ;;
+    asan-core | warnings | conda) ;;
     *) needs_go=1 ;;
   esac
 done

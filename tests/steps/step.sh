@@ -40,15 +40,16 @@ upstream_tests() {
   for suite in upstream upstreamotherpods upstreamhpa; do "plugins/test/$suite/run.sh" "$@"; done
 }
 
-# These start hundreds of processes, read huge files or make many forecasts, which takes too long under sanitizers.
-long_cli_tests='hostile|bounds|memory|policies|validate_tables|recordings|suggest|karpenter'
+# These start hundreds of processes or read huge files, which takes too long under sanitizers.
+huge_cli_tests='hostile|bounds|memory|policies|validate_tables|recordings'
+long_cli_tests="$huge_cli_tests|suggest|karpenter"
 
 long_end_to_end='^Test(SchedulerOfAnotherModule|StepsOfThePage|KilledLeaderIsReplaced|KilledSchedulerLosesNothing'
 long_end_to_end+='|RestartedAPIServer|NodesFailWhilePodsWait|HostileRequests|MemoryOfManyNodes|NewLeader|CompareJob'
 long_end_to_end+='|Soak|NextPodFaresAsForecast|SuggestedFileLeavesNoPodPending|WithHelm.*)$'
 
 run() {
-  local packages version
+  local packages tests version
   case "$1" in
     core)
       build test golden_scorer documented_scores_test golden_test
@@ -83,9 +84,16 @@ run() {
       python3 -B -m unittest discover -s tests/docs -p '*_test.py'
       tests/docs/run_docs.py
       ;;
+    asan-core)
+      build asan unit_{base,capi,config,core,kernels,schedule,table} golden_scorer property \
+        {allocation_failure,consumer,golden,policy_from,rules,semantics,threads}_test {capi,kernels,loader}_fuzz
+      tests='^(unit_(base|capi|config|core|kernels|schedule|table)|golden_scorer|property|kernel)\.'
+      tests+='|^abi\.(allocation_failure|consumer|golden|policy_from|rules|semantics|threads)_test'
+      cpp_tests asan -R "$tests|^fuzz_replay\.(capi|kernels|loader)\$"
+      ;;
     asan)
       build asan
-      cpp_tests asan -E "^cli\.($long_cli_tests)\$"
+      cpp_tests asan -E "^cli\.($huge_cli_tests)\$"
       ;;
     tsan)
       build tsan threads_test threads_hpa tightfit_cli
