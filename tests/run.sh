@@ -10,14 +10,16 @@ source "$root/tests/support/setup.sh"
 
 usage() {
   cat <<'TEXT'
-usage: bash tests/run.sh [--all | --list | STEP...]
+usage: bash tests/run.sh [--ci | --all | --list | STEP...]
 
-Builds and tests. Without arguments it runs the default steps.
+Builds and tests. Without arguments it runs the steps of the set `default`,
+which test every part of the product.
 
   STEP...  only these steps, and the builds that they need. `core` checks the
            library's scores and does not compile Kubernetes
-  --list   names the steps
-  --all    runs every step
+  --list   names the steps and their sets
+  --ci     adds the set `ci`: the long runs, the linters and the sanitizers
+  --all    adds the sets `ci` and `all`, and so runs every step
   --help   this text
 
 CTest runs two steps at a time, and a failed one does not stop the others. Logs
@@ -36,16 +38,30 @@ TEXT
 # Name, set and description of each step. Not from CTest, which may not be installed yet.
 table="$(sed -nE 's/^step\(([^ ]+) ([a-z]+) "([^"]+)".*/\1 \2 \3/p' "$root/tests/steps/steps.cmake")"
 steps=()
+has_step() { [[ " ${steps[*]:-} " == *" $1 "* ]]; }
+add_step() { has_step "$1" || steps+=("$1"); }
 # add_steps SET_PATTERN
 add_steps() {
   local name set
   while read -r name set _; do
-    if [[ "$set" =~ $1 ]]; then steps+=("$name"); fi
+    if [[ "$set" =~ $1 ]]; then add_step "$name"; fi
   done <<<"$table"
+}
+
+# print_left_out SET COMMAND: counts the steps of the set that were neither asked for nor needed by another.
+print_left_out() {
+  local name set total=0 left=0
+  while read -r name set _; do
+    if [[ "$set" != "$1" ]]; then continue; fi
+    total=$((total + 1))
+    if ! has_step "$name" && [[ ! -e "$logs/$name.times" ]]; then left=$((left + 1)); fi
+  done <<<"$table"
+  if ((left > 0)); then echo "left out: $left of $total steps of the set $1 ($2)"; fi
 }
 
 for argument in "$@"; do
   case "$argument" in
+    --ci) add_steps 'default|ci' ;;
     --all) add_steps . ;;
     --list)
       while read -r name set description; do
@@ -62,7 +78,9 @@ for argument in "$@"; do
         printf 'error: unknown argument: %s\nbash tests/run.sh --list names the steps\n' "$argument" >&2
         exit 2
       fi
-      steps+=("$argument")
+      # These two share their tests between them, so that --ci runs none twice.
+      if [[ "$argument" == e2e ]]; then add_step e2e-short; fi
+      add_step "$argument"
       ;;
   esac
 done
@@ -142,6 +160,9 @@ awk -F '[ms ]+' 'FNR == 2 {
     printf "%-13s %5.0f s of CPU time\n", substr(FILENAME, 3, length(FILENAME) - 8), seconds
   }
   END { printf "%-13s %5.0f s of CPU time\n", "all", total }' ./*.times 2>/dev/null || true
+print_left_out default "bash tests/run.sh"
+print_left_out ci "bash tests/run.sh --ci"
+print_left_out all "bash tests/run.sh --all"
 if [[ "$status" -eq 0 ]]; then result="all steps passed"; else result="FAILED"; fi
 printf '%s in %s; logs are in build/logs/tests\n' "$result" "$(progress_clock "$SECONDS")"
 exit "$status"

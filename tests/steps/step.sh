@@ -44,6 +44,11 @@ upstream_tests() {
 huge_cli_tests='hostile|bounds|memory|policies|validate_tables|recordings'
 long_cli_tests="$huge_cli_tests|suggest|karpenter"
 
+# Each program and each way of scheduling meets a control plane in one of these.
+short_end_to_end='^Test(DocumentedExample|BindingsEqualTheInTreeScheduler|EngineAgreesWithKubeScheduler|Deployment'
+short_end_to_end+='|SharesOfDevices|RolloutFinishesAfterDrain|SuggestedFileKeepsBothProfiles|Scales'
+short_end_to_end+='|NoSecondRuntime|Hardening)$'
+
 long_end_to_end='^Test(SchedulerOfAnotherModule|StepsOfThePage|KilledLeaderIsReplaced|KilledSchedulerLosesNothing'
 long_end_to_end+='|RestartedAPIServer|NodesFailWhilePodsWait|HostileRequests|MemoryOfManyNodes|NewLeader|CompareJob'
 long_end_to_end+='|Soak|NextPodFaresAsForecast|SuggestedFileLeavesNoPodPending|WithHelm.*)$'
@@ -71,7 +76,8 @@ run() {
       go_tests $packages
       ;;
     api) go test -vet=off -count=1 -v ./plugins/test/api ;;
-    e2e) go_tests -skip "$long_end_to_end" ./test/e2e/... ;;
+    e2e-short) go_tests -run "$short_end_to_end" ./test/e2e/... ;;
+    e2e) go_tests -skip "$short_end_to_end|$long_end_to_end" ./test/e2e/... ;;
     e2e-long) go_tests -run "$long_end_to_end" ./test/e2e/... ;;
     differential) go_tests ./test/differential/... ;;
     upstream) upstream_tests ;;

@@ -2,7 +2,7 @@
 # The steps of tests/run.sh and their order, read by CTest. step.sh has their commands.
 
 # step(NAME SET DESCRIPTION [NEEDS STEP...] [AFTER STEP...] [BUILDS FOLDER...]), on one line.
-#   SET     default: runs without arguments; ci: .ci/run adds it; all: only --all adds it
+#   SET     default: runs without arguments; ci: --ci adds it; all: only --all adds it
 #   NEEDS   steps that are added to the run and must pass first
 #   AFTER   steps that come first if they run at all
 #   BUILDS  folders of build/ that no other step may build in at the same time
@@ -21,16 +21,17 @@ step(core default "documented scores and recorded vectors; needs no Go" BUILDS r
 step(vet default "go vet, which compiles Kubernetes")
 step(style default "formatting, shell scripts, names of files in texts")
 step(build default "the optimized libraries and command line" AFTER core style BUILDS release)
-step(e2e default "scheduler, autoscaler and drain on a control plane" NEEDS build AFTER vet)
+step(e2e-short default "scheduler, autoscaler and drain on a control plane" NEEDS build AFTER vet)
 step(cpp default "C++ and command line: unit, golden, ABI, fuzz replay" AFTER core build BUILDS release)
 step(go default "unit tests in Go" NEEDS build AFTER vet)
 step(api default "exported Go names of the releases (apidiff)" AFTER vet)
-step(differential default "random input, against upstream's code" NEEDS build AFTER vet)
 step(upstream default "upstream's own tests, with our plugins" NEEDS build AFTER vet)
 step(helm default "the chart, its alerts and its dashboard" NEEDS build AFTER vet)
-step(limits default "huge and hostile input, recordings and suggest" NEEDS build)
-step(subproject default "the library in a C project, by FetchContent")
 step(docs default "the commands that the pages show" NEEDS build core AFTER vet cpp BUILDS release)
+step(e2e ci "e2e-short, and most other tests on a control plane" NEEDS build AFTER vet e2e-short)
+step(differential ci "random input, against upstream's code" NEEDS build AFTER vet)
+step(limits ci "huge and hostile input, recordings and suggest" NEEDS build)
+step(subproject ci "the library in a C project, by FetchContent")
 step(asan-core ci "the C++ of a scheduler, under address and undefined sanitizers" BUILDS asan)
 step(lint ci "clang-tidy, golangci-lint, ruff, mypy on new files" AFTER vet)
 step(warnings all "the last optimized builds printed no warning" AFTER core build cpp)
