@@ -62,6 +62,14 @@ while read -r module ours theirs; do
 done < <(awk '/^\t/ && !/=>/ { if (NR == FNR) root[$1] = $2; else if ($1 in root) print $1, root[$1], $2 }' \
   go.mod tests/helm/go.mod)
 
+# The workflow spreads the checks over jobs by name, so a new step or minor could be forgotten there.
+while read -r name; do
+  grep -qE "run: bash .* $name " .github/workflows/ci.yaml || report ".github/workflows/ci.yaml: no job has $name"
+done < <(
+  sed -nE 's/^step\(([^ ]+) ci .*/\1/p' tests/steps/steps.cmake
+  files mod | sed -nE 's|^plugins/kubernetes-(.*)\.mod$|\1|p'
+)
+
 if command -v gofmt >/dev/null; then
   unformatted="$(gofmt -l "${go[@]}")"
   [[ -z "$unformatted" ]] || report "run gofmt -w on: $unformatted"

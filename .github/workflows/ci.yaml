@@ -3,10 +3,28 @@ on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: "17 2 * * 0"
+  workflow_dispatch:
 permissions:
   contents: read
 jobs:
-  test:
+  checks:
+    name: ${{ matrix.name }}
+    strategy:
+      fail-fast: false
+      matrix:
+        # tests/lint.sh checks that every step of the set ci and every minor is here.
+        include:
+          - { name: test, run: bash tests/run.sh && bash tests/run.sh warnings }
+          - { name: e2e, run: bash tests/run.sh e2e }
+          - { name: long, run: bash tests/run.sh differential limits subproject }
+          - { name: lint, run: bash tests/run.sh lint }
+          - { name: sanitizers, run: bash tests/run.sh asan-core }
+          - { name: race, run: bash tests/run.sh race }
+          - { name: kubernetes-1.35, run: bash plugins/build.sh 1.35 }
+          - { name: kubernetes-1.36, run: bash plugins/build.sh 1.36 }
+          - { name: kubernetes-1.38, run: bash plugins/build.sh 1.38 }
     runs-on: ubuntu-latest
     container:
       image: golang:1.26-bookworm
@@ -20,12 +38,34 @@ jobs:
           path: |
             ~/.cache
             /go/pkg/mod
-          key: ${{ hashFiles('go.sum') }}-${{ github.sha }}
-          restore-keys: ${{ hashFiles('go.sum') }}-
+          key: ${{ matrix.name }}-${{ hashFiles('go.sum') }}-${{ github.sha }}
+          restore-keys: ${{ matrix.name }}-${{ hashFiles('go.sum') }}-
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: bash .ci/run
+      - run: ${{ matrix.run }}
       - if: failure()
         uses: actions/upload-artifact@v4
         with:
-          name: logs
+          name: logs-${{ matrix.name }}
+          path: build/logs
+  all:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-latest
+    container:
+      image: golang:1.26-bookworm
+      # The steps container, release and debian13 mount folders in a chroot.
+      options: --init --privileged
+    timeout-minutes: 360
+    steps:
+      - uses: actions/checkout@v4
+      - name: Install micromamba for the step conda
+        uses: mamba-org/setup-micromamba@v2
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: bash tests/run.sh --all
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: logs-all
           path: build/logs
