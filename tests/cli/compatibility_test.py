@@ -3,9 +3,9 @@
 
 What a release offered is still there, and what it stored still opens.
 
-data/released/COMMIT.txt is the output of interface.py; 9bfbd0bf.txt has what that release had besides, except where it
-collides with 002764be (docs/upgrade.md). stored/ has files and answers that 002764be wrote, stored-COMMIT/ those of
-each later release. Never edit any of them.
+data/released/names.txt has what interface.py printed for any release. It lacks only the names of 9bfbd0bf that collide
+with 002764be (docs/upgrade.md). Never remove a line from it. stored/ has files and answers that 002764be wrote, and
+stored-COMMIT/ has those of each later release. Never edit them.
 """
 
 import json
@@ -65,7 +65,7 @@ class Compatibility(unittest.TestCase):
     maxDiff = None
 
     def test_released_names_remain(self):
-        released = {line for file in RELEASED.glob("*.txt") for line in file.read_text().splitlines()}
+        released = set((RELEASED / "names.txt").read_text().splitlines())
         self.assertIn("tightfit explain --all", released)
         self.assertEqual(sorted(released - interface.interface(BINARIES)), [])
 

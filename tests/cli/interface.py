@@ -3,7 +3,7 @@
 """usage: interface.py BIN_FOLDER [SOURCE_FOLDER]
 
 Prints what programs can rely on: commands, flags, output formats, JSON members
-and the names in the C headers. A release keeps that in data/released/COMMIT.txt.
+and the names in the C headers. A release adds them to data/released/names.txt.
 """
 
 import json
