@@ -58,7 +58,7 @@ extern "C" {
  * the major equals TIGHTFIT_ABI_MAJOR and that the minor is at least TIGHTFIT_ABI_MINOR. */
 TIGHTFIT_API uint32_t tightfit_abi_version(void) TIGHTFIT_NOEXCEPT;
 
-/* Release of the library, such as "0.2.0", ended by a zero byte. Lives as long as the process. */
+/* Release of the library, such as "0.3.0", ended by a zero byte. Lives as long as the process. */
 TIGHTFIT_API const char* tightfit_version(void) TIGHTFIT_NOEXCEPT;
 
 /* Handles of all kinds made and not yet freed, in the whole process: for leak tests. */
