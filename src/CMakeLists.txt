@@ -43,9 +43,16 @@ if((TIGHTFIT_SIMDJSON OR NOT CMAKE_CROSSCOMPILING) AND (TIGHTFIT_HPA OR (NOT BUI
   find_package(ZLIB REQUIRED)
   # Only the headers, which also serve another architecture; fmt's CMake package would not.
   find_path(TIGHTFIT_FMT_INCLUDE fmt/format.h REQUIRED)
+  add_library(tightfit::fmt_headers INTERFACE IMPORTED GLOBAL)
+  target_include_directories(tightfit::fmt_headers INTERFACE ${TIGHTFIT_FMT_INCLUDE})
+  target_compile_definitions(tightfit::fmt_headers INTERFACE FMT_HEADER_ONLY)
+  # A command line that links the system's simdjson also links its fmt, which spares each unit from
+  # compiling fmt again. The library of hpa.h does not, so that its users need nothing more.
+  if(NOT TIGHTFIT_SIMDJSON)
+    find_package(fmt QUIET GLOBAL)
+  endif()
   add_library(tightfit::fmt INTERFACE IMPORTED GLOBAL)
-  target_include_directories(tightfit::fmt INTERFACE ${TIGHTFIT_FMT_INCLUDE})
-  target_compile_definitions(tightfit::fmt INTERFACE FMT_HEADER_ONLY)
+  target_link_libraries(tightfit::fmt INTERFACE $<IF:$<BOOL:${fmt_FOUND}>,fmt::fmt,tightfit::fmt_headers>)
 endif()
 
 # Reading objects and autoscaling, with a C ABI of its own (hpa.h). Both forms of the library compile
@@ -65,7 +72,7 @@ if(DESK)
   target_include_directories(tightfit_hpa_inside PUBLIC ${TIGHTFIT_INCLUDE_ROOTS}
     ${PROJECT_SOURCE_DIR}/include)
   target_link_libraries(tightfit_hpa_inside PRIVATE ${YAML} nlohmann_json::nlohmann_json
-    tightfit::fmt simdjson::simdjson Threads::Threads ZLIB::ZLIB)
+    tightfit::fmt_headers simdjson::simdjson Threads::Threads ZLIB::ZLIB)
   if(BUILD_SHARED_LIBS)
     # The shared scoring library hides its inside, so this one holds the parts that it uses itself. From
     # an archive the linker takes no others, and so neither simdjson nor zlib.
@@ -101,7 +108,7 @@ if(DESK AND NOT BUILD_SHARED_LIBS)
   # What `validate --suggest` prints, and what works as a name in place of a file.
   file(GLOB POLICY_FILES CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/configs/policies/*.yaml)
   foreach(file IN LISTS POLICY_FILES)
-    get_filename_component(policy ${file} NAME_WE)
+    get_filename_component(policy ${file} NAME_WLE)
     file(READ ${file} text)
     string(APPEND READY_POLICIES "      {\"${policy}\", R\"yaml(${text})yaml\"},\n")
     set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${file})
