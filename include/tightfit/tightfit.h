@@ -51,7 +51,7 @@ extern "C" {
 /* ---- Version ------------------------------------------------------------------------------- */
 
 #define TIGHTFIT_ABI_MAJOR 0
-#define TIGHTFIT_ABI_MINOR 7
+#define TIGHTFIT_ABI_MINOR 8
 #define TIGHTFIT_ABI_VERSION ((uint32_t)((TIGHTFIT_ABI_MAJOR << 16) | TIGHTFIT_ABI_MINOR))
 
 /* The version of the library that runs: (major << 16) | minor. Before any other call, check that
@@ -256,7 +256,7 @@ typedef struct tightfit_shape_point {
 
 typedef struct tightfit_resource {
   int64_t weight;       /* 1 to 100 */
-  int64_t largest_node; /* TIGHTFIT_BEST_FIT: what the largest node has; 0 for others */
+  int64_t largest_node; /* TIGHTFIT_BEST_FIT: what the largest node has, or 0; 0 for others */
   tightfit_strategy strategy;
   uint32_t name_length; /* in bytes */
   uint32_t point_count; /* TIGHTFIT_REQUESTED_TO_CAPACITY_RATIO: of its shape; 0 for others */
@@ -278,6 +278,36 @@ TIGHTFIT_API tightfit_status tightfit_policy_new_from(
     tightfit_semantics semantics, const char* names, size_t names_length,
     const tightfit_resource* resources, size_t resource_count, const tightfit_shape_point* points,
     size_t point_count, tightfit_policy** out_policy, tightfit_error* error) TIGHTFIT_NOEXCEPT;
+
+/*
+ * Makes a copy of the policy for one cluster. Without this call, BestFit without a largest_node
+ * takes each node for the largest one.
+ *
+ * largest:       for each resource of the policy, the largest allocatable amount of any node. It
+ *                replaces a largest_node of 0. If it is 0 too, the resource does not count.
+ * ignore_absent: ignoreAbsentResources of TightFitArgs. If it is not 0, no strategy counts a
+ *                resource that no node has.
+ * Errors:        TIGHTFIT_INVALID_ARGUMENT.
+ */
+TIGHTFIT_API tightfit_status tightfit_policy_for_cluster(
+    const tightfit_policy* policy, const int64_t* largest, size_t resource_count,
+    int32_t ignore_absent, tightfit_policy** out_policy, tightfit_error* error) TIGHTFIT_NOEXCEPT;
+
+/*
+ * Applies replicaLimits of TightFitArgs to the scores of all nodes where a pod fits, in place. A
+ * node within a limit then beats every node beyond it. docs/tightfitargs.md has the formula.
+ *
+ * max_percents: of at most 4 limits, each 1 to 100, the most important first.
+ * placed:       how many replicas of the pod's workload are on nodes, in the whole cluster.
+ * counts:       limit_count * node_count numbers from 0 to `placed`. Element limit * node_count +
+ *               node is the number of replicas in that node's topology domain.
+ * Errors:       TIGHTFIT_INVALID_ARGUMENT. The scores are then unchanged.
+ */
+TIGHTFIT_API tightfit_status tightfit_limit_replicas(const int32_t* max_percents,
+                                                     size_t limit_count, int32_t placed,
+                                                     const int32_t* counts, size_t count_count,
+                                                     uint8_t* scores, size_t node_count,
+                                                     tightfit_error* error) TIGHTFIT_NOEXCEPT;
 
 TIGHTFIT_API void tightfit_policy_free(tightfit_policy* policy) TIGHTFIT_NOEXCEPT;
 
@@ -513,6 +543,19 @@ TIGHTFIT_API tightfit_status tightfit_scorer_new(tightfit_semantics semantics, c
 TIGHTFIT_API tightfit_status tightfit_scorer_new_from(const tightfit_policy* policy,
                                                       tightfit_scorer** out_scorer,
                                                       tightfit_error* error) TIGHTFIT_NOEXCEPT;
+
+/* A copy of the scorer for the cluster that has these nodes, as by tightfit_policy_for_cluster.
+ * There must be at least one node. Only the allocatable amounts of the nodes are read. */
+TIGHTFIT_API tightfit_status tightfit_scorer_for_cluster(const tightfit_scorer* scorer,
+                                                         const tightfit_node* const* nodes,
+                                                         size_t node_count,
+                                                         tightfit_scorer** out_scorer,
+                                                         tightfit_error* error) TIGHTFIT_NOEXCEPT;
+
+/* The topology key of the entry of replicaLimits with this index, ended by a zero byte, or NULL
+ * after the last one. It lives as long as the scorer. out_max_percent may be NULL. */
+TIGHTFIT_API const char* tightfit_scorer_replica_limit(const tightfit_scorer* scorer, size_t index,
+                                                       int32_t* out_max_percent) TIGHTFIT_NOEXCEPT;
 
 TIGHTFIT_API void tightfit_scorer_free(tightfit_scorer* scorer) TIGHTFIT_NOEXCEPT;
 

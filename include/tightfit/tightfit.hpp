@@ -376,6 +376,10 @@ class Scorer {
     return try_from_strategy(strategy, KubernetesVersion::kDefault, error);
   }
 
+  // A copy for the cluster that has these nodes. BestFit without a largestNode needs that, and so
+  // does ignoreAbsentResources. One node of each size is enough. Throws Error if there is none.
+  [[nodiscard]] Scorer for_cluster(const std::vector<Node>& nodes) const;
+
   // Sentences about a valid configuration whose answers may mislead: it scores a resource that no
   // node can have ("CPU"), or a scheduler would do something that this library cannot.
   std::vector<std::string> warnings() const;
@@ -420,6 +424,14 @@ struct NodeScore {
   bool operator!=(const NodeScore& other) const { return !(*this == other); }
 };
 
+// Where the other replicas of a pod's workload are, for replicaLimits of TightFitArgs.
+struct Replicas {
+  std::map<std::string, int> on_node{};  // by the name of the node
+  // By topology key and by the name of the node: the value of the node's label. The nodes that are
+  // missing form one domain. The key kubernetes.io/hostname needs no entry.
+  std::map<std::string, std::map<std::string, std::string>> labels{};
+};
+
 // Nodes by name, kept in columns so that the processor scores several at a time. The table owns its
 // nodes and its scorer. A copy is independent of the original.
 class NodeTable {
@@ -444,6 +456,10 @@ class NodeTable {
   std::optional<NodeScore> best(const Pod& pod) const;
   // All nodes where the pod fits, the highest score first. Equal nodes are sorted by name.
   std::vector<NodeScore> rank(const Pod& pod) const;
+  // Both with the scorer's replicaLimits. They throw Error if `on_node` names a node that the table
+  // lacks, or has a count below 0.
+  std::optional<NodeScore> best(const Pod& pod, const Replicas& replicas) const;
+  std::vector<NodeScore> rank(const Pod& pod, const Replicas& replicas) const;
   // The fastest call: element i is the score of the node name(i), whether the pod fits there or
   // not. A stream prints std::uint8_t as a character, so convert a score to int first.
   std::vector<std::uint8_t> scores_unfiltered(const Pod& pod) const;
@@ -777,6 +793,16 @@ inline Scorer Scorer::from_strategy(const ScoringStrategy& strategy, KubernetesV
       [&](Error* error) { return try_from_strategy(strategy, version, error); });
 }
 
+inline Scorer Scorer::for_cluster(const std::vector<Node>& nodes) const {
+  if (nodes.empty()) detail::raise(Error("nodes: the list is empty"));
+  std::vector<const tightfit_node*> handles;
+  handles.reserve(nodes.size());
+  for (const Node& node : nodes) handles.push_back(node.handle());
+  tightfit_scorer* made = nullptr;
+  detail::call(tightfit_scorer_for_cluster, handle(), handles.data(), handles.size(), &made);
+  return Scorer(made);
+}
+
 inline std::vector<std::string> Scorer::warnings() const {
   std::vector<std::string> list;
   while (const char* const warning = tightfit_scorer_warning(handle(), list.size())) {
@@ -920,6 +946,51 @@ inline std::vector<NodeScore> NodeTable::rank(const Pod& pod) const {
   ranked.reserve(rows.size());
   for (const std::size_t row : rows) ranked.push_back({names_[row], scores[row]});
   return ranked;
+}
+
+inline std::vector<NodeScore> NodeTable::rank(const Pod& pod, const Replicas& replicas) const {
+  std::int32_t placed = 0;
+  for (const auto& [node, count] : replicas.on_node) {
+    row_of(node);
+    if (count < 0 || count > INT32_MAX - placed) {
+      detail::raise(Error("the number of replicas on \"" + node + "\" is out of range"));
+    }
+    placed += count;
+  }
+  std::vector<NodeScore> ranked = rank(pod);
+  std::vector<std::int32_t> percents;
+  std::vector<std::int32_t> counts;
+  std::int32_t percent = 0;
+  while (const char* key =
+             tightfit_scorer_replica_limit(scorer_.handle(), percents.size(), &percent)) {
+    percents.push_back(percent);
+    const auto labels = replicas.labels.find(key);
+    const auto domain_of = [&](const std::string& node) -> std::string_view {
+      if (std::string_view(key) == "kubernetes.io/hostname") return node;
+      if (labels == replicas.labels.end()) return {};
+      const auto value = labels->second.find(node);
+      return value == labels->second.end() ? std::string_view() : value->second;
+    };
+    std::map<std::string_view, std::int32_t> in_domain;
+    for (const auto& [node, count] : replicas.on_node) in_domain[domain_of(node)] += count;
+    for (const NodeScore& node : ranked) counts.push_back(in_domain[domain_of(node.name)]);
+  }
+  std::vector<std::uint8_t> scores;
+  scores.reserve(ranked.size());
+  for (const NodeScore& node : ranked) scores.push_back(static_cast<std::uint8_t>(node.score));
+  detail::call(tightfit_limit_replicas, percents.data(), percents.size(), placed, counts.data(),
+               counts.size(), scores.data(), scores.size());
+  for (std::size_t i = 0; i < ranked.size(); ++i) ranked[i].score = scores[i];
+  std::sort(ranked.begin(), ranked.end(), [](const NodeScore& a, const NodeScore& b) {
+    return a.score != b.score ? a.score > b.score : a.name < b.name;
+  });
+  return ranked;
+}
+
+inline std::optional<NodeScore> NodeTable::best(const Pod& pod, const Replicas& replicas) const {
+  std::vector<NodeScore> ranked = rank(pod, replicas);
+  if (ranked.empty()) return std::nullopt;
+  return std::move(ranked.front());
 }
 
 }  // namespace v1

@@ -30,6 +30,10 @@ type Loaded struct {
 	DeviceClasses []DeviceClass
 	// ScarceNodeLabels are keys of labels. Scores are lower on the nodes that pods require by them.
 	ScarceNodeLabels []string
+	// ReplicaLimits keep the replicas of a workload apart. The first one counts most.
+	ReplicaLimits []ReplicaLimit
+	// IgnoreAbsentResources means that a resource which no node has does not count.
+	IgnoreAbsentResources bool
 	// PolicyJSON is Policy as text: equal for equal policies. It is nil when Policy is.
 	PolicyJSON []byte
 }
@@ -45,6 +49,8 @@ type Strategy struct {
 	Policy *capi.Policy
 	// Resources are those that Policy uses, in its order.
 	Resources []Resource
+	// DependsOnCluster means that the scores can depend on what the largest nodes of the cluster have.
+	DependsOnCluster bool
 
 	scored []capi.ScoredResource // of TightFitArgs
 }

@@ -44,6 +44,8 @@ type TightFitArgs struct {
 	Rules                 []RuleArgs              `json:"rules,omitempty"`
 	DeviceClasses         []DeviceClass           `json:"deviceClasses,omitempty"`
 	ScarceNodeLabels      []string                `json:"scarceNodeLabels,omitempty"`
+	ReplicaLimits         []ReplicaLimit          `json:"replicaLimits,omitempty"`
+	IgnoreAbsentResources bool                    `json:"ignoreAbsentResources,omitempty"`
 }
 
 // ScoringStrategy is upstream's, with more types and more settings for a resource.
@@ -79,6 +81,8 @@ const StrategyAnnotation = "tightfit.dev/strategy"
 type RuleArgs struct {
 	PodChoice       `json:",inline"`
 	ScoringStrategy *ScoringStrategy `json:"scoringStrategy"`
+	// ScarceResources, if not nil, take the place of those of TightFitArgs for these pods.
+	ScarceResources *[]configv1.ResourceSpec `json:"scarceResources,omitempty"`
 }
 
 // IsOwn reports whether raw arguments are TightFitArgs, by their kind.
@@ -123,14 +127,19 @@ var ownStrategies = map[string]capi.Strategy{
 func (a *TightFitArgs) strategies(path *field.Path) ([][]capi.ScoredResource, field.ErrorList) {
 	problems := append(a.ignoredProblems(path), deviceClassProblems(a.DeviceClasses, path.Child("deviceClasses"))...)
 	problems = append(problems, nodeLabelProblems(a.ScarceNodeLabels, path.Child("scarceNodeLabels"))...)
-	scarce := make([]capi.ScoredResource, len(a.ScarceResources))
-	for i, r := range a.ScarceResources {
-		scarce[i] = capi.ScoredResource{Strategy: capi.Scarce,
-			Resource: capi.Resource{Name: r.Name, Weight: cmp.Or(r.Weight, defaultScarceWeight)}}
-		problems = append(problems, valueProblems(scarce[i], path.Child("scarceResources").Index(i))...)
+	problems = append(problems, replicaLimitProblems(a.ReplicaLimits, path.Child("replicaLimits"))...)
+	readScarce := func(listed []configv1.ResourceSpec, owner *field.Path) []capi.ScoredResource {
+		scarce := make([]capi.ScoredResource, len(listed))
+		for i, r := range listed {
+			scarce[i] = capi.ScoredResource{Strategy: capi.Scarce,
+				Resource: capi.Resource{Name: r.Name, Weight: cmp.Or(r.Weight, defaultScarceWeight)}}
+			problems = append(problems, valueProblems(scarce[i], owner.Child("scarceResources").Index(i))...)
+		}
+		return scarce
 	}
+	common := readScarce(a.ScarceResources, path)
 	var all [][]capi.ScoredResource
-	add := func(strategy *ScoringStrategy, at *field.Path) {
+	add := func(strategy *ScoringStrategy, scarce []capi.ScoredResource, at *field.Path) {
 		resources, found := strategy.resources(at)
 		all, problems = append(all, append(resources, scarce...)), append(problems, found...)
 	}
@@ -142,17 +151,21 @@ func (a *TightFitArgs) strategies(path *field.Path) ([][]capi.ScoredResource, fi
 		if _, err := metav1.LabelSelectorAsSelector(rule.LabelSelector); err != nil {
 			problems = append(problems, field.Invalid(at.Child("labelSelector"), field.OmitValueType{}, err.Error()))
 		}
+		scarce := common
+		if rule.ScarceResources != nil {
+			scarce = readScarce(*rule.ScarceResources, at)
+		}
 		if rule.ScoringStrategy == nil {
 			problems = append(problems, field.Required(at.Child("scoringStrategy"), ""))
 			continue
 		}
-		add(rule.ScoringStrategy, at.Child("scoringStrategy"))
+		add(rule.ScoringStrategy, scarce, at.Child("scoringStrategy"))
 	}
 	own := a.ScoringStrategy
 	if own == nil {
 		own = &ScoringStrategy{Type: "LeastAllocated"}
 	}
-	add(own, path.Child("scoringStrategy"))
+	add(own, common, path.Child("scoringStrategy"))
 	return all, problems
 }
 
@@ -205,6 +218,9 @@ func (s *ScoringStrategy) resources(path *field.Path) (resources []capi.ScoredRe
 		}
 		if r.LargestNode != nil {
 			scored.LargestNode = amount(r.LargestNode, r.Name)
+			if scored.LargestNode == 0 && strategy == capi.BestFit {
+				problems = append(problems, field.Invalid(at.Child("largestNode"), field.OmitValueType{}, "must be more than 0; leave it out to use the cluster's largest node"))
+			}
 		}
 		resources = append(resources, scored)
 		found := valueProblems(scored, at)
@@ -271,13 +287,16 @@ func loadOwn(text []byte) (*Loaded, error) {
 	if len(problems) > 0 {
 		return nil, problems.ToAggregate()
 	}
-	loaded := &Loaded{DeviceClasses: args.DeviceClasses, ScarceNodeLabels: args.ScarceNodeLabels}
+	loaded := &Loaded{DeviceClasses: args.DeviceClasses, ScarceNodeLabels: args.ScarceNodeLabels,
+		ReplicaLimits: args.ReplicaLimits, IgnoreAbsentResources: args.IgnoreAbsentResources}
 	for i, resources := range strategies {
 		strategy, err := ownStrategy(resources)
 		if err != nil {
 			loaded.Close()
 			return nil, err
 		}
+		strategy.DependsOnCluster = args.IgnoreAbsentResources && !strategy.Upstreams ||
+			slices.ContainsFunc(resources, func(r capi.ScoredResource) bool { return r.Strategy == capi.BestFit && r.LargestNode == 0 })
 		if i < len(args.Rules) {
 			loaded.Rules = append(loaded.Rules, Rule{args.Rules[i].PodChoice, *strategy})
 		} else {

@@ -198,7 +198,12 @@ func (p *Spread) groupOf(pod *v1.Pod, constraints ...constraint) *group {
 			selectors = append(selectors, constraint.selector)
 		}
 	}
-	return p.pods.group("spread "+pod.Namespace+keyOf(selectors), func(other *v1.Pod) bool {
-		return other.Namespace == pod.Namespace && other.DeletionTimestamp == nil && matchesAny(selectors, other)
+	return p.pods.spreadGroup(pod.Namespace, selectors)
+}
+
+// spreadGroup is the pods of the namespace that match any of the selectors, and are not terminating.
+func (x *index) spreadGroup(namespace string, selectors []labels.Selector) *group {
+	return x.group("spread "+namespace+keyOf(selectors), func(other *v1.Pod) bool {
+		return other.Namespace == namespace && other.DeletionTimestamp == nil && matchesAny(selectors, other)
 	})
 }

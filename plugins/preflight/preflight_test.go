@@ -98,7 +98,7 @@ func TestFindings(t *testing.T) {
       kind: TightFitArgs
       scoringStrategy:
         type: BestFit
-        resources: [{name: cpu}, {name: memory, largestNode: 4Gi, weight: 101}, {name: a.b/c, type: Most}]
+        resources: [{name: cpu, largestNode: 0}, {name: memory, largestNode: 4Gi, weight: 101}, {name: a.b/c, type: Most}]
       scarceResources: [{name: cpu}]
       rules: [{scoringStrategy: {type: MostAllocated}}]
 `, false, []string{

@@ -63,7 +63,7 @@ var registerMetrics = sync.OnceFunc(func() {
 })
 
 // recordPolicy records and logs the policies of a profile, and their pods.
-func recordPolicy(handle fwk.Handle, strategies []*strategy, classes []fitargs.DeviceClass, labels []string) error {
+func recordPolicy(handle fwk.Handle, strategies []*strategy, loaded *fitargs.Loaded) error {
 	var text []byte
 	for _, s := range strategies {
 		policy, err := s.scorer.policy.JSON()
@@ -79,11 +79,14 @@ func recordPolicy(handle fwk.Handle, strategies []*strategy, classes []fitargs.D
 			text = fmt.Appendf(text, "%q %q", s.pods.LabelSelector.String(), s.pods.OwnerKind)
 		}
 	}
-	if len(classes) > 0 {
+	if classes := loaded.DeviceClasses; len(classes) > 0 {
 		text = fmt.Appendf(text, "%q", classes)
 	}
-	if len(labels) > 0 {
+	if labels := loaded.ScarceNodeLabels; len(labels) > 0 {
 		text = fmt.Appendf(text, "%q", labels)
+	}
+	if len(loaded.ReplicaLimits) > 0 || loaded.IgnoreAbsentResources {
+		text = fmt.Append(text, loaded.ReplicaLimits, loaded.IgnoreAbsentResources)
 	}
 	profile := ""
 	if named, ok := handle.(interface{ ProfileName() string }); ok {

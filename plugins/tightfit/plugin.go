@@ -33,16 +33,18 @@ const Name = "TightFit"
 
 // Plugin scores for one profile.
 type Plugin struct {
-	strategies []*strategy   // of the rules, in their order, then that of all other pods
-	shadow     *shadow.Check // nil when off
-	handle     fwk.Handle
-	requests   requestRules
-	dra        dra
-	tracker    *pressure.Tracker // nil without scarceNodeLabels
-	closed     sync.Once
-	current    atomic.Pointer[cycle] // the latest one, so that Score need not look it up in the state
-	failed     atomic.Bool           // a failure of the library has been logged
-	untested   bool                  // the linked minor of Kubernetes may have other rules than the library
+	strategies   []*strategy   // of the rules, in their order, then that of all other pods
+	shadow       *shadow.Check // nil when off
+	handle       fwk.Handle
+	requests     requestRules
+	dra          dra
+	tracker      *pressure.Tracker // nil without scarceNodeLabels
+	replicas     *replicaLimits    // nil without replicaLimits
+	ignoreAbsent bool
+	closed       sync.Once
+	current      atomic.Pointer[cycle] // the latest one, so that Score need not look it up in the state
+	failed       atomic.Bool           // a failure of the library has been logged
+	untested     bool                  // the linked minor of Kubernetes may have other rules than the library
 }
 
 var (
@@ -72,6 +74,11 @@ func NewWithFeatures(ctx context.Context, args runtime.Object, handle fwk.Handle
 	release.Report()
 	p := &Plugin{strategies: strategies, handle: handle, requests: newRequestRules(features), tracker: newTracker(loaded), untested: !release.Tested()}
 	p.dra = newDRA(loaded, handle, features.EnableDRAExtendedResource)
+	p.ignoreAbsent = loaded.IgnoreAbsentResources
+	if p.replicas, err = newReplicaLimits(loaded.ReplicaLimits, handle); err != nil {
+		p.Close()
+		return nil, err
+	}
 	for _, s := range strategies {
 		if err := s.countDevices(p.dra.counter); err != nil {
 			p.Close()
@@ -80,7 +87,7 @@ func NewWithFeatures(ctx context.Context, args runtime.Object, handle fwk.Handle
 	}
 	if strategies[0].scorer != nil {
 		p.shadow = shadow.New(Name)
-		if err := recordPolicy(handle, strategies, loaded.DeviceClasses, loaded.ScarceNodeLabels); err != nil {
+		if err := recordPolicy(handle, strategies, loaded); err != nil {
 			p.Close()
 			return nil, err
 		}
@@ -91,8 +98,8 @@ func NewWithFeatures(ctx context.Context, args runtime.Object, handle fwk.Handle
 // Name is TightFit.
 func (p *Plugin) Name() string { return Name }
 
-// PreScore stores the pod and the nodes. Without scarceNodeLabels its time does not depend on the number of
-// nodes, because the scheduler may need the score of only one of them.
+// PreScore stores the pod and the nodes. It looks at the nodes only if the scores depend on the whole cluster,
+// because the scheduler may need the score of only one node.
 func (p *Plugin) PreScore(ctx context.Context, state fwk.CycleState, pod *v1.Pod, nodes []fwk.NodeInfo) *fwk.Status {
 	c, err := p.newCycle(ctx, state, pod, nodes)
 	if err != nil {
@@ -151,7 +158,7 @@ func (p *Plugin) newCycle(ctx context.Context, state fwk.CycleState, pod *v1.Pod
 		c.fallback = fallbackDRA
 	}
 	p.dra.reportUncounted(ctx, c)
-	return c, nil
+	return c, p.followSizes(c, nodes)
 }
 
 // Score is NodeResourcesFit's score of the node for the pod, 0 to 100. It is correct for any node, even
@@ -283,8 +290,13 @@ func (p *Plugin) countFailure(ctx context.Context, err error) {
 	}
 }
 
-// ScoreExtensions is nil: the scores need no normalizing.
-func (p *Plugin) ScoreExtensions() fwk.ScoreExtensions { return nil }
+// ScoreExtensions applies replicaLimits. It is nil without them.
+func (p *Plugin) ScoreExtensions() fwk.ScoreExtensions {
+	if p.replicas == nil {
+		return nil
+	}
+	return p.replicas
+}
 
 // SignPod is NodeResourcesFit's signature plus the rule for the pod, because the scores depend on the same
 // properties. Without it, the scheduler would not reuse rankings of equal pods in this profile.
@@ -292,8 +304,8 @@ func (p *Plugin) SignPod(ctx context.Context, pod *v1.Pod) ([]fwk.SignFragment, 
 	if p.dra.counter != nil && len(pod.Spec.ResourceClaims) > 0 {
 		return nil, fwk.NewStatus(fwk.Unschedulable, "scores depend on the pod's resource claims")
 	}
-	if p.tracker != nil {
-		return nil, fwk.NewStatus(fwk.Unschedulable, "with scarceNodeLabels, a pod changes the scores of other nodes")
+	if p.tracker != nil || p.replicas != nil {
+		return nil, fwk.NewStatus(fwk.Unschedulable, "with scarceNodeLabels or replicaLimits, a pod changes the scores of other nodes")
 	}
 	fragments, status := p.strategies[0].fit.SignPod(ctx, pod)
 	if len(p.strategies) == 1 || !status.IsSuccess() {
@@ -305,11 +317,16 @@ func (p *Plugin) SignPod(ctx context.Context, pod *v1.Pod) ([]fwk.SignFragment, 
 
 // Close frees the library's objects. The scheduler calls it when it stops; a cycle that still runs
 // is scored by NodeResourcesFit from then on.
-func (p *Plugin) Close() error {
+func (p *Plugin) Close() (err error) {
 	p.current.Store(nil)
-	p.closed.Do(p.dra.counter.Close)
+	p.closed.Do(func() {
+		p.dra.counter.Close()
+		if p.replicas != nil {
+			err = p.replicas.counter.Close()
+		}
+	})
 	for _, s := range p.strategies {
 		s.close()
 	}
-	return nil
+	return err
 }

@@ -19,15 +19,17 @@ var errClosed = errors.New("the plugin is closed")
 // while it is being closed.
 type scorer struct {
 	resources resources
+	sizes     sizes
 
-	mu     sync.RWMutex // held for reading while one node is scored or explained, for writing to close
-	closed bool
-	policy *capi.Policy
-	mirror mirror // scores batches, under a lock of its own
+	mu         sync.RWMutex // held for reading while one node is scored or explained, for writing to close or to change the policy
+	closed     bool
+	configured *capi.Policy
+	policy     *capi.Policy // the configured one, or its copy for the cluster
+	mirror     mirror       // scores batches, under a lock of its own
 }
 
 func newScorer(policy *capi.Policy, r resources) *scorer {
-	return &scorer{resources: r, policy: policy, mirror: mirror{resources: r, policy: policy}}
+	return &scorer{resources: r, configured: policy, policy: policy, mirror: mirror{resources: r, policy: policy}}
 }
 
 // node scores one node as it is now.
@@ -60,6 +62,26 @@ func (s *scorer) explain(allocatable, allocated, podRequest []int64) (string, er
 	return string(text), err
 }
 
+// setLargest adapts the policy to a cluster whose largest nodes have these amounts.
+func (s *scorer) setLargest(largest []int64, ignoreAbsent bool) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.closed {
+		return nil // NodeResourcesFit scores from now on.
+	}
+	policy, err := s.configured.ForCluster(largest, ignoreAbsent)
+	if err != nil {
+		return err
+	}
+	s.mirror.mu.Lock()
+	defer s.mirror.mu.Unlock()
+	if s.policy != s.configured {
+		s.policy.Close()
+	}
+	s.policy, s.mirror.policy = policy, policy
+	return nil
+}
+
 // close frees the library's objects once no call is running.
 func (s *scorer) close() {
 	s.mu.Lock()
@@ -67,4 +89,5 @@ func (s *scorer) close() {
 	s.closed = true
 	s.mirror.close() // first: it waits for a batch, which uses the policy
 	s.policy.Close()
+	s.configured.Close()
 }

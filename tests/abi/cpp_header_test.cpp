@@ -144,6 +144,55 @@ TEST(CppHeader, AWildcardSumsWhatNoLongerNameTakes) {
   EXPECT_EQ(why.find("cpu"), std::nullopt);
 }
 
+TEST(CppHeader, TakesTheLargestNodeFromTheCluster) {
+  const Scorer scorer = own_scorer(
+      "scoringStrategy: {type: BestFit, resources: [{name: cpu}]}\n"
+      "scarceResources: [{name: a.io/x}]\nignoreAbsentResources: true");
+  const Pod pod{{"cpu", "2"}};
+  const Node small(Allocatable{{"cpu", "8"}});
+  const Scorer adapted = scorer.for_cluster({small, Node(Allocatable{{"cpu", "20"}})});
+  EXPECT_EQ(scorer.warnings().size(), 1U);
+  EXPECT_EQ(scorer.score(pod, small), (25 + 3 * 100) / 4);
+  EXPECT_TRUE(adapted.warnings().empty());
+  EXPECT_EQ(adapted.score(pod, small), 70);
+  EXPECT_EQ(adapted.for_cluster({small}).score(pod, small), 25);
+  EXPECT_THROW((void)scorer.for_cluster({}), tightfit::Error);
+  for (const Scorer& each : {scorer, adapted}) {
+    tightfit::NodeTable table(each);
+    table.insert_or_assign("small", small);
+    EXPECT_EQ(table.scores_unfiltered(pod).at(0), each.score(pod, small));
+  }
+}
+
+TEST(CppHeader, KeepsReplicasApart) {
+  tightfit::NodeTable table(
+      own_scorer("scoringStrategy: {type: MostAllocated}\nreplicaLimits:\n"
+                 "- {topologyKey: kubernetes.io/hostname, maxPercent: 50}\n- {topologyKey: zone, "
+                 "maxPercent: 50}"));
+  for (const char* cpu : {"2", "4", "8"})
+    table.insert_or_assign(cpu, Node(Allocatable{{"cpu", cpu}}));
+  const Pod pod{{"cpu", "1"}};
+  tightfit::Replicas replicas;
+  EXPECT_EQ(table.rank(pod, replicas), table.rank(pod));
+  replicas.on_node["2"] = 1;
+  EXPECT_EQ(table.best(pod, replicas), (tightfit::NodeScore{"4", 100}));
+  replicas.labels["zone"] = {{"2", "a"}, {"4", "a"}, {"8", "b"}};
+  EXPECT_EQ(table.rank(pod, replicas),
+            (std::vector<tightfit::NodeScore>{{"8", 100}, {"4", 67}, {"2", 34}}));
+  replicas.on_node["gone"] = 1;
+  EXPECT_THROW(table.rank(pod, replicas), tightfit::Error);
+}
+
+TEST(CppHeader, LimitsOnlyScoresAndCountsThatAreInRange) {
+  const auto limit = [](std::int32_t percent, std::int32_t count, std::uint8_t score) {
+    return tightfit_limit_replicas(&percent, 1, 1, &count, 1, &score, 1, nullptr);
+  };
+  EXPECT_EQ(limit(50, 1, 100), TIGHTFIT_OK);
+  EXPECT_EQ(limit(0, 1, 100), TIGHTFIT_INVALID_ARGUMENT);
+  EXPECT_EQ(limit(50, 2, 100), TIGHTFIT_INVALID_ARGUMENT);
+  EXPECT_EQ(limit(50, 1, 101), TIGHTFIT_INVALID_ARGUMENT);
+}
+
 TEST(CppHeader, WarnsOfWhatItCannotApply) {
   EXPECT_TRUE(packing().warnings().empty());
   const auto warnings = own_scorer("scarceNodeLabels: [disk]").warnings();

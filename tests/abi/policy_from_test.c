@@ -105,7 +105,7 @@ static void wrong_values(void) {
       {{1, 0, TIGHTFIT_MOST_ALLOCATED, 3, 2}, kPoints, "resources[1].shape: "},
       {{1, 0, TIGHTFIT_REQUESTED_TO_CAPACITY_RATIO, 3, 0}, kPoints, "resources[1].shape: "},
       {{1, 0, TIGHTFIT_REQUESTED_TO_CAPACITY_RATIO, 3, 2}, level, "resources[1].shape[1].util"},
-      {{1, 0, TIGHTFIT_BEST_FIT, 3, 0}, kPoints, "resources[1].largestNode: "},
+      {{1, -1, TIGHTFIT_BEST_FIT, 3, 0}, kPoints, "resources[1].largestNode: "},
       {{1, 1, TIGHTFIT_LEAST_ALLOCATED, 3, 0}, kPoints, "resources[1].largestNode: "},
       {{1, 0, TIGHTFIT_PAIRING, 3, 0}, kPoints, "resources[1].name: "},
       {{1, 0, TIGHTFIT_SCARCE, 3, 0}, kPoints, "resources[1].name: "},

@@ -9,6 +9,7 @@
 // that is missing here is an undefined symbol when an executable is linked.
 #include "base/names.cpp"
 #include "base/text.cpp"
+#include "capi/cluster_capi.cpp"
 #include "capi/guard.cpp"
 #include "capi/json_text.cpp"
 #include "capi/library_capi.cpp"
@@ -16,6 +17,7 @@
 #include "capi/score_capi.cpp"
 #include "core/node_score.cpp"
 #include "core/policy.cpp"
+#include "core/replica_limits.cpp"
 #include "kernels/kernel.cpp"
 #include "kernels/portable.cpp"
 #include "table/node_table.cpp"

@@ -60,7 +60,7 @@ type ScoredResource struct {
 	Resource
 	Strategy    Strategy
 	Shape       []ShapePoint // required for RequestedToCapacityRatio, else empty
-	LargestNode int64        // only for BestFit: the amount of the largest node
+	LargestNode int64        // only for BestFit: the amount of the largest node, or 0 to leave it to ForCluster
 }
 
 // NewPolicy makes a policy of 1 to 1024 resources that share a strategy. RequestedToCapacityRatio needs a

@@ -343,7 +343,7 @@ func (e *Engine) ask(pod *v1.Pod) error {
 		return err
 	}
 	e.asking = e.asking[:0]
-	e.asking.askingPod(pod, e.objects.features(pod), e.objects.defaultSelector(pod), e.volumeNodes(pod), added)
+	e.asking.askingPod(pod, e.objects.features(pod), e.objects.workloads.SelectorOf(pod), e.volumeNodes(pod), added)
 	return nil
 }
 

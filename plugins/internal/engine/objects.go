@@ -12,7 +12,6 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	versionutil "k8s.io/apimachinery/pkg/util/version"
 	utilfeature "k8s.io/apiserver/pkg/util/feature"
-	appslisters "k8s.io/client-go/listers/apps/v1"
 	corelisters "k8s.io/client-go/listers/core/v1"
 	"k8s.io/client-go/tools/cache"
 	"k8s.io/component-base/version"
@@ -21,7 +20,6 @@ import (
 	fwk "k8s.io/kube-scheduler/framework"
 	"k8s.io/kubernetes/pkg/features"
 	"k8s.io/kubernetes/pkg/scheduler/apis/config"
-	"k8s.io/kubernetes/pkg/scheduler/framework/plugins/helper"
 	schedutil "k8s.io/kubernetes/pkg/scheduler/util"
 
 	"tightfit.dev/plugins/internal/services"
@@ -35,11 +33,7 @@ type objects struct {
 	namespaceEvent  atomic.Bool // since the last pod
 	stop            func()
 
-	hasDefaults  bool // pods without constraints of their own may get some
-	services     *services.Index
-	controllers  corelisters.ReplicationControllerLister
-	replicaSets  appslisters.ReplicaSetLister
-	statefulSets appslisters.StatefulSetLister
+	workloads *services.Workloads // nil if the profile has neither default constraints nor replica limits
 
 	nominated nominated
 
@@ -59,10 +53,10 @@ func newObjects(handle fwk.Handle, args profileArgs) (*objects, error) {
 	if factory == nil {
 		return o, nil
 	}
-	core, apps := factory.Core().V1(), factory.Apps().V1()
-	o.hasDefaults = args.spread.DefaultingType == config.SystemDefaulting || len(args.spread.DefaultConstraints) > 0
-	o.services, o.controllers = services.NewIndex(core.Services()), core.ReplicationControllers().Lister()
-	o.replicaSets, o.statefulSets = apps.ReplicaSets().Lister(), apps.StatefulSets().Lister()
+	core := factory.Core().V1()
+	if args.spread.DefaultingType == config.SystemDefaulting || len(args.spread.DefaultConstraints) > 0 || len(args.fit.ReplicaLimits) > 0 {
+		o.workloads = services.NewWorkloads(factory)
+	}
 	o.namespaceLister = core.Namespaces().Lister()
 	informer := core.Namespaces().Informer()
 	note := func(any) { o.namespaceEvent.Store(true) }
@@ -120,14 +114,6 @@ func (o *objects) changedNamespaces() (changed []string) {
 		}
 	}
 	return changed
-}
-
-// defaultSelector is what the default constraints of a pod select; nil if it gets none.
-func (o *objects) defaultSelector(pod *v1.Pod) labels.Selector {
-	if !o.hasDefaults || len(pod.Spec.TopologySpreadConstraints) > 0 {
-		return nil
-	}
-	return helper.DefaultSelector(pod, o.services.For(pod), o.controllers, o.replicaSets, o.statefulSets)
 }
 
 // features are those that a node must declare to run the pod.

@@ -176,4 +176,9 @@ func (f *flat) profile(plugins *config.Plugins, args profileArgs) {
 		f.text(string(class.Resource))
 	})
 	f.texts(args.fit.ScarceNodeLabels)
+	list(f, args.fit.ReplicaLimits, func(limit *fitargs.ReplicaLimit) {
+		f.text(limit.TopologyKey)
+		f.int32(limit.MaxPercent)
+	})
+	f.flag(args.fit.IgnoreAbsentResources)
 }

@@ -12,6 +12,7 @@
 #include "api/model.hpp"
 #include "api/pod_choice.hpp"
 #include "core/policy.hpp"
+#include "core/replica_limits.hpp"
 #include "core/semantics.hpp"
 
 namespace tightfit::schedule {
@@ -112,6 +113,8 @@ struct Profile {
   std::vector<FitRule> fit_rules;                   // of TightFitArgs
   std::vector<DeviceClassResource> device_classes;  // likewise
   std::vector<std::string> scarce_node_labels;      // likewise: keys, see NodePressure
+  std::vector<ReplicaLimit> replica_limits;         // likewise
+  bool ignores_absent = false;                      // likewise: ignoreAbsentResources
   std::vector<std::string> balanced_resources;      // of NodeResourcesBalancedAllocationArgs
   NodeAffinity added_affinity;                      // of NodeAffinityArgs
   SpreadDefaults spread;

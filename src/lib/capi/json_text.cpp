@@ -84,7 +84,7 @@ void append_resources(std::string& out, const Policy& policy, bool scarce) {
   out += '[';
   const char* separator = "";
   for (const ResourceSpec& resource : policy.resources) {
-    if (resource.strategy == ScoringStrategyType::kCompanion ||
+    if (resource.strategy == ScoringStrategyType::kCompanion || resource.absent ||
         (resource.strategy == ScoringStrategyType::kScarce) != scarce) {
       continue;
     }

@@ -29,6 +29,8 @@ struct tightfit_scorer {
   tightfit::capi::HandleMark mark{tightfit::capi::HandleKind::kScorer};
   std::shared_ptr<const tightfit::schedule::Profile> profile;
   std::vector<std::string> warnings;
+  // In a scorer for a cluster: the profile as it was read, from which to start for another cluster.
+  std::shared_ptr<const tightfit::schedule::Profile> as_read{};
   tightfit::capi::LiveHandle<tightfit::capi::ScoringLibrary> live{};
 };
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Filters and scores pods and nodes that were given by name, one node or many at a time.
+#include <algorithm>
 #include <array>
 #include <memory>
 #include <set>
@@ -77,9 +78,11 @@ void write_resource_score(const ResourceExplanation& from, tightfit_resource_sco
   write_field(left_out_text(from.result.left_out), to.left_out);
 }
 
-std::vector<std::string> warnings_of(const Profile& profile) {
+std::vector<std::string> warnings_of(const Profile& profile, bool knows_cluster) {
+  bool needs_cluster = false;
   std::set<std::string> impossible;
   for (std::size_t number = 0; number <= profile.fit_rules.size(); ++number) {
+    needs_cluster |= depends_on_cluster(numbered_policy(profile, number), profile.ignores_absent);
     for (const ResourceSpec& resource : numbered_policy(profile, number).resources) {
       if (resource.pattern || can_be_requested(resource.name)) continue;
       impossible.insert(resource.name);
@@ -96,6 +99,16 @@ std::vector<std::string> warnings_of(const Profile& profile) {
         "The scores leave out scarceNodeLabels, which needs the labels and the pods of the whole "
         "cluster. In a scheduler it can lower a node's score by up to half.");
   }
+  if (needs_cluster && !knows_cluster) {
+    warnings.emplace_back(
+        "The scores depend on the largest nodes of the cluster, so they can differ from a "
+        "scheduler's. Pass the nodes to Scorer::for_cluster or tightfit_scorer_for_cluster.");
+  }
+  if (!profile.replica_limits.empty()) {
+    warnings.emplace_back(
+        "The scores leave out replicaLimits, unless you pass the replicas to NodeTable::best, "
+        "NodeTable::rank or tightfit_limit_replicas.");
+  }
   if (!has_filter(profile, schedule::Plugin::kNodeResourcesFit)) {
     warnings.emplace_back(
         "The profile disables the filter of NodeResourcesFit. The library still checks whether a "
@@ -107,7 +120,7 @@ std::vector<std::string> warnings_of(const Profile& profile) {
 }  // namespace
 
 tightfit_scorer* new_scorer(Profile profile) {
-  std::vector<std::string> warnings = warnings_of(profile);
+  std::vector<std::string> warnings = warnings_of(profile, /*knows_cluster=*/false);
   return new tightfit_scorer{.profile = std::make_shared<const Profile>(std::move(profile)),
                              .warnings = std::move(warnings)};
 }
@@ -133,6 +146,45 @@ tightfit_status tightfit_scorer_new_from(const tightfit_policy* policy,
     *out_scorer = new_scorer(std::move(profile));
     return TIGHTFIT_OK;
   });
+}
+
+tightfit_status tightfit_scorer_for_cluster(const tightfit_scorer* scorer,
+                                            const tightfit_node* const* nodes, size_t node_count,
+                                            tightfit_scorer** out_scorer,
+                                            tightfit_error* error) noexcept {
+  return guarded(error, [&]() -> tightfit_status {
+    if (!is_scorer(scorer)) return invalid_argument(error, "scorer is not a scorer handle");
+    if (nodes == nullptr || node_count == 0 || !std::all_of(nodes, nodes + node_count, is_node)) {
+      return invalid_argument(error, "nodes must have at least one node, and only node handles");
+    }
+    if (out_scorer == nullptr) return invalid_argument(error, "out_scorer is NULL");
+    const auto& as_read = scorer->as_read != nullptr ? scorer->as_read : scorer->profile;
+    const auto profile = std::make_shared<Profile>(*as_read);
+    const auto adapt = [&](Policy& policy) {
+      std::vector<std::int64_t> largest(policy.resources.size());
+      for (const tightfit_node* node : std::span(nodes, node_count)) {
+        for (std::size_t i = 0; i < largest.size(); ++i) {
+          largest[i] =
+              std::max(largest[i], node->node.column(policy, i, profile->semantics).allocatable);
+        }
+      }
+      policy = for_cluster(policy, largest, profile->ignores_absent);
+    };
+    adapt(profile->fit);
+    for (schedule::FitRule& rule : profile->fit_rules) adapt(rule.policy);
+    *out_scorer = new tightfit_scorer{.profile = profile,
+                                      .warnings = warnings_of(*profile, /*knows_cluster=*/true),
+                                      .as_read = as_read};
+    return TIGHTFIT_OK;
+  });
+}
+
+const char* tightfit_scorer_replica_limit(const tightfit_scorer* scorer, size_t index,
+                                          int32_t* out_max_percent) noexcept {
+  if (!is_scorer(scorer) || index >= scorer->profile->replica_limits.size()) return nullptr;
+  const ReplicaLimit& limit = scorer->profile->replica_limits[index];
+  if (out_max_percent != nullptr) *out_max_percent = limit.max_percent;
+  return limit.topology_key.c_str();
 }
 
 void tightfit_scorer_free(tightfit_scorer* scorer) noexcept {

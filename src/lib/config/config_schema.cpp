@@ -175,9 +175,13 @@ constexpr Field kLabelSelector[] = {{"matchLabels", &kStringMapType},
 constexpr Type kLabelSelectorType = struct_of(kLabelSelector);
 
 constexpr Field kRule[] = {
-    {"requests", &kStringType},  {"annotation", &kStringType},
-    {"namespace", &kStringType}, {"labelSelector", &kLabelSelectorType},
-    {"ownerKind", &kStringType}, {"scoringStrategy", &kOwnStrategyType},
+    {"requests", &kStringType},
+    {"annotation", &kStringType},
+    {"namespace", &kStringType},
+    {"labelSelector", &kLabelSelectorType},
+    {"ownerKind", &kStringType},
+    {"scoringStrategy", &kOwnStrategyType},
+    {"scarceResources", &kResourceSpecListType},
 };
 constexpr Type kRuleType = struct_of(kRule);
 constexpr Type kRuleListType = list_of(kRuleType);
@@ -185,6 +189,10 @@ constexpr Type kRuleListType = list_of(kRuleType);
 constexpr Field kDeviceClass[] = {{"name", &kStringType}, {"resource", &kStringType}};
 constexpr Type kDeviceClassType = struct_of(kDeviceClass);
 constexpr Type kDeviceClassListType = list_of(kDeviceClassType);
+
+constexpr Field kReplicaLimit[] = {{"topologyKey", &kStringType}, {"maxPercent", &kInt32Type}};
+constexpr Type kReplicaLimitType = struct_of(kReplicaLimit);
+constexpr Type kReplicaLimitListType = list_of(kReplicaLimitType);
 
 constexpr Field kTightFitFields[] = {
     {"kind", &kStringType},
@@ -196,6 +204,8 @@ constexpr Field kTightFitFields[] = {
     {"rules", &kRuleListType},
     {"deviceClasses", &kDeviceClassListType},
     {"scarceNodeLabels", &kStringListType},
+    {"replicaLimits", &kReplicaLimitListType},
+    {"ignoreAbsentResources", &kBoolType},
 };
 
 constexpr Field kBalanced[] = {

@@ -38,12 +38,17 @@ inline constexpr std::string_view kTightFitGroupVersion = "tightfit.dev/v1alpha1
 // Whether TightFit's arguments are TightFitArgs, by their kind, and not NodeResourcesFitArgs.
 bool is_tightfit_args(const Value& args);
 
+// Whether the arguments are TightFitArgs that set ignoreAbsentResources.
+bool ignores_absent_resources(const Value& args, const Findings& findings);
+
 // What TightFit scores by.
 struct TightFitScoring {
   Policy policy;
   std::vector<schedule::FitRule> rules;
   std::vector<schedule::DeviceClassResource> device_classes;
   std::vector<std::string> scarce_node_labels;
+  std::vector<ReplicaLimit> replica_limits;
+  bool ignores_absent = false;
 };
 
 // `args` must be TightFitArgs without findings.

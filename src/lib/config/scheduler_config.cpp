@@ -41,6 +41,8 @@ void set_scoring(schedule::Profile& profile, const Value* args, const Findings& 
   profile.fit_rules = std::move(scoring.rules);
   profile.device_classes = std::move(scoring.device_classes);
   profile.scarce_node_labels = std::move(scoring.scarce_node_labels);
+  profile.replica_limits = std::move(scoring.replica_limits);
+  profile.ignores_absent = scoring.ignores_absent;
 }
 
 // Makes a schedule::Profile from a decoded profile.

@@ -74,8 +74,8 @@ ResourceSpec read_scarce(const Value* item, const Findings& findings) {
   return spec;
 }
 
-// `strategy` may be null. Scarce resources count with every strategy.
-Policy read_policy(const Value* strategy, const Value& args, Semantics semantics,
+// `strategy` may be null. `owner` has the scarce resources that count with it.
+Policy read_policy(const Value* strategy, const Value& owner, Semantics semantics,
                    const Findings& findings) {
   std::vector<ResourceSpec> resources;
   for (const Value* item : list_field(strategy, "resources", findings)) {
@@ -87,7 +87,7 @@ Policy read_policy(const Value* strategy, const Value& args, Semantics semantics
       resources.back().name = name;
     }
   }
-  for (const Value* item : list_field(&args, "scarceResources", findings)) {
+  for (const Value* item : list_field(&owner, "scarceResources", findings)) {
     resources.push_back(read_scarce(item, findings));
   }
   return make_policy(std::move(resources));
@@ -96,6 +96,12 @@ Policy read_policy(const Value* strategy, const Value& args, Semantics semantics
 // Reports values that are out of range. A shape that comes from the strategy is checked there.
 void validate_resource(const ResourceSpec& spec, const Value& item, const FieldPath& path,
                        Findings& findings) {
+  if (spec.strategy == ScoringStrategyType::kBestFit && spec.largest_node == 0 &&
+      field(&item, "largestNode", findings) != nullptr) {
+    findings.add(field_offset(item, "largestNode"), path.child("largestNode"), Stage::kPluginInit,
+                 Kind::kInvalid,
+                 "must be more than 0; leave it out to use the cluster's largest node");
+  }
   for (const ResourceProblem& problem : resource_problems(spec)) {
     const std::string_view top = std::string_view(problem.field).substr(0, problem.field.find('['));
     const bool inherited = top == "shape" && item.find("shape") == nullptr && !spec.shape.empty();
@@ -183,6 +189,7 @@ class Validator {
       findings_.add(field_offset(rule, "labelSelector"), path.child("labelSelector"),
                     Stage::kPluginInit, Kind::kInvalid, std::move(problem));
     }
+    validate_scarce(rule, path);
     const FieldPath at = path.child("scoringStrategy");
     if (const Value* const strategy = field(&rule, "scoringStrategy", findings_)) {
       validate_strategy(*strategy, at);
@@ -235,6 +242,37 @@ class Validator {
     }
   }
 
+  void validate_replica_limits(const Value& args, const FieldPath& path) {
+    const FieldPath list = path.child("replicaLimits");
+    const auto& items = list_field(&args, "replicaLimits", findings_);
+    if (items.size() > kMostReplicaLimits) {
+      findings_.add(*items[kMostReplicaLimits], list, Stage::kPluginInit, Kind::kInvalid,
+                    "must have at most 4 limits, got " + std::to_string(items.size()));
+      return;
+    }
+    std::set<std::string_view> seen;
+    for (std::size_t i = 0; i < items.size(); ++i) {
+      if (findings_.is_bad(items[i])) continue;
+      const FieldPath at = list.index(i);
+      const auto key = validate_name(
+          *items[i], "topologyKey",
+          [](std::string_view name) { return qualified_name_problem(name).empty(); },
+          "the key of a label, such as kubernetes.io/hostname", at);
+      if (key && !seen.insert(*key).second) {
+        findings_.add(field_offset(*items[i], "topologyKey"), at.child("topologyKey"),
+                      Stage::kPluginInit, Kind::kDuplicate,
+                      "a topology key has one limit, got " + quoted(*key) + " again");
+      }
+      const auto percent = int_field(items[i], "maxPercent", 0, findings_);
+      if (!percent || (*percent >= 1 && *percent <= 100)) continue;
+      const bool is_set = field(items[i], "maxPercent", findings_) != nullptr;
+      findings_.add(
+          field_offset(*items[i], "maxPercent"), at.child("maxPercent"), Stage::kPluginInit,
+          Kind::kInvalid,
+          "must be between 1 and 100, got " + (is_set ? std::to_string(*percent) : "nothing"));
+    }
+  }
+
  private:
   // Returns the value of a required field if it is valid.
   std::optional<std::string_view> validate_name(const Value& item, std::string_view key,
@@ -256,9 +294,7 @@ class Validator {
       findings_.add(field_offset(strategy, name), path.child(name), Stage::kPluginInit,
                     Kind::kRequired, std::move(message));
     };
-    if (type == ScoringStrategyType::kBestFit) {
-      require("resources", "BestFit needs resources with their largestNode, got none");
-    } else if (type == ScoringStrategyType::kPairing) {
+    if (type == ScoringStrategyType::kPairing) {
       require("resources", "Pairing needs devices, got none");
     } else if (type == ScoringStrategyType::kRequestedToCapacityRatio &&
                strategy.find(kRatio) == nullptr) {
@@ -301,6 +337,11 @@ bool is_tightfit_args(const Value& args) {
   return kind != nullptr && kind->text == kTightFitArgsKind;
 }
 
+bool ignores_absent_resources(const Value& args, const Findings& findings) {
+  const Value* const value = field(&args, "ignoreAbsentResources", findings);
+  return is_tightfit_args(args) && value != nullptr && value->boolean;
+}
+
 TightFitScoring read_tightfit_args(const Value& args, Semantics semantics,
                                    const Findings& findings) {
   TightFitScoring scoring;
@@ -310,10 +351,11 @@ TightFitScoring read_tightfit_args(const Value& args, Semantics semantics,
     const auto text = [&](std::string_view name) {
       return std::string(string_field(rule, name, "", findings).value_or(""));
     };
+    const Value& scarce = field(rule, "scarceResources", findings) != nullptr ? *rule : args;
     scoring.rules.push_back(
         {{text("requests"), text("annotation"), text("namespace"),
           read_rule_selector(rule, findings), text("ownerKind")},
-         read_policy(field(rule, "scoringStrategy", findings), args, semantics, findings)});
+         read_policy(field(rule, "scoringStrategy", findings), scarce, semantics, findings)});
   }
   for (const Value* item : list_field(&args, "deviceClasses", findings)) {
     scoring.device_classes.push_back(
@@ -323,6 +365,12 @@ TightFitScoring read_tightfit_args(const Value& args, Semantics semantics,
   for (const Value* key : list_field(&args, "scarceNodeLabels", findings)) {
     scoring.scarce_node_labels.push_back(key->text);
   }
+  for (const Value* item : list_field(&args, "replicaLimits", findings)) {
+    scoring.replica_limits.push_back(
+        {std::string(string_field(item, "topologyKey", "", findings).value_or("")),
+         static_cast<std::int32_t>(int_field(item, "maxPercent", 0, findings).value_or(0))});
+  }
+  scoring.ignores_absent = ignores_absent_resources(args, findings);
   return scoring;
 }
 
@@ -338,6 +386,7 @@ void validate_scoring_args(const Value& args, const FieldPath& path, Semantics s
   validator.validate_scarce(args, path);
   validator.validate_device_classes(args, path);
   validator.validate_node_labels(args, path);
+  validator.validate_replica_limits(args, path);
   const FieldPath list = path.child("rules");
   const auto& rules = list_field(&args, "rules", findings);
   for (std::size_t i = 0; i < rules.size(); ++i) {

@@ -28,6 +28,8 @@ std::string_view left_out_text(LeftOut left_out) {
       return "the pod requests it, so the node need not be kept free";
     case LeftOut::kCompanion:
       return "Pairing only compares devices with it";
+    case LeftOut::kAbsent:
+      return "no node of the cluster has it";
   }
   return "";
 }

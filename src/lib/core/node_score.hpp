@@ -21,6 +21,7 @@ enum class LeftOut : std::uint8_t {
   kShapeScoreZero,  // RequestedToCapacityRatio scored it 0
   kRequested,       // a scarce resource that the pod requests
   kCompanion,       // Pairing only compares devices with it
+  kAbsent,          // no node of the cluster has it
 };
 
 // One resource of one node, scored. Amounts: milli-CPU for cpu, else bytes or counts.
@@ -32,6 +33,7 @@ struct ResourceScore {
 
 // Whether the resource does not count in the score of a pod with this request, on any node.
 inline bool is_left_out(const ResourceSpec& spec, std::int64_t pod_request) noexcept {
+  if (spec.absent) return true;
   if (spec.strategy == ScoringStrategyType::kScarce) return pod_request != 0;
   return is_upstreams(spec.strategy) && spec.scalar && pod_request == 0;
 }
@@ -61,6 +63,9 @@ struct ResourceAmounts {
     else if (allocatable == 0)
       result.left_out = LeftOut::kNotAllocatable;
     if (result.left_out != LeftOut::kCounted) return result;
+  } else if (spec.absent) {
+    result.left_out = LeftOut::kAbsent;
+    return result;
   }
   switch (spec.strategy) {
     case ScoringStrategyType::kLeastAllocated:
@@ -74,7 +79,8 @@ struct ResourceAmounts {
       if (result.score == 0) result.left_out = LeftOut::kShapeScoreZero;
       break;
     case ScoringStrategyType::kBestFit:
-      result.score = best_fit(result.requested, allocatable, spec.largest_node);
+      result.score = best_fit(result.requested, allocatable,
+                              spec.largest_node != 0 ? spec.largest_node : allocatable);
       break;
     case ScoringStrategyType::kPairing:
       result.score = pairing(free_percent(result.requested, allocatable), free_companions);

@@ -88,7 +88,7 @@ std::vector<ResourceProblem> resource_problems(const ResourceSpec& resource) {
     problems.push_back({"shape", "only RequestedToCapacityRatio has a shape"});
   }
   if (resource.strategy == ScoringStrategyType::kBestFit) {
-    if (resource.largest_node < 1) {
+    if (resource.largest_node < 0) {
       problems.push_back({"largestNode", "BestFit needs the size of the largest node, got " +
                                              std::to_string(resource.largest_node)});
     }
@@ -114,6 +114,31 @@ Policy make_policy(std::vector<ResourceSpec> resources) {
     companion.name = name;
     companion.weight = 0;
     companion.strategy = ScoringStrategyType::kCompanion;
+  }
+  return policy;
+}
+
+bool depends_on_cluster(const ResourceSpec& resource, bool ignores_absent) noexcept {
+  if (resource.strategy == ScoringStrategyType::kBestFit && resource.largest_node == 0) return true;
+  // kube-scheduler's strategies already leave out what a node lacks.
+  return ignores_absent && !is_upstreams(resource.strategy) &&
+         resource.strategy != ScoringStrategyType::kCompanion;
+}
+
+bool depends_on_cluster(const Policy& policy, bool ignores_absent) noexcept {
+  return std::any_of(
+      policy.resources.begin(), policy.resources.end(),
+      [=](const ResourceSpec& spec) { return depends_on_cluster(spec, ignores_absent); });
+}
+
+Policy for_cluster(Policy policy, std::span<const std::int64_t> largest, bool ignores_absent) {
+  for (std::size_t i = 0; i < policy.resources.size(); ++i) {
+    ResourceSpec& spec = policy.resources[i];
+    if (!depends_on_cluster(spec, ignores_absent)) continue;
+    spec.absent = largest[i] <= 0;
+    if (!spec.absent && spec.strategy == ScoringStrategyType::kBestFit && spec.largest_node == 0) {
+      spec.largest_node = largest[i];
+    }
   }
   return policy;
 }

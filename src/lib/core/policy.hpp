@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -56,7 +57,10 @@ struct ResourceSpec {
   // The name ends in *: it stands for all scalar resources whose names begin like that (see
   // stands_for), and amounts are their sums.
   bool pattern = false;
-  std::int64_t largest_node = 0;             // BestFit only: what the largest node has
+  bool absent = false;  // it does not count, because no node has it: see for_cluster()
+  // BestFit only: what the largest node has. With 0, for_cluster() fills it in. Until then each
+  // node counts as the largest one.
+  std::int64_t largest_node = 0;
   std::vector<UtilizationShapePoint> shape;  // RequestedToCapacityRatio only: as configured
   ShapeTable shape_table{};                  // and evaluated
 };
@@ -141,6 +145,15 @@ std::vector<ResourceProblem> resource_problems(const ResourceSpec& resource);
 // Makes the policy of resources that have no such problems, and fills in what follows from their
 // values. If a resource has Pairing, cpu and memory are added at the end as its companions.
 Policy make_policy(std::vector<ResourceSpec> resources);
+
+// Whether for_cluster() can change the resource, or any resource of the policy.
+bool depends_on_cluster(const ResourceSpec& resource, bool ignores_absent) noexcept;
+bool depends_on_cluster(const Policy& policy, bool ignores_absent) noexcept;
+
+// Returns the policy for a cluster. `largest` has, for each resource of the policy, the largest
+// allocatable amount of a node. That amount replaces a missing largestNode, and if it is 0 the
+// resource does not count. With `ignores_absent`, no strategy counts a resource whose amount is 0.
+Policy for_cluster(Policy policy, std::span<const std::int64_t> largest, bool ignores_absent);
 
 // Whether the i-th resource of a policy, which is a pattern, stands for the resource `name`. The
 // longest matching pattern or name wins, separately among scarce resources and among all others.

@@ -52,7 +52,7 @@ constexpr std::int64_t requested_to_capacity_ratio(std::int64_t requested, std::
 // the pod; below 0 it counts as 0.
 
 // BestFit: 100 minus what stays free, in percent of what the largest node has. A node without the
-// resource has none of it free. Requires largest_node > 0.
+// resource has none of it free. Requires largest_node > 0 if allocatable > 0.
 constexpr std::int64_t best_fit(std::int64_t requested, std::int64_t allocatable,
                                 std::int64_t largest_node) noexcept {
   const std::int64_t used = std::max<std::int64_t>(requested, 0);

@@ -101,6 +101,7 @@ bool make_plan(const ScoreBatch& batch, ScorePlan& plan) noexcept {
     weight_sum += spec.weight;
     ScoreTerm& term = plan.terms[plan.term_count] = make_term(*batch.table, r, spec, request);
     if (term.kind == TermKind::kBestFit) {
+      if (spec.largest_node == 0) return false;
       plan.per_largest[plan.term_count] = fast_cell(spec.largest_node, 0).reciprocal;
       term.reciprocal = &plan.per_largest[plan.term_count];
     }

@@ -160,6 +160,14 @@ schedule::Profile read_profile(FlatReader& reader) {
     return entry;
   });
   profile.scarce_node_labels = reader.texts();
+  profile.replica_limits = reader.list([&] {
+    ReplicaLimit limit;
+    limit.topology_key = reader.text();
+    limit.max_percent = reader.int32();
+    return limit;
+  });
+  if (profile.replica_limits.size() > kMostReplicaLimits) reader.fail();
+  profile.ignores_absent = reader.flag();
   return profile;
 }
 

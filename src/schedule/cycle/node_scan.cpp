@@ -191,7 +191,12 @@ bool NodeScan::fits_beside_nominated(NodeId node) {
 // Fills totals_, less what all nodes get alike. Returns false if a plugin fails.
 bool NodeScan::score() {
   totals_.assign(feasible_.size(), 0);
-  known_->worth.add_scores(feasible_, totals_.data());
+  if (const auto counter = known_->relations.replicas) {
+    replicas_.count(cycle_->cluster, cycle_->profile, *counter, feasible_);
+    known_->worth.add_scores(feasible_, replicas_, totals_.data());
+  } else {
+    known_->worth.add_scores(feasible_, totals_.data());
+  }
   known_->rules.add_scores(known_->worth, feasible_, totals_.data());
   related_.add_scores(feasible_, totals_.data());
   for (const auto& [plugin, weight] : cycle_->profile.score) {

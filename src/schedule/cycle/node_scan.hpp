@@ -60,6 +60,7 @@ class NodeScan {
   // All of this is valid during one decision.
   const Cycle* cycle_ = nullptr;
   std::optional<Known> known_;
+  ReplicaCounts replicas_;
   RelatedCounts related_;
   bool is_counted_ = false;  // related_; that waits until a node has room
   std::vector<std::unique_ptr<NodeFilter>> claim_filters_;

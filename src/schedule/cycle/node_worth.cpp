@@ -171,6 +171,17 @@ void NodeWorth::add_scores(std::span<const NodeId> nodes, std::int64_t* totals) 
   }
 }
 
+void NodeWorth::add_scores(std::span<const NodeId> nodes, const ReplicaCounts& replicas,
+                           std::int64_t* totals) const {
+  std::vector<std::uint8_t> fit(nodes.size());
+  std::vector<std::uint8_t> balanced(nodes.size());
+  score_batch(nodes, fit.data(), balanced.data());
+  replicas.limit(fit);
+  for (std::size_t i = 0; i < nodes.size(); ++i) {
+    totals[i] += fit[i] * fit_weight_ + balanced[i] * balanced_weight_;
+  }
+}
+
 void NodeWorth::judge(std::span<const NodeId> nodes, std::uint32_t refused,
                       std::uint32_t* worths) const {
   std::uint8_t fit[kBatch] = {};
@@ -262,7 +273,10 @@ void NodeAmounts::catch_up() {
                        counts_shares_ == cluster_.devices().counts_shares();
   const std::size_t nodes = cluster_.nodes().size();
   if (!follows || nodes != balances_.size()) {
-    for (Fit& fit : fits_) fit.table.resize(nodes);
+    for (Fit& fit : fits_) {
+      fit.table.resize(nodes);
+      fit.has_new_sizes = true;
+    }
     balances_.resize(nodes);
     two_amounts_.resize(nodes);
     uses_.resize(nodes);
@@ -278,21 +292,42 @@ void NodeAmounts::catch_up() {
     counts_shares_ = cluster_.devices().counts_shares();
     for (Fit& fit : fits_) {
       fit.columns = columns_of(fit.policy, {}, cluster_.facts());
-      if (counts_shares_) fit.in_units = devices_.in_units(cluster_, fit.policy, fit.columns);
+      if (!follows) fit.largest.clear();  // the units may be others
     }
     for (NodeId node = 0; node < nodes; ++node) update(node);
+  }
+  for (Fit& fit : fits_) {
+    if (std::exchange(fit.has_new_sizes, false)) follow_sizes(fit);
   }
   node_version_ = cluster_.node_version();
   resources_ = resources;
   seen_ = cluster_.changes().count();
 }
 
+void NodeAmounts::follow_sizes(Fit& fit) {
+  std::vector<std::int64_t> largest(fit.columns.size());
+  for (std::size_t i = 0; i < largest.size(); ++i) {
+    if (!depends_on_cluster(fit.policy.resources[i], profile_.ignores_absent)) continue;
+    for (std::size_t row = 0; row < fit.table.row_count(); ++row) {
+      largest[i] = std::max(largest[i], fit.table.allocatable(i)[row]);
+    }
+  }
+  if (largest == fit.largest) return;
+  fit.in_cluster = for_cluster(devices_.in_units(cluster_, fit.policy, fit.columns), largest,
+                               profile_.ignores_absent);
+  fit.largest = std::move(largest);
+  if (depends_on_cluster(fit.policy, profile_.ignores_absent)) ++sizes_version_;
+}
+
 void NodeAmounts::update(NodeId node) {
+  const bool exists = cluster_.node(node).exists;
   for (Fit& fit : fits_) {
     allocatable_.clear();
     allocated_.clear();
     for (const auto& column : fit.columns) {
-      allocatable_.push_back(allocatable_amount(cluster_, node, column, devices_));
+      const std::int64_t amount = exists ? allocatable_amount(cluster_, node, column, devices_) : 0;
+      fit.has_new_sizes |= amount != fit.table.allocatable(allocatable_.size())[node];
+      allocatable_.push_back(amount);
       allocated_.push_back(allocated_amount(cluster_, node, column, /*non_zero=*/true, devices_));
     }
     fit.table.set(&node, 1, allocatable_.data(), allocated_.data());
@@ -324,7 +359,7 @@ void NodeAmounts::score_shares(const Fit& fit, const std::vector<std::int64_t>& 
   std::size_t begin = 0;
   const auto end_run = [&](std::size_t end) {
     if (end == begin) return;
-    active_kernel().score({&fit.in_units, &fit.table, of_run.data(), nodes.data() + begin,
+    active_kernel().score({&fit.in_cluster, &fit.table, of_run.data(), nodes.data() + begin,
                            end - begin, scores + begin});
     begin = end;
   };
@@ -348,7 +383,7 @@ void NodeAmounts::score_fit(const Policy& policy, const std::vector<std::int64_t
     score_shares(*fit, request, devices, nodes, scores);
   } else {
     active_kernel().score(
-        {&policy, &fit->table, request.data(), nodes.data(), nodes.size(), scores});
+        {&fit->in_cluster, &fit->table, request.data(), nodes.data(), nodes.size(), scores});
   }
   if (!pressure_.is_used()) return;
   for (std::size_t i = 0; i < nodes.size(); ++i) {

@@ -14,6 +14,7 @@
 #include "schedule/plugins/node_pressure.hpp"
 #include "schedule/plugins/plugin.hpp"
 #include "schedule/plugins/plugins.hpp"
+#include "schedule/plugins/replica_counts.hpp"
 #include "schedule/plugins/resource_columns.hpp"
 #include "schedule/state/cluster.hpp"
 #include "schedule/state/selector.hpp"
@@ -110,7 +111,7 @@ class NodeAmounts {
                  std::uint8_t* scores) const;
 
   // Increases when these scores change on nodes whose own amounts have not.
-  std::uint64_t fit_version() const { return pressure_.version(); }
+  std::uint64_t fit_version() const { return pressure_.version() + sizes_version_; }
 
   // The same for NodeResourcesBalancedAllocation, if it scores only common resources.
   bool balances_common() const { return balances_common_; }
@@ -135,12 +136,15 @@ class NodeAmounts {
   struct Fit {
     explicit Fit(const Policy& by) : policy(by), table(by.resources.size()) {}
     const Policy& policy;
-    Policy in_units;  // only in a cluster with shares
+    Policy in_cluster;                  // as by policy_in_cluster()
+    std::vector<std::int64_t> largest;  // that in_cluster was made for, by column
+    bool has_new_sizes = true;          // an allocatable amount has changed since then
     Columns columns;
     NodeTable table;
   };
 
   void update(NodeId node);
+  void follow_sizes(Fit& fit);
   void score_shares(const Fit& fit, const std::vector<std::int64_t>& request,
                     const DeviceColumns& devices, std::span<const NodeId> nodes,
                     std::uint8_t* scores) const;
@@ -151,6 +155,7 @@ class NodeAmounts {
   DeviceColumns devices_;
   std::optional<std::uint64_t> node_version_;
   std::uint64_t seen_ = 0;  // changes of nodes' pods
+  std::uint64_t sizes_version_ = 0;
   bool has_patterns_ = false;
   bool counts_shares_ = false;  // the tables are in thousandths of devices
   std::size_t resources_ = 0;   // that patterns were matched with
@@ -225,6 +230,9 @@ class NodeWorth {
   // adds the weighted scores.
   std::span<NodeId> keep_fitting(std::span<NodeId> nodes) const;
   void add_scores(std::span<const NodeId> nodes, std::int64_t* totals) const;
+  // The same for a pod with replica limits. `replicas` has counted for these nodes.
+  void add_scores(std::span<const NodeId> nodes, const ReplicaCounts& replicas,
+                  std::int64_t* totals) const;
   // Null if NodeResourcesFit does not filter.
   const FitRequest* fit_request() const { return fit_filter_ ? &*fit_filter_ : nullptr; }
 

@@ -150,6 +150,7 @@ std::optional<Relations> make_relations(const Cycle& cycle) {
   if (!hard || !soft) return std::nullopt;
   if (filters_with(profile, Plugin::kPodTopologySpread)) relations.hard = std::move(*hard);
   if (scores_with(profile, Plugin::kPodTopologySpread)) relations.soft = std::move(*soft);
+  relations.replicas = replica_counter(cycle);
   add_terms_of_others(cycle, 0, relations);
   remove_repeated(relations.unwanted);
   remove_repeated(relations.scored);

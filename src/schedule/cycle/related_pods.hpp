@@ -12,8 +12,8 @@
 
 namespace tightfit::schedule {
 
-// What PodTopologySpread and InterPodAffinity must count for a pod. It may be the same for pods
-// with different labels.
+// What PodTopologySpread, InterPodAffinity and replica limits must count for a pod. It may be the
+// same for pods with different labels.
 struct Relations {
   using CounterId = PodCounters::CounterId;
 
@@ -43,6 +43,7 @@ struct Relations {
   bool wants_itself = false;   // the first pod of a group may go anywhere
   std::vector<Pods> unwanted;  // the node's domain must have none of them
   std::vector<Pods> scored;
+  std::optional<CounterId> replicas;  // see replica_counter()
   bool operator==(const Relations&) const = default;
 };
 

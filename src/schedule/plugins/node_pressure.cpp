@@ -2,8 +2,8 @@
 #include "schedule/plugins/node_pressure.hpp"
 
 #include <algorithm>
+#include <span>
 #include <string>
-#include <unordered_map>
 
 #include "base/names.hpp"
 #include "core/arithmetic.hpp"
@@ -27,20 +27,45 @@ std::int64_t millionths(std::uint64_t part, std::uint64_t whole) {
 
 NodePressure::NodePressure(Cluster& cluster, const Profile& profile)
     : cluster_(cluster), profile_(profile) {
-  if (is_used()) start_anew();
+  catch_up();
 }
 
 void NodePressure::catch_up() {
+  if (profile_.scarce_node_labels.empty()) return;
+  const bool has_new_labels = find_required_labels();
   if (!is_used()) return;
   const auto changed = cluster_.changes().since(seen_);
-  if (!changed || node_version_ != cluster_.node_version() ||
-      resources_ != cluster_.facts().resource_count()) {
+  const auto altered = cluster_.changed_nodes().since(node_version_);
+  // A domain stays when its last node has gone.
+  const auto has_many_empty_domains = [](const ScarceLabel& label) {
+    return label.domains.size() > 2 * label.domain_of.size() + 1;
+  };
+  if (has_new_labels || !changed || !altered || resources_ != cluster_.facts().resource_count() ||
+      std::ranges::any_of(labels_, has_many_empty_domains)) {
     start_anew();
     return;
   }
-  if (changed->empty()) return;
-  for (const NodeId node : *changed) update(node);
+  if (changed->empty() && altered->empty()) return;
+  if (!altered->empty()) ++version_;
+  for (const std::span<const NodeId> nodes : {*altered, *changed}) {
+    for (const NodeId node : nodes) update(node);
+  }
   divide();
+}
+
+// Returns whether a pod requires a label that none has required before.
+bool NodePressure::find_required_labels() {
+  const PodFacts& facts = cluster_.facts();
+  const std::size_t before = labels_.size();
+  for (; seen_keys_ < facts.required_keys_count(); ++seen_keys_) {
+    for (const TextId key : facts.required_keys(seen_keys_)) {
+      if (std::ranges::count(profile_.scarce_node_labels, facts.texts()[key]) > 0 &&
+          std::ranges::count(labels_, key, &ScarceLabel::key) == 0) {
+        labels_.emplace_back().key = key;
+      }
+    }
+  }
+  return labels_.size() > before;
 }
 
 std::int64_t NodePressure::of(NodeId node) const {
@@ -64,40 +89,30 @@ void NodePressure::find_columns() {
 
 void NodePressure::start_anew() {
   find_columns();
-  const std::size_t nodes = cluster_.nodes().size();
   const std::vector<Sums> nothing(columns_.size());
-  labels_.clear();
-  for (const std::string& key : profile_.scarce_node_labels) {
-    ScarceLabel& label = labels_.emplace_back();
-    label.key = cluster_.facts().texts().insert(key);
-    label.domains = {{nothing}};  // of nodes without the label
-    label.domain_of.resize(nodes);
-    label.counted.resize(nodes * columns_.size());
-    label.total = nothing;
-    std::unordered_map<TextId, std::uint32_t> by_value;
-    for (NodeId node = 0; node < nodes; ++node) {
-      const TextId* const value = find_label(cluster_.node(node).labels, label.key);
-      if (value == nullptr) continue;
-      const auto [found, is_new] =
-          by_value.try_emplace(*value, static_cast<std::uint32_t>(label.domains.size()));
-      if (is_new) label.domains.push_back({nothing});
-      label.domain_of[node] = found->second;
-    }
-  }
-  for (NodeId node = 0; node < nodes; ++node) update(node);
-  node_version_ = cluster_.node_version();
+  for (ScarceLabel& label : labels_) label = {label.key, {{nothing}}, {}, {}, {}, nothing};
+  for (NodeId node = 0; node < cluster_.nodes().size(); ++node) update(node);
   ++version_;
   divide();
 }
 
+std::uint32_t NodePressure::find_domain(ScarceLabel& label, NodeId node) const {
+  const TextId* const value = find_label(cluster_.node(node).labels, label.key);
+  if (value == nullptr) return 0;
+  const auto [found, is_new] =
+      label.by_value.try_emplace(*value, static_cast<std::uint32_t>(label.domains.size()));
+  if (is_new) label.domains.push_back({std::vector<Sums>(columns_.size())});
+  return found->second;
+}
+
 NodePressure::Sums NodePressure::read(NodeId node, TextId key,
                                       const std::vector<ResourceId>& column) const {
-  if (!cluster_.node(node).exists) return {};
   const PodFacts& facts = cluster_.facts();
   std::uint64_t allocatable = 0;
   for (const ResourceId id : column) {
     allocatable = add_bounded(allocatable, cluster_.allocatable(node, id));
   }
+  if (allocatable == 0) return {};
   std::uint64_t requested = 0;
   std::uint64_t tied = 0;
   for (const PodId id : cluster_.node(node).pods) {
@@ -115,16 +130,25 @@ NodePressure::Sums NodePressure::read(NodeId node, TextId key,
 }
 
 void NodePressure::update(NodeId node) {
+  const bool exists = node < cluster_.nodes().size() && cluster_.node(node).exists;
+  const auto replace = [](Sums& sums, const Sums& before, const Sums& now) {
+    sums.requested += now.requested - before.requested;
+    sums.free += now.free - before.free;
+    sums.tied += now.tied - before.tied;
+  };
   for (ScarceLabel& label : labels_) {
-    Domain& domain = label.domains[label.domain_of[node]];
+    if (node >= label.domain_of.size()) {
+      label.domain_of.resize(std::size_t{node} + 1);
+      label.counted.resize(label.domain_of.size() * columns_.size());
+    }
+    const std::uint32_t from = label.domain_of[node];
+    const std::uint32_t to = label.domain_of[node] = exists ? find_domain(label, node) : 0;
     for (std::size_t i = 0; i < columns_.size(); ++i) {
-      const Sums now = read(node, label.key, columns_[i]);
+      const Sums now = exists ? read(node, label.key, columns_[i]) : Sums();
       Sums& before = label.counted[node * columns_.size() + i];
-      for (Sums* const sums : {&domain.sums[i], &label.total[i]}) {
-        sums->requested += now.requested - before.requested;
-        sums->free += now.free - before.free;
-        sums->tied += now.tied - before.tied;
-      }
+      replace(label.domains[from].sums[i], before, {});
+      replace(label.domains[to].sums[i], {}, now);
+      replace(label.total[i], before, now);
       before = now;
     }
   }
@@ -133,6 +157,7 @@ void NodePressure::update(NodeId node) {
 // Sets the pressures from the sums.
 void NodePressure::divide() {
   seen_ = cluster_.changes().count();
+  node_version_ = cluster_.node_version();
   for (ScarceLabel& label : labels_) {
     for (Domain& domain : label.domains) {
       std::int64_t pressure = 0;

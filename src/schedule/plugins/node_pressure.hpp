@@ -5,6 +5,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <unordered_map>
 #include <vector>
 
 #include "api/profile.hpp"
@@ -23,13 +24,14 @@ constexpr std::int64_t under_pressure(std::int64_t score, std::int64_t pressure)
 // For one thread.
 class NodePressure {
  public:
-  // Both must outlive this. It is up to date at first. Without scarce node labels it does no work.
+  // Both must outlive this. It is up to date at first. It does no work for a label that no pod
+  // requires.
   NodePressure(Cluster& cluster, const Profile& profile);
 
   // Call it after pods and nodes have come or gone. It reads only the nodes that have changed.
   void catch_up();
 
-  bool is_used() const { return !profile_.scarce_node_labels.empty(); }
+  bool is_used() const { return !labels_.empty(); }
   // 0..100, for a node that exists.
   std::int64_t of(NodeId node) const;
   // Increases whenever the pressure on a node may have changed.
@@ -49,13 +51,16 @@ class NodePressure {
   };
   struct ScarceLabel {
     TextId key = 0;
-    std::vector<Domain> domains;
-    std::vector<std::uint32_t> domain_of;  // by NodeId
-    std::vector<Sums> counted;             // what each node has added, by NodeId and column
-    std::vector<Sums> total;               // by column
+    std::vector<Domain> domains;  // the first has the nodes without the label
+    std::unordered_map<TextId, std::uint32_t> by_value;  // in domains
+    std::vector<std::uint32_t> domain_of;                // by NodeId
+    std::vector<Sums> counted;  // what each node has added, by NodeId and column
+    std::vector<Sums> total;    // by column
   };
 
+  bool find_required_labels();
   void start_anew();
+  std::uint32_t find_domain(ScarceLabel& label, NodeId node) const;
   void find_columns();
   Sums read(NodeId node, TextId key, const std::vector<ResourceId>& column) const;
   void update(NodeId node);
@@ -64,7 +69,8 @@ class NodePressure {
   Cluster& cluster_;
   const Profile& profile_;
   std::vector<std::vector<ResourceId>> columns_;  // cpu, memory, then each scarce resource
-  std::vector<ScarceLabel> labels_;
+  std::vector<ScarceLabel> labels_;               // those that a pod requires
+  std::uint32_t seen_keys_ = 0;                   // of PodFacts::required_keys()
   std::uint64_t node_version_ = 0;
   std::uint64_t seen_ = 0;     // changes of nodes' pods
   std::size_t resources_ = 0;  // that the columns were chosen from

@@ -11,6 +11,7 @@
 #include "schedule/device_model.hpp"
 #include "schedule/plugins/node_pressure.hpp"
 #include "schedule/plugins/plugins.hpp"
+#include "schedule/plugins/replica_counts.hpp"
 #include "schedule/plugins/resource_columns.hpp"
 
 namespace tightfit::schedule {
@@ -34,6 +35,8 @@ class FitScorer : public NodeScorer {
  public:
   explicit FitScorer(const Cycle& cycle)
       : cluster_(cycle.cluster),
+        profile_(cycle.profile),
+        replicas_(replica_counter(cycle)),
         pressure_(cycle.cluster, cycle.profile),
         columns_(cycle.cluster, cycle.profile, cycle.pod) {}
   std::int64_t score(NodeId node) const override {
@@ -42,9 +45,20 @@ class FitScorer : public NodeScorer {
         score_node(columns_.policy(), row.allocatable, row.allocated, row.pod_request),
         pressure_.of(node));
   }
+  void normalize(const std::vector<NodeId>& nodes,
+                 std::vector<std::int64_t>& scores) const override {
+    if (!replicas_) return;
+    ReplicaCounts counts;
+    counts.count(cluster_, profile_, *replicas_, nodes);
+    std::vector<std::uint8_t> limited(scores.begin(), scores.end());
+    counts.limit(limited);
+    std::copy(limited.begin(), limited.end(), scores.begin());
+  }
 
  private:
-  const Cluster& cluster_;
+  Cluster& cluster_;
+  const Profile& profile_;
+  std::optional<PodCounters::CounterId> replicas_;
   NodePressure pressure_;
   ResourceColumns columns_;
 };

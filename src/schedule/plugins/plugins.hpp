@@ -165,6 +165,12 @@ ScorePlan score_inter_pod_affinity(const Cycle& cycle);
 
 // PodTopologySpread
 
+inline constexpr std::string_view kHostnameKey = "kubernetes.io/hostname";
+
+// Selects the pods that default constraints spread the pod among: those of its Services and of its
+// controller. It is empty for a pod that has neither. Returns nothing if it is invalid.
+std::optional<Selector> default_spread_selector(const Cycle& cycle);
+
 struct SpreadConstraint {
   std::int64_t max_skew = 1;
   TextId topology_key = 0;

@@ -20,12 +20,10 @@ namespace tightfit::schedule {
 
 namespace {
 
-constexpr std::string_view kHostname = "kubernetes.io/hostname";
-
 // Source: systemDefaultConstraints of the plugin.
 std::vector<TopologySpreadConstraint> system_defaults() {
   std::vector<TopologySpreadConstraint> constraints(2);
-  constraints[0].topology_key = kHostname;
+  constraints[0].topology_key = kHostnameKey;
   constraints[0].max_skew = 3;
   constraints[1].topology_key = "topology.kubernetes.io/zone";
   constraints[1].max_skew = 5;
@@ -37,7 +35,7 @@ SpreadConstraint compile(const TopologySpreadConstraint& constraint, Selector se
                          Texts& texts) {
   return {constraint.max_skew,
           texts.insert(constraint.topology_key),
-          constraint.topology_key == kHostname,
+          constraint.topology_key == kHostnameKey,
           std::move(selector),
           constraint.min_domains,
           constraint.honor_node_affinity,
@@ -50,6 +48,12 @@ AffinityTerm term_of(const Cycle& cycle, const SpreadConstraint& constraint) {
 }
 
 }  // namespace
+
+std::optional<Selector> default_spread_selector(const Cycle& cycle) {
+  Texts& texts = cycle.cluster.facts().texts();
+  if (cycle.pod.default_selector) return make_selector(cycle.pod.default_selector, texts);
+  return cycle.cluster.objects().default_selector(cycle.pod, cycle.labels.labels, texts);
+}
 
 std::optional<std::vector<SpreadConstraint>> spread_constraints(const Cycle& cycle,
                                                                 bool do_not_schedule) {
@@ -70,10 +74,7 @@ std::optional<std::vector<SpreadConstraint>> spread_constraints(const Cycle& cyc
     return constraint.do_not_schedule == do_not_schedule;
   });
   if (!any) return constraints;
-  const auto selector =
-      cycle.pod.default_selector
-          ? make_selector(cycle.pod.default_selector, texts)
-          : cycle.cluster.objects().default_selector(cycle.pod, cycle.labels.labels, texts);
+  const auto selector = default_spread_selector(cycle);
   if (!selector) return std::nullopt;
   if (selector->is_empty()) return constraints;
   for (const TopologySpreadConstraint& constraint : defaults) {

@@ -83,6 +83,19 @@ std::int64_t allocated_amount(const Cluster& cluster, NodeId node,
   return sum;
 }
 
+Policy policy_in_cluster(const Cluster& cluster, const Profile& profile, const Policy& policy,
+                         const Columns& columns, const DeviceColumns& devices) {
+  std::vector<std::int64_t> largest(columns.size());
+  for (std::size_t i = 0; i < columns.size(); ++i) {
+    if (!depends_on_cluster(policy.resources[i], profile.ignores_absent)) continue;
+    for (NodeId node = 0; node < cluster.nodes().size(); ++node) {
+      if (!cluster.node(node).exists) continue;
+      largest[i] = std::max(largest[i], allocatable_amount(cluster, node, columns[i], devices));
+    }
+  }
+  return for_cluster(devices.in_units(cluster, policy, columns), largest, profile.ignores_absent);
+}
+
 ResourceColumns::ResourceColumns(Columns columns, const Resources& request, bool non_zero,
                                  PodFacts& facts, DeviceColumns devices)
     : columns_(std::move(columns)),
@@ -104,7 +117,9 @@ ResourceColumns::ResourceColumns(const std::vector<std::string>& names, const Re
 ResourceColumns::ResourceColumns(Cluster& cluster, const Profile& profile, const Pod& pod)
     : ResourceColumns(fit_policy(profile, pod), pod.score_request, cluster.facts(),
                       DeviceColumns(cluster, profile, pod)) {
-  if (cluster.devices().counts_shares()) in_units_ = devices_.in_units(cluster, *policy_, columns_);
+  if (cluster.devices().counts_shares() || depends_on_cluster(*policy_, profile.ignores_absent)) {
+    in_cluster_ = policy_in_cluster(cluster, profile, *policy_, columns_, devices_);
+  }
 }
 
 ResourceColumns::ResourceColumns(const Policy& policy, const Resources& request, PodFacts& facts,
@@ -129,7 +144,9 @@ ResourceColumns::Row ResourceColumns::row(const Cluster& cluster, NodeId node) c
                         ? 0
                         : allocated_amount(cluster, node, columns_[i], non_zero_, devices_);
   }
-  if (!in_units_) return {allocatable_.data(), allocated_.data(), pod_request_.data()};
+  if (!in_cluster_ || !cluster.devices().counts_shares()) {
+    return {allocatable_.data(), allocated_.data(), pod_request_.data()};
+  }
   request_on_node_.resize(columns_.size());
   for (std::size_t i = 0; i < columns_.size(); ++i) {
     request_on_node_[i] = devices_.request(cluster, node, columns_[i], pod_request_[i]);

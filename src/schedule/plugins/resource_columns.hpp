@@ -34,6 +34,11 @@ std::int64_t allocated_amount(const Cluster& cluster, NodeId node,
                               const std::vector<ResourceId>& column, bool non_zero,
                               const DeviceColumns& devices = {});
 
+// Returns a policy of the profile as it scores in this cluster: in the units of its columns, and
+// after for_cluster().
+Policy policy_in_cluster(const Cluster& cluster, const Profile& profile, const Policy& policy,
+                         const Columns& columns, const DeviceColumns& devices);
+
 // The amounts that the two resource plugins score for one pod.
 // Source: calculateResourceAllocatableRequest of the in-tree noderesources package.
 class ResourceColumns {
@@ -45,8 +50,8 @@ class ResourceColumns {
   // this.
   ResourceColumns(Cluster& cluster, const Profile& profile, const Pod& pod);
 
-  // After that constructor: the pod's policy, in the units of the rows.
-  const Policy& policy() const { return in_units_ ? *in_units_ : *policy_; }
+  // After that constructor: the pod's policy, as by policy_in_cluster().
+  const Policy& policy() const { return in_cluster_ ? *in_cluster_ : *policy_; }
 
   // Whether the pod requests none of them.
   bool none_requested() const;
@@ -76,7 +81,7 @@ class ResourceColumns {
   std::vector<std::int64_t> pod_request_;
   std::vector<bool> skipped_;
   const Policy* policy_ = nullptr;
-  std::optional<Policy> in_units_;  // only in a cluster with shares
+  std::optional<Policy> in_cluster_;  // only if it can differ
   mutable std::vector<std::int64_t> request_on_node_;
   mutable std::vector<std::int64_t> allocatable_;
   mutable std::vector<std::int64_t> allocated_;

@@ -144,6 +144,7 @@ class PodFacts {
   // The keys of node labels that the pod's nodeSelector names, or every term of its required node
   // affinity; sorted. None for a pod that selects nodes by name, as those of a DaemonSet do.
   const std::vector<TextId>& required_keys(std::uint32_t id) const { return required_keys_[id]; }
+  std::size_t required_keys_count() const { return required_keys_.size(); }
   static constexpr std::uint32_t kNoKeys = 0;
 
   // Makes a term as the pod itself has it. Returns nothing if it is invalid.

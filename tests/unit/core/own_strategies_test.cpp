@@ -121,9 +121,9 @@ TEST(ResourceProblems, NameTheFieldAndWhatItMayBe) {
   EXPECT_EQ(problems(resource("cpu", Type::kBestFit, 1, 1)), "");
   EXPECT_EQ(problems(resource("cpu", Type::kLeastAllocated, 101)),
             "weight: must be between 1 and 100, got 101\n");
-  EXPECT_EQ(problems(resource("cpu", Type::kBestFit, 0)),
+  EXPECT_EQ(problems(resource("cpu", Type::kBestFit, 0, -1)),
             "weight: must be between 1 and 100, got 0\n"
-            "largestNode: BestFit needs the size of the largest node, got 0\n");
+            "largestNode: BestFit needs the size of the largest node, got -1\n");
   EXPECT_EQ(problems(resource(kGpu, Type::kScarce, 3, 8)),
             "largestNode: only BestFit compares with the largest node\n");
   EXPECT_EQ(problems(resource("memory", Type::kPairing, 1)),

@@ -170,6 +170,16 @@ TEST(Scheduler, DecidesAsTheWholeCycleDoesWithScarceNodeLabels) {
   }
 }
 
+TEST(Scheduler, DecidesAsTheWholeCycleDoesWithReplicaLimitsAndTheClustersLargestNode) {
+  Profile profile = whole_profile();
+  profile.replica_limits = {{kHostname, 50}, {kZone, 34}};
+  for (ResourceSpec& spec : profile.fit.resources) spec.strategy = ScoringStrategyType::kBestFit;
+  for (unsigned seed = 400; seed < 408; ++seed) {
+    compare({seed, seed == 400 ? 300 : 5, 150}, profile);
+    if (HasFatalFailure()) return;
+  }
+}
+
 TEST(Scheduler, LeavesRoomForNominatedPods) {
   Cluster cluster;
   cluster.set_node(node("a"));

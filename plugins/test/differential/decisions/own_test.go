@@ -52,6 +52,7 @@ func TestPluginEqualsTheCommandLine(t *testing.T) {
 func compareOwn(t *testing.T, random *testcluster.Random, opened *engine.Engine, kernels []string) (compared int) {
 	own := randomArgs(random)
 	own.ScarceNodeLabels = [][]string{nil, nil, {"disk"}, {"disk", "rack"}}[random.IntN(4)]
+	own.IgnoreAbsentResources = random.IntN(2) == 0
 	args, err := json.Marshal(own)
 	if err != nil {
 		t.Fatal(err)
@@ -192,7 +193,9 @@ func randomStrategy(random *testcluster.Random) *fitargs.ScoringStrategy {
 		case "RequestedToCapacityRatio":
 			r.Shape = []configv1.UtilizationShapePoint{{Utilization: random.Int32N(50), Score: random.Int32N(11)}, {Utilization: 50 + random.Int32N(51), Score: random.Int32N(11)}}
 		case "BestFit":
-			r.LargestNode = resource.NewQuantity(1+random.Int64N(1<<random.IntN(40)), resource.BinarySI)
+			if random.IntN(2) == 0 {
+				r.LargestNode = resource.NewQuantity(1+random.Int64N(1<<random.IntN(40)), resource.BinarySI)
+			}
 		case "Pairing":
 			if r.Name == "cpu" || r.Name == "memory" {
 				r.Type = ""

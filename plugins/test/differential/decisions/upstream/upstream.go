@@ -31,6 +31,7 @@ import (
 
 	"tightfit.dev/plugins/test/differential/decisions/decision"
 	"tightfit.dev/plugins/test/differential/decisions/scene"
+	"tightfit.dev/plugins/tightfit"
 )
 
 // ErrRefused is the error for a scene that no cluster could have.
@@ -90,7 +91,7 @@ func start(ctx context.Context, s *scene.Scene, replacements ...Replacement) (*r
 	if err != nil {
 		return nil, fmt.Errorf("%w: configuration: %w", ErrRefused, err)
 	}
-	registry := runtime.Registry{}
+	registry := runtime.Registry{tightfit.Name: tightfit.New} // Only a scene that enables it runs it.
 	for _, replacement := range replacements {
 		replacement.apply(profiles)
 		registry[replacement.Name] = replacement.New

@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package capi
+
+/*
+#include <tightfit/tightfit.h>
+
+#cgo noescape tightfit_policy_for_cluster
+#cgo nocallback tightfit_policy_for_cluster
+#cgo noescape tightfit_limit_replicas
+#cgo nocallback tightfit_limit_replicas
+*/
+import "C"
+
+import (
+	"runtime"
+	"unsafe"
+)
+
+// ForCluster makes a copy of the policy for a cluster whose largest nodes have these amounts, one for each resource of
+// the policy. The caller closes it. The error is an *Error. It is safe for concurrent use.
+func (p *Policy) ForCluster(largest []int64, ignoreAbsent bool) (*Policy, error) {
+	var ignore C.int32_t
+	if ignoreAbsent {
+		ignore = 1
+	}
+	var pointer *C.tightfit_policy
+	var detail C.tightfit_error
+	status := C.tightfit_policy_for_cluster(p.c(), int64s(largest), C.size_t(len(largest)), ignore, &pointer, &detail)
+	runtime.KeepAlive(p)
+	if status != C.TIGHTFIT_OK {
+		return nil, failure(detail)
+	}
+	return OwnPolicy(unsafe.Pointer(pointer)), nil
+}
+
+// LimitReplicas applies replicaLimits to the scores of all nodes where a pod fits. tightfit.h describes the arguments.
+// The error is an *Error with InvalidArgument. It is safe for concurrent use.
+func LimitReplicas(maxPercents []int32, placed int32, counts []int32, scores []uint8) error {
+	var detail C.tightfit_error
+	status := C.tightfit_limit_replicas((*C.int32_t)(unsafe.SliceData(maxPercents)), C.size_t(len(maxPercents)), C.int32_t(placed),
+		(*C.int32_t)(unsafe.SliceData(counts)), C.size_t(len(counts)), (*C.uint8_t)(unsafe.SliceData(scores)), C.size_t(len(scores)), &detail)
+	if status != C.TIGHTFIT_OK {
+		return failure(detail)
+	}
+	return nil
+}

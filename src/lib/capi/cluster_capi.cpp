@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+// The parts of a score that depend on other nodes than the scored one.
+#include <algorithm>
+#include <span>
+
+#include "capi/guard.hpp"
+#include "capi/handles.hpp"
+#include "core/policy.hpp"
+#include "core/replica_limits.hpp"
+
+namespace tightfit::capi {
+
+extern "C" {
+
+tightfit_status tightfit_policy_for_cluster(const tightfit_policy* policy, const int64_t* largest,
+                                            size_t resource_count, int32_t ignore_absent,
+                                            tightfit_policy** out_policy,
+                                            tightfit_error* error) noexcept {
+  return guarded(error, [&]() -> tightfit_status {
+    if (!is_policy(policy)) return invalid_argument(error, "policy is not a policy handle");
+    if (largest == nullptr || resource_count != policy->policy.resources.size()) {
+      return invalid_argument(error, "largest must have an amount for each resource of the policy");
+    }
+    if (out_policy == nullptr) return invalid_argument(error, "out_policy is NULL");
+    *out_policy = new tightfit_policy{
+        .policy = for_cluster(policy->policy, {largest, resource_count}, ignore_absent != 0),
+        .pods = policy->pods,
+        .semantics = policy->semantics,
+        .live = {}};
+    return TIGHTFIT_OK;
+  });
+}
+
+tightfit_status tightfit_limit_replicas(const int32_t* max_percents, size_t limit_count,
+                                        int32_t placed, const int32_t* counts, size_t count_count,
+                                        uint8_t* scores, size_t node_count,
+                                        tightfit_error* error) noexcept {
+  const auto are_within = [](const auto* values, size_t count, int64_t least, int64_t most) {
+    return count == 0 ||
+           (values != nullptr && std::all_of(values, values + count, [=](int64_t value) {
+              return value >= least && value <= most;
+            }));
+  };
+  if (limit_count > kMostReplicaLimits || !are_within(max_percents, limit_count, 1, 100)) {
+    return invalid_argument(error, "max_percents must have at most 4 numbers from 1 to 100");
+  }
+  if (node_count > kMaxRows || !are_within(scores, node_count, 0, kMaxNodeScore)) {
+    return invalid_argument(error, "scores must have at most 2^27 numbers from 0 to 100");
+  }
+  if (placed < 0 || count_count != limit_count * node_count ||
+      !are_within(counts, count_count, 0, placed)) {
+    return invalid_argument(error,
+                            "counts must have a number from 0 to placed for each limit and node");
+  }
+  limit_replicas({max_percents, limit_count}, placed, {counts, count_count}, {scores, node_count});
+  return TIGHTFIT_OK;
+}
+
+}  // extern "C"
+
+}  // namespace tightfit::capi
