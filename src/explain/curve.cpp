@@ -68,10 +68,11 @@ std::vector<Curve> draw(const Policy& policy, const Policy& in_units,
   std::vector<Curve> curves;
   for (std::size_t i = 0; i < policy.resources.size(); ++i) {
     if (policy.resources[i].strategy == ScoringStrategyType::kCompanion) continue;
+    if (in_units.resources[i].absent && cluster.scheduled().node_count() > 0) continue;
     Curve& curve = curves.emplace_back();
     curve.spec = &policy.resources[i];
     ResourceSpec spec = in_units.resources[i];
-    spec.scalar = false;
+    spec.scalar = spec.absent = false;
     draw_line(spec, curve);
     if (left_out[i]) continue;
     std::map<std::pair<std::int64_t, std::int64_t>, std::vector<std::string>> places;
@@ -102,8 +103,8 @@ std::vector<Curve> resource_curves(const schedule::Profile& profile, SnapshotClu
     const schedule::Columns columns = schedule::columns_of(policy, {}, cluster.scheduled().facts());
     const std::vector<std::int64_t> nothing(columns.size());
     for (Curve& curve :
-         draw(policy, devices.in_units(cluster.scheduled(), policy, columns), cluster,
-              uses(columns, cluster, cluster.scheduled().order(), nothing, devices),
+         draw(policy, policy_in_cluster(cluster.scheduled(), profile, policy, columns, devices),
+              cluster, uses(columns, cluster, cluster.scheduled().order(), nothing, devices),
               std::vector<bool>(columns.size()))) {
       // Pods that request a scarce resource are not scored by it.
       const bool unused = curve.spec->strategy == ScoringStrategyType::kScarce && rule != nullptr &&
@@ -130,8 +131,9 @@ std::vector<Curve> resource_curves(SnapshotCluster& cluster, const Placement& pl
   for (std::size_t i = 0; i < columns.size(); ++i) {
     left_out.push_back(is_left_out(policy.resources[i], request[i]));
   }
-  return draw(policy, devices.in_units(cluster.scheduled(), policy, columns), cluster,
-              uses(columns, cluster, placement.account.feasible, request, devices), left_out);
+  return draw(
+      policy, policy_in_cluster(cluster.scheduled(), *placement.profile, policy, columns, devices),
+      cluster, uses(columns, cluster, placement.account.feasible, request, devices), left_out);
 }
 
 }  // namespace tightfit

@@ -28,9 +28,10 @@ bool enables(const schedule::Profile& profile, Plugin plugin) {
 bool needs_services(const Placement& placement) {
   const schedule::Profile& profile = *placement.profile;
   const schedule::Pod& pod = placement.asked;
-  return enables(profile, Plugin::kPodTopologySpread) && pod.spread_constraints.empty() &&
-         !pod.labels.empty() && !pod.controller &&
-         (profile.spread.system || !profile.spread.constraints.empty());
+  const bool has_defaults = enables(profile, Plugin::kPodTopologySpread) &&
+                            (profile.spread.system || !profile.spread.constraints.empty());
+  return (has_defaults || !profile.replica_limits.empty()) && pod.spread_constraints.empty() &&
+         !pod.labels.empty() && !pod.controller;
 }
 
 // Whether the cluster has pods of a Deployment.

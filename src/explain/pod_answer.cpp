@@ -13,6 +13,7 @@
 #include "explain/causes.hpp"
 #include "schedule/cycle/scheduler.hpp"
 #include "schedule/plugins/node_pressure.hpp"
+#include "schedule/plugins/replica_counts.hpp"
 #include "schedule/plugins/resource_columns.hpp"
 
 namespace tightfit {
@@ -109,6 +110,26 @@ void find_ways_out(SnapshotCluster& cluster, PodAnswer& answer) {
   if (answer.victims) nearest = answer.victims->node;
   if (answer.departure) nearest = answer.departure->node;
   if (nearest && !answer.refused_rival) add_holders(cluster, *nearest, answer);
+}
+
+void add_replica_shares(const schedule::Cycle& cycle, const std::vector<schedule::NodeId>& nodes,
+                        std::vector<FitArithmetic>& all) {
+  const auto counter = schedule::replica_counter(cycle);
+  if (!counter) return;
+  schedule::ReplicaCounts counts;
+  counts.count(cycle.cluster, cycle.profile, *counter, nodes);
+  if (counts.placed() == 0) return;
+  std::vector<std::uint8_t> scores;
+  for (const FitArithmetic& fit : all) scores.push_back(static_cast<std::uint8_t>(fit.node.score));
+  counts.limit(scores);
+  for (std::size_t node = 0; node < all.size(); ++node) {
+    all[node].node.score = scores[node];
+    std::vector<ReplicaShare>& shares = all[node].shares;
+    for (const ReplicaLimit& limit : cycle.profile.replica_limits) {
+      shares.push_back({&limit, counts.placed() + 1, counts.in_domain(shares.size(), node) + 1,
+                        most_replicas(counts.placed(), limit.max_percent)});
+    }
+  }
 }
 
 }  // namespace
@@ -209,9 +230,12 @@ std::vector<FitArithmetic> fit_arithmetic(schedule::Cluster& cluster,
       arithmetic.node.resources[i].spec = &policy.resources[i];  // which outlives `amounts`
       arithmetic.node.resources[i].in_thousandths =
           amounts.devices().unit(cluster, amounts.columns()[i]) != 1;
+      const bool is_given = policy.resources[i].largest_node != 0;
+      arithmetic.largest.push_back(is_given ? 0 : amounts.policy().resources[i].largest_node);
     }
     arithmetic.pressure = pressure.of(node);
     arithmetic.node.score = schedule::under_pressure(arithmetic.node.score, arithmetic.pressure);
+    arithmetic.score_by_resources = arithmetic.node.score;
     for (const auto& column : amounts.columns()) {
       arithmetic.requested.push_back(
           schedule::allocated_amount(cluster, node, column, /*non_zero=*/false, amounts.devices()));
@@ -219,6 +243,7 @@ std::vector<FitArithmetic> fit_arithmetic(schedule::Cluster& cluster,
           schedule::allocatable_amount(cluster, node, column, amounts.devices()));
     }
   }
+  add_replica_shares(schedule::make_cycle(cluster, profile, pod), nodes, all);
   return all;
 }
 

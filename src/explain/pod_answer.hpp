@@ -46,12 +46,25 @@ struct Doubt {
 
 std::vector<Doubt> find_doubts(const SnapshotCluster& cluster, const Placement& placement);
 
+// How one entry of replicaLimits judges a node.
+struct ReplicaShare {
+  const ReplicaLimit* limit = nullptr;  // of the profile
+  std::int64_t replicas = 0;            // of the workload, with the pod
+  std::int64_t in_domain = 0;           // with the pod
+  std::int64_t most = 0;
+
+  bool is_exceeded() const { return in_domain > most; }
+};
+
 // How NodeResourcesFit scores one node for one pod.
 struct FitArithmetic {
   NodeExplanation node;                   // refers to the profile
   std::vector<std::int64_t> requested;    // on the node, without defaults, by resource
   std::vector<std::int64_t> allocatable;  // also for resources that are left out
   std::int64_t pressure = 0;  // of scarceNodeLabels, 0..100; node.score is already lowered by it
+  std::vector<std::int64_t> largest;    // by resource: the largestNode that the cluster gives, or 0
+  std::vector<ReplicaShare> shares;     // empty if no replica limit applies to the pod
+  std::int64_t score_by_resources = 0;  // node.score before the replica limits
 
   // The part that comes from defaults for containers without a request; 0 if the resource is left
   // out.

@@ -20,6 +20,7 @@
 #include "report/explain_words.hpp"
 #include "report/render/amount_text.hpp"
 #include "report/render/table.hpp"
+#include "report/replica_words.hpp"
 
 namespace tightfit {
 
@@ -60,6 +61,7 @@ class TextAnswer {
     say(room_text(answer_));
     if (answer_.remedy) say_remedy(remedy_text(cluster_, *answer_.remedy));
     for (const std::string& note : missing_key_texts(answer_)) say(note);
+    say(replica_limit_text(cluster_, answer_));
     note_tie();
     compare_nodes();
     add_arithmetic();
@@ -188,6 +190,8 @@ class TextAnswer {
       for (const ResourceExplanation& part : fit.node.resources) {
         amounts.insert(amounts.end(), {part.allocated, part.pod_request});
       }
+      amounts.push_back(fit.pressure);
+      for (const ReplicaShare& share : fit.shares) amounts.push_back(share.in_domain);
       groups[first_rank.try_emplace(amounts, rank).first->second].push_back(ranked(rank));
     }
     std::size_t shown = 0;
@@ -541,6 +545,7 @@ Json explain_document(const SnapshotCluster& cluster, const PodAnswer& answer,
     Json node = fitting_json(cluster, placement, rank);
     node["rank"] = all[rank].place;
     node["tied"] = all[rank].tied;
+    if (!answer.fit.empty()) add_replica_members(answer.fit[placement.ranking[rank]], node);
     document["nodes"].push_back(std::move(node));
   }
   for (const schedule::RefusedNode& refused : placement.account.refused) {

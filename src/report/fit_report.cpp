@@ -13,6 +13,7 @@
 #include "report/explain_words.hpp"
 #include "report/render/amount_text.hpp"
 #include "report/render/document_text.hpp"
+#include "report/replica_words.hpp"
 
 namespace tightfit {
 
@@ -71,6 +72,7 @@ std::string division_text(const NodeExplanation& node, Rounding rounding) {
 std::string remark(const ResourceExplanation& resource, std::int64_t requested) {
   const std::string& name = resource.spec->name;
   if (resource.result.left_out == LeftOut::kCompanion) return "";  // its row says this already
+  if (resource.result.left_out == LeftOut::kAbsent) return "";     // it has no row
   if (!resource.counted()) {
     return name + " is left out: " + std::string(left_out_text(resource.result.left_out)) + ".";
   }
@@ -97,12 +99,17 @@ void add_fit_table(const FitArithmetic& arithmetic, Rounding rounding, OutputFor
                {"xWEIGHT", true},
                {"=TERM", true}});
 
+  std::vector<std::string> sizes;
   for (std::size_t i = 0; i < arithmetic.node.resources.size(); ++i) {
     const ResourceExplanation& resource = arithmetic.node.resources[i];
     const std::string& name = resource.spec->name;
     const auto amount = [&](std::int64_t value) {
       return resource.in_thousandths ? device_share_text(value) : amount_text(name, value, format);
     };
+    if (resource.result.left_out == LeftOut::kAbsent) continue;
+    if (const std::int64_t largest = arithmetic.largest[i]; largest != 0) {
+      sizes.push_back(fmt::format("{} {}", amount(largest), name));
+    }
     const bool scored = resource.scored();
     const std::int64_t requested = arithmetic.requested[i];
     const std::int64_t defaults = arithmetic.defaults(i);
@@ -121,12 +128,14 @@ void add_fit_table(const FitArithmetic& arithmetic, Rounding rounding, OutputFor
   }
   out.add(std::move(table));
   out.say(division_text(arithmetic.node, rounding));
+  if (!sizes.empty()) out.say("The largest nodes have " + listed_names(sizes) + ".");
   if (arithmetic.pressure > 0) {
     out.say(fmt::format(
         "Pods that require a scarce node label put a pressure of {0} on this node: "
         "{1} x (200 - {0}) / 200 = {2}",
-        arithmetic.pressure, arithmetic.node.mean.value(rounding), arithmetic.node.score));
+        arithmetic.pressure, arithmetic.node.mean.value(rounding), arithmetic.score_by_resources));
   }
+  add_replica_arithmetic(arithmetic, out);
   for (std::size_t i = 0; i < arithmetic.node.resources.size(); ++i) {
     out.say(remark(arithmetic.node.resources[i], arithmetic.requested[i]));
   }
