@@ -11,14 +11,11 @@ tightfit_bench(instructions instructions.cpp)
 target_link_libraries(instructions PRIVATE tightfit)
 set_target_properties(instructions PROPERTIES EXCLUDE_FROM_ALL ON)
 
-# For shares.py.
-if(TARGET tightfit_schedule AND TARGET tightfit_hpa)
-  add_executable(share_replay EXCLUDE_FROM_ALL share_replay.cpp)
-  tightfit_flags(share_replay)
-  target_include_directories(share_replay PRIVATE ${PROJECT_SOURCE_DIR}/tests)
-  target_link_libraries(share_replay PRIVATE tightfit_hpa tightfit_schedule)
-  set_target_properties(share_replay PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
-endif()
+# For policies.py.
+add_executable(packing_replay EXCLUDE_FROM_ALL packing/replay.cpp)
+tightfit_flags(packing_replay)
+target_link_libraries(packing_replay PRIVATE tightfit_schedule)
+set_target_properties(packing_replay PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
 
 if(TIGHTFIT_BENCH)
   find_package(benchmark REQUIRED)

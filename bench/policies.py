@@ -1,172 +1,152 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""Prints the tables of docs/reference/policy-results.md: each ready-made policy on the OpenB trace, beside the default and MostAllocated.
+"""Prints the tables of docs/reference/policy-results.md: our policies against the stock rivals of packing/rivals.py.
 
-`tightfit simulate` places the pods. Each placement is checked, and measured from the trace's own numbers.
-The trace is read from the folder that TIGHTFIT_DATA names; see docs/public-data.md.
+The simulator's scheduler places the pods: cmake --build --preset release --target packing_replay
+The public traces are read from the folder that TIGHTFIT_DATA names; see docs/public-data.md.
+It names each goal of that page that a policy misses. It exits with 1 unless the page publishes that miss.
 """
 import argparse
-import collections
-import csv
-import dataclasses
+import concurrent.futures
 import json
+import os
 import pathlib
 import statistics
 import subprocess
+import sys
 import tempfile
 from collections.abc import Callable, Iterator
+from typing import NamedTuple
 
 import public_data
+from packing import workloads
+from packing.rivals import RIVALS, UNSPREAD
 
-ROOT = pathlib.Path(__file__).resolve().parents[1]
-GPU = "alibabacloud.com/gpu-milli"
-Row = dict[str, str]
+POLICIES = pathlib.Path(__file__).resolve().parents[1] / "configs/policies"
+OURS = ("pack-gpus", "pack-gpus-spread-cpu", "best-fit", "pack-gpus-0.2")
+SAFE_PERCENT = 0.5
+# How many percent more nodes than without spreading: the goal, and the bound where the page publishes a miss.
+NODES_GOAL = 5
+NODES_BOUNDS = {"inference, 18 nodes in 3 zones": 7}
 
 
-@dataclasses.dataclass
-class Workload:
-    nodes: list[Row]
-    pods: list[Row]
-
-
-@dataclasses.dataclass
-class Outcome:
+class Outcome(NamedTuple):
     gpu_percent: float
-    pending: int
-    nodes_used: int
+    nodes: float
+    large_pods_pending: float
+    percent_on_one_node: float
 
 
-def read_nodes() -> list[Row]:
-    return public_data.read_table("openb/openb_node_list_all_node.csv")
+Outcomes = dict[str, Outcome]  # by configuration
 
 
-def read_pods(variant: str = "default") -> list[Row]:
-    return public_data.read_table(f"openb/openb_pod_list_{variant}.csv")
-
-
-def gpu_workloads() -> dict[str, Workload]:
-    nodes, pods = read_nodes(), read_pods()
-    with_gpus = [node for node in nodes if node["gpu"] != "0"]
-    return {"plain": Workload(with_gpus, pods), "with CPU nodes": Workload(nodes, pods),
-            **{variant: Workload(with_gpus, read_pods(variant)) for variant in ("gpuspec20", "gpuspec33")}}
-
-
-def cpu_workloads() -> dict[str, Workload]:
-    nodes = [node for node in read_nodes() if node["gpu"] == "0"]
-    pods = [pod for pod in read_pods() if pod["num_gpu"] == "0"]
-    return {"half": Workload(nodes, pods[::2]), "all": Workload(nodes, pods)}
-
-
-def config(name: str, *changes: tuple[str, str]) -> str:
-    text = (ROOT / "configs" / f"{name}.yaml").read_text().replace("nvidia.com/gpu", GPU)
-    for old, new in changes:
-        if old not in text:
-            raise SystemExit(f"{name} no longer has {old!r}")
-        text = text.replace(old, new)
-    return text
-
-
-def gpu_configs() -> dict[str, str]:
-    pack = config("policies/pack-gpus", ("largestNode: 96\n", "largestNode: 128\n"), ("largestNode: 8\n", "largestNode: 8000\n"))
-    spread = config("policies/pack-gpus-spread-cpu")
-    labels = "          scarceNodeLabels: [alibabacloud.com/gpu-card-model]\n"
-    return {"default": config("examples/policies/default"),
-            "MostAllocated, GPUs listed": config("examples/policies/most-allocated-gpus"),
-            "pack-gpus": pack, "pack-gpus + scarceNodeLabels": pack + labels,
-            "pack-gpus-spread-cpu": spread, "pack-gpus-spread-cpu + scarceNodeLabels": spread + labels}
-
-
-def cpu_configs() -> dict[str, str]:
-    return {"default": config("examples/policies/default"), "MostAllocated": config("policies/most-allocated"),
-            "pack-nodes": config("policies/pack-nodes"),
-            "best-fit": config("policies/best-fit", ("largestNode: 64\n", "largestNode: 104\n"), ("256Gi", "768Gi")),
-            "headroom-80": config("policies/headroom-80")}
-
-
-def measure(workload: Workload, node_of: dict[str, str | None]) -> Outcome:
-    """Exits if a node has more than it can hold, or a pod is on a model that it does not accept."""
-    nodes = {node["sn"]: node for node in workload.nodes}
-    used: dict[str, collections.Counter[str]] = collections.defaultdict(collections.Counter)
-    pending = 0
-    for pod in workload.pods:
-        name = node_of[pod["name"]]
-        if name is None:
-            pending += 1
-            continue
-        if pod["gpu_spec"] and nodes[name]["model"] not in pod["gpu_spec"].split("|"):
-            raise SystemExit(f"{pod['name']} is on the wrong model")
-        used[name].update(cpu_milli=int(pod["cpu_milli"]), memory_mib=int(pod["memory_mib"]),
-                          gpu=int(pod["num_gpu"]) * int(pod["gpu_milli"]))
-    for name, amounts in used.items():
-        if any(amount > int(nodes[name][key]) * (1000 if key == "gpu" else 1) for key, amount in amounts.items()):
-            raise SystemExit(f"{name} is overcommitted")
-    gpus = 1000 * sum(int(node["gpu"]) for node in workload.nodes)
-    return Outcome(100 * sum(amounts["gpu"] for amounts in used.values()) / max(gpus, 1), pending, len(used))
-
-
-def ask(program: str, workload: Workload, text: str, *words: str) -> str:
-    """Runs tightfit beside nodes.csv, pods.csv and config.yaml."""
+def measure(program: pathlib.Path, workload: workloads.Workload, seeds: range) -> Outcomes:
+    """Returns the means of all seeds. Every configuration gets the same pods."""
     with tempfile.TemporaryDirectory() as folder:
-        for name, rows in ("nodes.csv", workload.nodes), ("pods.csv", workload.pods):
-            with open(pathlib.Path(folder, name), "w", newline="") as file:
-                writer = csv.DictWriter(file, list(rows[0]))
-                writer.writeheader()
-                writer.writerows(rows)
-        pathlib.Path(folder, "config.yaml").write_text(text)
-        return subprocess.run([program, *words, "-f", "nodes.csv", "-f", "pods.csv", "--assume-complete"], cwd=folder,
-                              stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, text=True, check=True).stdout
+        files = {name: pathlib.Path(folder, name) for name in RIVALS}
+        for name, file in files.items():
+            file.write_text(json.dumps(RIVALS[name]))
+        files |= {name: POLICIES / f"{name}.yaml" for name in OURS}
+
+        def replay(seed: int) -> list[Outcome]:
+            script = workload.script(seed)
+            answer = subprocess.run([program, *files.values()], input="\n".join(script.lines), stdout=subprocess.PIPE, text=True, check=True)
+            rows = [[float(word) for word in line.split()] for line in answer.stdout.splitlines()]
+            return [Outcome(100 * gpus / max(script.gpus, 1), *rest) for gpus, *rest in rows]
+
+        with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
+            runs = list(pool.map(replay, seeds))
+    return {name: Outcome(*map(statistics.fmean, zip(*(run[i] for run in runs), strict=True))) for i, name in enumerate(files)}
 
 
-def simulate(program: str, workload: Workload, text: str, seeds: range) -> list[Outcome]:
-    """Seed 0 is the order of the trace."""
-    outcomes = []
-    for seed in seeds:
-        order = ["--seed", str(seed)] if seed > 0 else []
-        answer = json.loads(ask(program, workload, text, "simulate", "-c", "config.yaml", "-o", "json", *order))
-        outcomes.append(measure(workload, {pod["pod"].removeprefix("openb/"): pod["node"] for pod in answer["pods"]}))
-    return outcomes
+def fullest_rival(outcomes: Outcomes) -> str:
+    return max(RIVALS, key=lambda name: outcomes[name].gpu_percent)
 
 
-def gpu_cell(outcomes: list[Outcome]) -> str:
-    percents = [outcome.gpu_percent for outcome in outcomes]
-    return (f"{statistics.median_low(percents):.1f} [{min(percents):.1f} to {max(percents):.1f}], "
-            f"{statistics.median_low(outcome.pending for outcome in outcomes)}")
+def smallest_safe_rival(outcomes: Outcomes) -> str:
+    return min((name for name in RIVALS if outcomes[name].percent_on_one_node < SAFE_PERCENT), key=lambda name: outcomes[name].nodes)
 
 
-def cpu_cell(outcomes: list[Outcome]) -> str:
-    used = [outcome.nodes_used for outcome in outcomes]
-    return (f"{statistics.median_low(used)} [{min(used)} to {max(used)}], "
-            f"{statistics.median_low(outcome.pending for outcome in outcomes)}")
+def row(*cells: str) -> str:
+    return f"| {' | '.join(cells)} |"
 
 
-def table(title: str, workloads: dict[str, Workload], configs: dict[str, str], cell: Callable[[Workload, str], str]) -> Iterator[str]:
-    yield f"| {title} | {' | '.join(workloads)} |"
-    yield "|---" * (len(workloads) + 1) + "|"
-    for name, text in configs.items():
-        yield f"| {name} | {' | '.join(cell(workload, text) for workload in workloads.values())} |"
+def deployment_row(name: str, outcomes: Outcomes) -> str:
+    def cell(config: str) -> str:
+        return "{0.nodes:.1f} / {0.large_pods_pending:.1f} / {0.percent_on_one_node:.2f}".format(outcomes[config])
+
+    rival = smallest_safe_rival(outcomes)
+    return row(name, cell("default"), cell(UNSPREAD), f"{cell(rival)} ({rival})", cell("pack-gpus"), cell("best-fit"))
 
 
-def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("program", type=pathlib.Path, help="tightfit")
-    parser.add_argument("--orders", type=int, default=3, help="how many orders of arrival (default: 3)")
-    parser.add_argument("--first", type=int, default=0, help="the seed of the first; 0 is the order of the trace")
+def full_cluster_row(name: str, outcomes: Outcomes) -> str:
+    def cell(config: str) -> str:
+        return f"{outcomes[config].gpu_percent:.1f}"
+
+    rival = fullest_rival(outcomes)
+    return row(name, cell("default"), f"{cell(rival)} ({rival})", *map(cell, OURS[:3]))
+
+
+def deployment_misses(workload: str, outcomes: Outcomes) -> Iterator[str]:
+    for policy in "pack-gpus", "best-fit":
+        ours = outcomes[policy]
+        more = 100 * (ours.nodes / min(outcomes[name].nodes for name in RIVALS) - 1)
+        miss = f"{policy} uses {more:.1f} % more nodes than packing without spreading, and the goal is {NODES_GOAL} %"
+        if more > NODES_BOUNDS.get(workload, NODES_GOAL):
+            yield miss
+        elif more > NODES_GOAL:
+            print(f"goal missed: {workload}: {miss}", file=sys.stderr)
+        if ours.percent_on_one_node >= SAFE_PERCENT:
+            yield f"{policy} has {ours.percent_on_one_node:.2f} % of the workloads on one node"
+        for name in RIVALS:
+            if outcomes[name].nodes < ours.nodes and outcomes[name].percent_on_one_node <= ours.percent_on_one_node:
+                yield f"{policy} uses more nodes than the rival {name!r}, and is no safer"
+
+
+def full_cluster_misses(_workload: str, outcomes: Outcomes) -> Iterator[str]:
+    for rival, points in ("default", 0), (fullest_rival(outcomes), 2):
+        if outcomes["pack-gpus"].gpu_percent < outcomes[rival].gpu_percent - points:
+            yield f"pack-gpus is more than {points} points behind the rival {rival!r}"
+
+
+class Table(NamedTuple):
+    heading: tuple[str, ...]
+    listed: dict[str, workloads.Workload]
+    row_of: Callable[[str, Outcomes], str]
+    misses_of: Callable[[str, Outcomes], Iterator[str]]
+
+
+TABLES = (
+    Table(("Deployments", "default", UNSPREAD, "best safe stock rival", "pack-gpus", "best-fit"),
+          workloads.DEPLOYMENTS, deployment_row, deployment_misses),
+    Table(("% of GPUs allocated", "default", "best stock rival", *OURS[:3]), workloads.FULL_CLUSTERS, full_cluster_row, full_cluster_misses),
+)
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("program", type=pathlib.Path, help="packing_replay")
+    parser.add_argument("--tuning", action="store_true", help="use the half of the seeds and of Philly that is for tuning")
+    parser.add_argument("--all", action="store_true", help="print all figures of every configuration to stderr")
     options = parser.parse_args()
-    if options.orders < 1 or options.first < 0:
-        parser.error("--orders must be at least 1, and --first at least 0")
-    if public_data.skips("the policies on the OpenB trace"):
-        return
-    program, seeds = str(options.program.resolve()), range(options.first, options.first + options.orders)
-
-    def on_gpus(workload: Workload, text: str) -> str:
-        text = text or ask(program, workload, "", "validate", "--suggest")
-        return gpu_cell(simulate(program, workload, text, seeds))
-
-    print(*table("% of GPUs allocated, Pending pods", gpu_workloads(), {**gpu_configs(), "validate --suggest": ""}, on_gpus), sep="\n")
-    print()
-    print(*table("nodes used, Pending pods", cpu_workloads(), cpu_configs(),
-                 lambda workload, text: cpu_cell(simulate(program, workload, text, seeds))), sep="\n")
+    seeds = workloads.TUNING_SEEDS if options.tuning else workloads.REPORTED_SEEDS
+    has_data = not public_data.skips("the policies on OpenB and Philly")
+    missed: list[str] = []
+    for heading, listed, row_of, misses_of in TABLES:
+        print(row(*heading), "|---" * len(heading) + "|", sep="\n")
+        for name, workload in listed.items():
+            if workload.needs_data and not has_data:
+                continue
+            outcomes = measure(options.program.resolve(), workload, seeds)
+            print(row_of(name, outcomes), flush=True)
+            missed += (f"{name}: {miss}" for miss in misses_of(name, outcomes))
+            for config, outcome in outcomes.items() if options.all else ():
+                print(f"{name}: {config}:", *(f"{field} {value:.2f}" for field, value in outcome._asdict().items()), file=sys.stderr)
+        print()
+    for miss in missed:
+        print("error:", miss, file=sys.stderr)
+    return 1 if missed else 0
 
 
 if __name__ == "__main__":
-    main()
+    sys.exit(main())

@@ -3,9 +3,12 @@
 #include <utility>
 
 #include "base/text.hpp"
+#include "cli/log.hpp"
 #include "cli/manifest_policy.hpp"
+#include "cli/named_config.hpp"
 #include "cli/scheduler_choice.hpp"
 #include "cli/study_options.hpp"
+#include "lint/lint.hpp"
 
 namespace tightfit::cli {
 namespace {
@@ -97,18 +100,39 @@ class CompareCommand final : public Command {
     study_.scene.over_time = study_.forecast.given();
     ASSIGN_OR_RETURN(scene, study_.scene.read(invocation, piped > 0, true));
     check_requests(*scene, study_.scene.manifests, invocation);
-    std::vector<Configuration> configurations;
-    for (const std::string& file : files_) {
-      ASSIGN_OR_RETURN(loaded, load_configuration(file, profile_, invocation.semantics));
-      configurations.push_back(std::move(loaded));
-      configurations.back().name = visible_text(short_name(file));
-    }
-    adopt_all_pods(scene->snapshot(), configurations);
-    if (!study_.is_forecast()) RETURN_IF_FAILED(study_.forecast.check_unused());
-    return study_.answer(Measurer(*scene, prices), std::move(configurations), invocation);
+    const auto answer = [&]() -> Outcome {
+      std::vector<Configuration> configurations;
+      for (const std::string& file : files_) {
+        ASSIGN_OR_RETURN(loaded, load_configuration(file, profile_, invocation.semantics));
+        configurations.push_back(std::move(loaded));
+        configurations.back().name = visible_text(short_name(file));
+      }
+      adopt_all_pods(scene->snapshot(), configurations);
+      if (!study_.is_forecast()) RETURN_IF_FAILED(study_.forecast.check_unused());
+      return study_.answer(Measurer(*scene, prices), std::move(configurations), invocation);
+    };
+    Outcome current = answer();
+    if (current.ok() || study_.merged.empty() || !name_former_policies()) return current;
+    Outcome former = answer();
+    if (!former.ok()) return current;
+    log_note("the parts were made with the policies of tightfit 0.2, whose names now end in -0.2");
+    return former;
   }
 
  private:
+  // Stored parts may be from the release in which a policy's name meant another file. Returns
+  // whether there is such a name.
+  bool name_former_policies() {
+    bool has_any = false;
+    for (std::string& file : files_) {
+      const std::string former = file + std::string(kFormerPolicySuffix);
+      if (!is_built_in_config(file) || !is_built_in_config(former)) continue;
+      file = former;
+      has_any = true;
+    }
+    return has_any;
+  }
+
   // The name for columns: without folders if that is unambiguous.
   std::string short_name(const std::string& file) const {
     const auto base = [](const std::string& path) { return path.substr(path.rfind('/') + 1); };

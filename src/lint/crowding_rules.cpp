@@ -14,11 +14,6 @@
 namespace tightfit {
 namespace {
 
-bool fills_nodes(const FitArgs& fit, const Findings& findings) {
-  return packs(fit, findings) || string_field(fit.strategy, "type", "", findings) ==
-                                     strategy_name(ScoringStrategyType::kBestFit);
-}
-
 // The labels by which the profile steers pods: scarce ones, and those of addedAffinity.
 std::set<std::string_view> steering_labels(const FitArgs& fit, const Findings& findings) {
   std::set<std::string_view> keys;

@@ -115,7 +115,8 @@ class Reader {
 };
 
 bool silences(const Ignore& ignore, const Finding& problem) {
-  return ignore.rule == problem.rule && (!ignore.line || *ignore.line == problem.place.line);
+  return ignore.rule->name == problem.rule->name &&
+         (!ignore.line || *ignore.line == problem.place.line);
 }
 
 }  // namespace
@@ -133,7 +134,13 @@ std::size_t apply_ignores(const RuleInput& input, std::vector<Finding>& problems
     return silenced;
   });
   for (const Ignore& ignore : ignores) {
-    if (ignore.used) continue;
+    // Release 0.2 needed this comment for such a profile, and the file must still pass --strict.
+    const bool was_needed =
+        ignore.rule == &rules::kPackingOutvoted &&
+        std::ranges::any_of(input.config.profiles, [&](const DecodedProfile& profile) {
+          return default_spreading(profile, input.findings()) == DefaultSpreading::kOverZones;
+        });
+    if (ignore.used || was_needed) continue;
     input.problems.add(rules::kIgnoreUnused, ignore.offset, "",
                        "there is no " + quoted(ignore.rule->name) + " to silence " +
                            (ignore.line ? "on its line" : "in this file"));

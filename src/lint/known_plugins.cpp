@@ -218,6 +218,11 @@ bool packs(const FitArgs& fit, const Findings& findings) {
                      [&](const ShapePoint& point) { return point.score > shape.front().score; });
 }
 
+bool fills_nodes(const FitArgs& fit, const Findings& findings) {
+  return packs(fit, findings) || string_field(fit.strategy, "type", "", findings) ==
+                                     strategy_name(ScoringStrategyType::kBestFit);
+}
+
 std::vector<ShapePoint> read_shape_points(const FitArgs& fit, const Findings& findings) {
   const auto type = string_field(fit.strategy, "type", "", findings).value_or("");
   if (type != strategy_name(ScoringStrategyType::kRequestedToCapacityRatio)) return {};

@@ -96,7 +96,19 @@ void lint_cluster_labels(const RuleInput& input) {
     if (!is_tightfit_args(fit.args)) return;
     each_listed(input, &fit.args, fit.path, "scarceNodeLabels",
                 [&](const Value& key, const FieldPath& at) {
+                  // Such a file is meant for any cluster.
+                  if (ignores_absent_resources(fit.args, input.findings()) &&
+                      !is_misspelling(key.text, similar_label(*cluster, key.text))) {
+                    return;
+                  }
                   check_key(input, &key, at, "it keeps no nodes free");
+                });
+    each_listed(input, &fit.args, fit.path, "replicaLimits",
+                [&](const Value& limit, const FieldPath& at) {
+                  const auto key = string_field(&limit, "topologyKey", "", input.findings());
+                  if (key == "kubernetes.io/hostname" || key == "topology.kubernetes.io/zone")
+                    return;
+                  check_label(input, limit, at, "topologyKey", "it keeps no replicas apart");
                 });
   });
   if (input.config.profiles.empty()) return;

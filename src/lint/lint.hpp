@@ -47,15 +47,27 @@ ClusterFacts collect_facts(const Snapshot& snapshot);
 // CMake makes the function of the files.
 std::string_view ready_policy(std::string_view name);
 
+// A policy that has changed since release 0.2 is kept as it was, with this suffix to its name.
+inline constexpr std::string_view kFormerPolicySuffix = "-0.2";
+
 // Which of the ready-made policies (configs/policies) fits a cluster.
 struct PolicySuggestion {
   std::string policy;  // the name of the file without its extension
   std::string reason;  // a sentence without a full stop
-  // The values to fill in: the device, and BestFit's largestNode for these resources.
-  std::string device;
-  std::vector<std::pair<std::string, std::int64_t>> largest_node;
-  std::string device_class;  // whose devices count as `device`; "": none
-  bool only_claims = false;  // the class has no extended resource, so `device` is a made-up name
+  std::string device;  // the main one of `devices`; "" if there is none
+
+  struct Device {
+    std::string resource;
+    std::string device_class;  // whose devices count as `resource`; "": none
+    bool only_claims =
+        false;  // the class has no extended resource, so `resource` is a made-up name
+  };
+  std::vector<Device> devices;  // the main device and all other accelerators
+  // Selects the nodes without the main device. Nothing if no label does, or if all other pods stay
+  // off the nodes with that device anyway.
+  std::optional<schedule::SelectorRequirement> nodes_without_device;
+  // All nodes have a zone, and the untainted nodes and those of each device are in several zones.
+  bool has_zones = false;
 };
 
 // Goes by the accelerators that pods request, and by the nodes that have them. In an input without

@@ -114,6 +114,8 @@ inline constexpr Rule kShapeRedundantPoint{"shape-redundant-point", kNote,
 // Packing.
 inline constexpr Rule kPackingOutvoted{"packing-outvoted", kWarning,
                                        "Spreading plugins outvote a packing strategy"};
+// The same rule for BestFit, lists of devices and pod rules, with which files pass --strict.
+inline constexpr Rule kPackingOutvotedNote{kPackingOutvoted.name, kNote, kPackingOutvoted.summary};
 inline constexpr Rule kPackingCrowdsOut{"packing-crowds-out", kWarning,
                                         "Packing may fill the nodes that other pods require"};
 inline constexpr Rule kSamplingDefeatsPacking{"sampling-defeats-packing", kWarning,

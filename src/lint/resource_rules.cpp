@@ -99,6 +99,7 @@ struct ResourceName {
 using NameVisitor = std::function<void(const ResourceName&)>;
 
 constexpr std::string_view kNeverScored = "so it is never scored";
+constexpr std::string_view kKeptByRule = "so it keeps these pods off no node";
 
 void for_each_name(const RuleInput& input, const Value* owner, std::string_view key,
                    const FieldPath& path, std::string_view effect, const NameVisitor& visit) {
@@ -118,6 +119,7 @@ void for_each_own_name(const RuleInput& input, const FitArgs& fit, const NameVis
   const auto& rules = list_field(&fit.args, "rules", input.findings());
   for (std::size_t i = 0; i < rules.size(); ++i) {
     const FieldPath rule = list.index(i);
+    for_each_name(input, rules[i], "scarceResources", rule, kKeptByRule, visit);
     if (field(rules[i], "requests", input.findings()) == nullptr) continue;
     visit({*rules[i], "requests", rule, "so the rule never applies"});
   }
@@ -140,7 +142,8 @@ class ResourceChecker {
       return;
     }
     if (!is_pattern(fit_, name->text) && !can_be_scored(name->text)) report_unmatchable(*name, at);
-    if (at.field == "name") find_duplicate(*name, at);
+    // A rule's list may repeat the names of the list that it replaces.
+    if (at.field == "name" && at.effect != kKeptByRule) find_duplicate(*name, at);
   }
 
  private:
@@ -311,6 +314,10 @@ void check_nodes(const RuleInput& input, const FitArgs& fit, const ResourceName&
                                      ": its device plugin may be down, unless a DeviceClass "
                                      "provides it";
   const std::string nearest = pattern ? "" : nearest_resource(name->text, input.options);
+  if (ignores_absent_resources(fit.args, input.findings()) &&
+      !is_misspelling(name->text, nearest)) {
+    return;
+  }
   if (!nearest.empty()) message += "; did you mean " + quoted(nearest) + "?";
   input.problems.add(rules::kResourceNotOnNodes, *name, at.path.child(at.field), message);
 }

@@ -51,6 +51,13 @@ bool scores_extended_only(const FitArgs& fit, const Findings& findings);
 
 // Whether the strategy prefers a node that is in use to an empty one.
 bool packs(const FitArgs& fit, const Findings& findings);
+// The same, and also true for BestFit.
+bool fills_nodes(const FitArgs& fit, const Findings& findings);
+
+// How PodTopologySpread spreads the pods that have no constraints of their own. Spreading over
+// zones or regions leaves the choice of the node to packing.
+enum class DefaultSpreading : std::uint8_t { kNone, kOverZones, kOverNodes };
+DefaultSpreading default_spreading(const DecodedProfile& profile, const Findings& findings);
 
 struct ShapePoint {
   std::int64_t utilization = 0;

@@ -6,6 +6,8 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "base/names.hpp"
+
 namespace tightfit {
 namespace {
 
@@ -41,12 +43,13 @@ bool disables_plugin(const Tree& profile, const char* point, std::string_view na
          lists_plugin(profile, point, "disabled", "*");
 }
 
-// Whether the plugin runs at the point, which it must implement.
+// Whether the plugin runs at the point, which it must implement. All plugins but ours are taken for
+// default plugins.
 bool runs_at(const Tree& profile, const char* point, std::string_view name) {
   if (lists_plugin(profile, point, "enabled", name)) return true;
   if (disables_plugin(profile, point, name)) return false;
   return lists_plugin(profile, "multiPoint", "enabled", name) ||
-         (name == kInTreeScorer && !disables_plugin(profile, "multiPoint", name));
+         (name != kOwnScorer && !disables_plugin(profile, "multiPoint", name));
 }
 
 // Returns 0 if the plugin does not score.
@@ -116,6 +119,14 @@ void append_new(Tree& list, const Tree& added, Identity identity) {
   }
 }
 
+// Whether the member `key` of any item names the resource, also by a pattern.
+bool lists_resource(const Tree& list, const char* key, std::string_view resource) {
+  return std::any_of(list.begin(), list.end(), [&](const Tree& item) {
+    const Tree& name = below(item, {key});
+    return name.is_string() && matches_name(name.get<std::string>(), resource);
+  });
+}
+
 void change_own_args(Tree& args, const Tree& policy, const Tree& stock_rules) {
   if (args.contains("rules")) {
     Tree kept = Tree::array();
@@ -132,6 +143,16 @@ void change_own_args(Tree& args, const Tree& policy, const Tree& stock_rules) {
                  [](const Tree& rule) { return below(rule, {"requests"}); });
     } else if (key == "deviceClasses") {
       append_new(args[key], entry.value(), [](const Tree& item) { return below(item, {"name"}); });
+    } else if (key == "replicaLimits") {
+      if (below(args, {"replicaLimits"}).empty()) args[key] = entry.value();
+    } else if (key == "scarceResources") {
+      const Tree todays = std::exchange(args[key], entry.value());
+      for (const Tree& item : todays) {
+        const Tree& name = below(item, {"name"});
+        if (name.is_string() && !lists_resource(args[key], "name", name.get<std::string>())) {
+          args[key].push_back(item);
+        }
+      }
     } else if (key == "scarceNodeLabels") {
       append_new(args[key], entry.value(), [](const Tree& label) { return label; });
     } else {
@@ -141,7 +162,56 @@ void change_own_args(Tree& args, const Tree& policy, const Tree& stock_rules) {
   if (args.contains("rules") && args["rules"].empty()) args.erase("rules");
 }
 
+// Gives the other plugins that the policy weighs at least the policy's ratio to the scorer, and at
+// least today's ratio.
+void weigh_other_plugins(Tree& profile, const Tree& today, const Tree& policy) {
+  for (const Tree& entry : below(policy, {"plugins", "multiPoint", "enabled"})) {
+    const std::string name = entry["name"];
+    if (!runs_at(profile, "score", name)) continue;
+    const auto scaled = [&](const Tree& from) {
+      return weight_of_scorer(from, name) * weight_of_scorer(profile, scorer_of(profile)) /
+             std::max<std::int64_t>(1, weight_of_scorer(from, scorer_of(from)));
+    };
+    const std::int64_t weight = std::max(scaled(policy), scaled(today));
+    const char* point = lists_plugin(profile, "score", "enabled", name) ? "score" : "multiPoint";
+    list_plugin(profile, point, "enabled", name.c_str())["weight"] = weight;
+  }
+}
+
+// Default constraints that filter nodes are not part of the scoring, so they stay.
+void change_default_spreading(Tree& args, const Tree& policy) {
+  Tree constraints = Tree::array();
+  for (const Tree& each : below(args, {"defaultConstraints"})) {
+    if (below(each, {"whenUnsatisfiable"}) == "DoNotSchedule") constraints.push_back(each);
+  }
+  for (const Tree& each : below(policy, {"defaultConstraints"})) constraints.push_back(each);
+  args["defaultingType"] = "List";
+  args["defaultConstraints"] = std::move(constraints);
+}
+
+// Lists today's devices in new arguments that lack them. `keeps_weights`: also where they have
+// them, a device gets at least today's weight.
+void keep_devices(Tree& args, const Tree& todays_args, bool keeps_weights) {
+  Tree& resources = args["scoringStrategy"]["resources"];
+  for (const Tree& entry : below(todays_args, {"scoringStrategy", "resources"})) {
+    if (!below(entry, {"name"}).is_string()) continue;
+    const std::string name = entry["name"];
+    const bool is_pattern = name.ends_with('*') && below(todays_args, {"kind"}) == "TightFitArgs";
+    if (!is_pattern && !is_scalar_resource_name(name)) continue;
+    const Tree weight = std::max(below(entry, {"weight"}), Tree(1));
+    if (!scores_resource(args, name)) {
+      resources.push_back({{"name", name}, {"weight", weight}});
+      if (args["scoringStrategy"]["type"] != "MostAllocated")
+        resources.back()["type"] = "MostAllocated";
+    } else if (const auto listed = find_named(resources, name);
+               keeps_weights && listed != resources.end() && below(*listed, {"weight"}) < weight) {
+      (*listed)["weight"] = weight;
+    }
+  }
+}
+
 void change_profile_scoring(Tree& profile, const Tree& policy, const Tree& stock_rules) {
+  const Tree today = profile;
   const bool is_own = scores_with_tightfit(policy) || scores_with_tightfit(profile);
   const Tree& strategy = below(find_plugin_args(policy, kInTreeScorer), {"scoringStrategy"});
   const Tree& own_args = find_plugin_args(policy, kOwnScorer);
@@ -157,6 +227,22 @@ void change_profile_scoring(Tree& profile, const Tree& policy, const Tree& stock
     change_own_args(plugin_args(profile, kOwnScorer),
                     own_args.is_null() ? Tree{{"scoringStrategy", strategy}} : own_args,
                     stock_rules);
+  }
+  if (!strategy.is_null() || !own_args.is_null()) {
+    keep_devices(plugin_args(profile, scorer_of(profile)),
+                 find_plugin_args(today, scorer_of(today)), own_args.is_null());
+  }
+  weigh_other_plugins(profile, today, policy);
+  if (const Tree& args = find_plugin_args(policy, "PodTopologySpread");
+      !args.is_null() && runs_at(profile, "score", "PodTopologySpread")) {
+    change_default_spreading(plugin_args(profile, "PodTopologySpread"), args);
+  }
+  constexpr const char* kBalancer = "NodeResourcesBalancedAllocation";
+  if (const Tree& args = find_plugin_args(policy, kBalancer);
+      !args.is_null() && runs_at(profile, "score", kBalancer)) {
+    Tree& resources = plugin_args(profile, kBalancer)["resources"];
+    append_new(resources, args["resources"],
+               [](const Tree& item) { return below(item, {"name"}); });
   }
   constexpr const char* kPreferred = "preferredDuringSchedulingIgnoredDuringExecution";
   const Tree& terms =
@@ -194,6 +280,11 @@ const Tree& find_plugin_args(const Tree& profile, std::string_view plugin) {
 }
 
 bool scores_with_tightfit(const Tree& profile) { return runs_at(profile, "score", kOwnScorer); }
+
+bool scores_resource(const Tree& args, std::string_view resource) {
+  return lists_resource(below(args, {"scoringStrategy", "resources"}), "name", resource) ||
+         lists_resource(below(args, {"rules"}), "requests", resource);
+}
 
 bool score_resources_alike(const Tree& a, const Tree& b) {
   const std::string_view scorer = scorer_of(a);

@@ -22,13 +22,18 @@ const Tree& find_plugin_args(const Tree& profile, std::string_view plugin);
 // Whether the profile scores with the plugin TightFit.
 bool scores_with_tightfit(const Tree& profile);
 
+// Whether the arguments list the resource in their strategy, or have a rule for its pods.
+bool scores_resource(const Tree& args, std::string_view resource);
+
 // Whether two profiles of a configuration score resources with the same plugin, weight, strategy
 // and rules.
 bool score_resources_alike(const Tree& a, const Tree& b);
 
 // Gives the profiles `places` of `config` the scoring of the only profile of `policy`:
 // - its scoring plugin, with at least its weight. TightFit stays if it scores today;
-// - its scoringStrategy and scarceResources, in place of today's;
+// - its scoringStrategy and scarceResources in place of today's, but with all of today's devices;
+// - its weights of other plugins, its default spreading and its resources to balance;
+// - its replicaLimits, unless there are some;
 // - its rules, deviceClasses, scarceNodeLabels and preferred addedAffinity, after today's. Those of
 //   today's rules that are in `stock_rules` came with an earlier policy, and go with it;
 // - its percentageOfNodesToScore, unless one is set. That goes to the top of the configuration if

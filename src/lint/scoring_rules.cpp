@@ -2,9 +2,11 @@
 #include <algorithm>
 #include <cstdint>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
+#include "config/fit_args.hpp"
 #include "core/policy.hpp"
 #include "document/findings.hpp"
 #include "lint/edits.hpp"
@@ -262,15 +264,20 @@ void lint_shapes(const RuleInput& input) {
 
 // Packing strategies that other plugins outvote.
 
-namespace {
-
-// Whether PodTopologySpread spreads pods that have no constraints of their own.
-bool spreads_by_default(const DecodedProfile& profile, const Findings& findings) {
+DefaultSpreading default_spreading(const DecodedProfile& profile, const Findings& findings) {
+  using enum DefaultSpreading;
   const PluginArgs* args = profile.args_of(kSpread);
   const Value* value = args == nullptr || !args->readable ? nullptr : args->args;
-  if (string_field(value, "defaultingType", "System", findings) == "System") return true;
-  return !list_field(value, "defaultConstraints", findings).empty();
+  if (string_field(value, "defaultingType", "System", findings) == "System") return kOverNodes;
+  const auto& constraints = list_field(value, "defaultConstraints", findings);
+  for (const Value* each : constraints) {
+    const std::string_view key = string_field(each, "topologyKey", "", findings).value_or("");
+    if (!key.starts_with("topology.kubernetes.io/")) return kOverNodes;
+  }
+  return constraints.empty() ? kNone : kOverZones;
 }
+
+namespace {
 
 // A plugin that scores nodes for every pod by something else than packing, and the largest
 // difference between the scores of two nodes. Plugins that score what a pod or node asks for, such
@@ -295,21 +302,31 @@ std::int64_t range_of(const FitArgs& fit, const Findings& findings) {
   return (most->score - least->score) * kOfShapeScore;
 }
 
-void check_packing(const RuleInput& input, const FitArgs& fit) {
+void check_packing(const RuleInput& input, const FitArgs& fit, const Rule& rule) {
   const auto weights = score_weights(fit.profile->plugins);
   const std::int64_t own = weights.find(fit.plugin)->second;
   const std::int64_t range = range_of(fit, input.findings());
   std::int64_t against = 0;
   std::string names;
+  bool spreads = false;
+  std::string others;
   const auto add = [&](const Opponent& opponent, std::int64_t weight) {
     against += weight * opponent.range;
     names += (names.empty() ? "" : ", ") + std::string(opponent.plugin) + " with " +
              std::to_string(weight);
+    if (opponent.plugin == kSpread) {
+      spreads = true;
+    } else {
+      others += (others.empty() ? "" : ", ") + std::string(opponent.plugin);
+    }
   };
   for (const Opponent& opponent : kOpponents) {
     const auto found = weights.find(opponent.plugin);
     if (found == weights.end()) continue;
-    if (opponent.plugin == kSpread && !spreads_by_default(*fit.profile, input.findings())) continue;
+    if (opponent.plugin == kSpread &&
+        default_spreading(*fit.profile, input.findings()) != DefaultSpreading::kOverNodes) {
+      continue;
+    }
     add(opponent, found->second);
   }
   // It is not known how a plugin that was built into the scheduler scores.
@@ -319,23 +336,38 @@ void check_packing(const RuleInput& input, const FitArgs& fit) {
     }
   }
   if (own * range > against || range == 0) return;
-  const std::int64_t enough = against / range + 1;
+  // No weight is advised: a small pod adds so few points that it would take a weight which also
+  // outvotes the pods' own preferences.
+  std::string advice = others.empty() ? "" : "disable " + others + " under score";
+  if (spreads) {
+    advice += others.empty() ? "" : ", and ";
+    advice +=
+        "give PodTopologySpread defaultingType: List without a default constraint for nodes; to "
+        "keep replicas apart, ";
+    advice += is_tightfit_args(fit.args) ? "set replicaLimits" : "list a constraint for zones";
+  }
   const FieldPath strategy = fit.path.child("scoringStrategy");
-  input.problems.add(rules::kPackingOutvoted, *fit.strategy->find("type"), strategy.child("type"),
+  input.problems.add(rule, *fit.strategy->find("type"), strategy.child("type"),
                      std::string(fit.plugin) + " packs with weight " + std::to_string(own) +
-                         ", against " + names + ": pods may still spread; give it a weight of " +
-                         std::to_string(enough) + " or more, or disable them");
+                         ", against " + names + ": pods may still spread; " + advice);
 }
 
 }  // namespace
 
 void lint_packing(const RuleInput& input) {
-  for_each_fit_args(input, [&](const FitArgs& fit) {
-    // If a strategy scores most pods 0 on every node, no weight helps.
-    if (fit.profile != nullptr && scores(fit) && packs(fit, input.findings()) &&
-        !scores_extended_only(fit, input.findings())) {
-      check_packing(input, fit);
+  std::set<const Value*> checked;  // one finding for arguments with several strategies
+  const auto check = [&](const FitArgs& fit, const Rule& rule) {
+    if (fit.profile != nullptr && scores(fit) && checked.insert(&fit.args).second) {
+      check_packing(input, fit, rule);
     }
+  };
+  for_each_fit_args(input, [&](const FitArgs& fit) {
+    if (packs(fit, input.findings()) && !scores_extended_only(fit, input.findings())) {
+      check(fit, rules::kPackingOutvoted);
+    }
+  });
+  for_each_strategy(input, [&](const FitArgs& fit) {
+    if (fills_nodes(fit, input.findings())) check(fit, rules::kPackingOutvotedNote);
   });
 }
 

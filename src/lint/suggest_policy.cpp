@@ -7,6 +7,8 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <optional>
+#include <set>
 #include <string>
 #include <tuple>
 
@@ -96,18 +98,70 @@ bool keeps_pods_away(const SnapshotNode& node) {
   });
 }
 
+// Returns null if the node lacks the label.
+const std::string* label_of_node(const SnapshotNode& node, std::string_view key) {
+  const auto found = std::ranges::find(node.labels, key, &schedule::Label::key);
+  return found != node.labels.end() ? &found->value : nullptr;
+}
+
+// Spreading over zones keeps no replicas apart where all their nodes are in one zone.
+bool spans_zones(const Snapshot& snapshot, const std::map<std::string, DeviceKind>& kinds) {
+  std::map<std::string_view, std::set<std::string_view>> zones;  // by device; "": untainted nodes
+  for (const SnapshotNode& node : snapshot.nodes) {
+    const std::string* const zone = label_of_node(node, "topology.kubernetes.io/zone");
+    if (zone == nullptr) return false;
+    if (!keeps_pods_away(node)) zones[""].insert(*zone);
+    for (const auto& [resource, kind] : kinds) {
+      if (kind.by_node.contains(node.name)) zones[resource].insert(*zone);
+    }
+  }
+  return !zones.empty() &&
+         std::ranges::all_of(zones, [](const auto& each) { return each.second.size() > 1; });
+}
+
+// New nodes must match too. So a label about accelerators is best, and then one with few values.
+std::optional<schedule::SelectorRequirement> select_nodes_without(const DeviceKind& kind,
+                                                                  const Snapshot& snapshot) {
+  struct LabelUse {
+    std::size_t nodes = 0;                // with the device
+    std::set<std::string> with, without;  // the values on nodes with the device, and on the others
+  };
+  std::map<std::string_view, LabelUse> uses;
+  for (const SnapshotNode& node : snapshot.nodes) {
+    const bool has_device = kind.by_node.contains(node.name);
+    for (const auto& [key, value] : node.labels) {
+      LabelUse& use = uses[key];
+      use.nodes += has_device ? 1 : 0;
+      (has_device ? use.with : use.without).insert(value);
+    }
+  }
+  std::erase_if(uses, [&](const auto& entry) {
+    const LabelUse& use = entry.second;
+    const bool names_nodes =
+        entry.first.ends_with("hostname") ||
+        (use.without.size() > 1 && use.with.size() + use.without.size() == snapshot.nodes.size());
+    return use.nodes < kind.by_node.size() || names_nodes || entry.first.ends_with("zone") ||
+           std::ranges::any_of(use.with,
+                               [&](const auto& value) { return use.without.contains(value); });
+  });
+  if (uses.empty()) return std::nullopt;
+  const auto& [key, use] = *std::ranges::min_element(uses, {}, [](const auto& entry) {
+    return std::tuple(!is_accelerator_name(entry.first), !entry.second.without.empty(),
+                      entry.second.with.size());
+  });
+  using enum schedule::SelectorOperator;
+  if (use.without.empty())
+    return schedule::SelectorRequirement{std::string(key), kDoesNotExist, {}};
+  return schedule::SelectorRequirement{
+      std::string(key), kNotIn, {use.with.begin(), use.with.end()}};
+}
+
 }  // namespace
 
 PolicySuggestion suggest_policy(const Snapshot& snapshot) {
   PolicySuggestion suggestion;
-  std::int64_t cpu = 0;
-  std::int64_t memory = 0;
-  for (const SnapshotNode& node : snapshot.nodes) {
-    cpu = std::max(cpu, node.allocatable.milli_cpu);
-    memory = std::max(memory, node.allocatable.memory);
-  }
-  suggestion.largest_node = {{"cpu", cpu}, {"memory", memory}};
   const std::map<std::string, DeviceKind> kinds = device_kinds(snapshot);
+  suggestion.has_zones = spans_zones(snapshot, kinds);
   if (kinds.empty()) {
     suggestion.policy = "pack-nodes";
     suggestion.reason = snapshot.pods.empty() ? "no node has devices such as GPUs"
@@ -126,11 +180,8 @@ PolicySuggestion suggest_policy(const Snapshot& snapshot) {
       kinds.begin(), kinds.end(), [&](const auto& a, const auto& b) { return rank(a) < rank(b); });
   std::size_t with = 0;
   std::size_t open = 0;
-  std::int64_t largest = 0;
   for (const SnapshotNode& node : snapshot.nodes) {
-    const auto found = kind.by_node.find(node.name);
-    if (found == kind.by_node.end()) continue;
-    largest = std::max(largest, found->second);
+    if (!kind.by_node.contains(node.name)) continue;
     ++with;
     if (!keeps_pods_away(node)) ++open;
   }
@@ -144,9 +195,11 @@ PolicySuggestion suggest_policy(const Snapshot& snapshot) {
                   : on_all ? ""
                            : ", and taints keep other pods off them");
   suggestion.device = device;
-  suggestion.largest_node.emplace_back(device, largest);
-  suggestion.device_class = kind.device_class;
-  suggestion.only_claims = kind.only_claims;
+  for (const auto& [resource, each] : kinds) {
+    if (resource != device && !is_accelerator_name(resource)) continue;
+    suggestion.devices.push_back({resource, each.device_class, each.only_claims});
+  }
+  if (is_mixed) suggestion.nodes_without_device = select_nodes_without(kind, snapshot);
   return suggestion;
 }
 

@@ -23,11 +23,11 @@ namespace {
 
 bool is_scarce(const ResourceSpec& spec) { return spec.strategy == ScoringStrategyType::kScarce; }
 
-// Whether the policy packs devices that are not scarce.
-bool packs_devices(const Policy& policy) {
+// Whether the policy packs devices that are not scarce in the policy for other pods.
+bool packs_devices(const Policy& policy, const Policy& others) {
   const auto is_kept = [&](const ResourceSpec& device) {
     return std::any_of(
-        policy.resources.begin(), policy.resources.end(), [&](const ResourceSpec& spec) {
+        others.resources.begin(), others.resources.end(), [&](const ResourceSpec& spec) {
           return is_scarce(spec) &&
                  (matches_name(spec.name, device.name) || matches_name(device.name, spec.name));
         });
@@ -48,9 +48,10 @@ bool spreads(const Policy& policy) {
 
 void check_nothing_scarce(const RuleInput& input, const FitArgs& fit,
                           const TightFitScoring& scoring) {
-  const bool packs = packs_devices(scoring.policy) ||
-                     std::any_of(scoring.rules.begin(), scoring.rules.end(),
-                                 [](const auto& rule) { return packs_devices(rule.policy); });
+  const bool packs = packs_devices(scoring.policy, scoring.policy) ||
+                     std::any_of(scoring.rules.begin(), scoring.rules.end(), [&](const auto& rule) {
+                       return packs_devices(rule.policy, scoring.policy);
+                     });
   if (!packs || !spreads(scoring.policy)) return;
   input.problems.add(rules::kNothingScarce, field_offset(fit.args, "scoringStrategy"),
                      fit.path.child("scarceResources").str(),
@@ -72,6 +73,7 @@ std::int64_t weight_against(const TightFitScoring& scoring, std::string_view sca
   std::int64_t most = common_weight(scoring.policy);
   for (const schedule::FitRule& rule : scoring.rules) {
     const std::string& requests = rule.pods.requests;
+    if (std::ranges::none_of(rule.policy.resources, is_scarce)) continue;
     if (requests.empty() || !matches_name(scarce, requests)) {
       most = std::max(most, common_weight(rule.policy));
     }

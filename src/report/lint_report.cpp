@@ -198,7 +198,7 @@ Json fix_json(const LintedFile& file, const Json& artifact, const Finding& probl
 
 Json result_json(const LintedFile& file, const Finding& problem, const Linter& linter) {
   const auto& rules = linter.rules;
-  const auto index = std::find(rules.begin(), rules.end(), problem.rule) - rules.begin();
+  const auto index = std::ranges::find(rules, problem.rule->name, &Rule::name) - rules.begin();
   const std::size_t line_start =
       problem.offset - std::min<std::size_t>(problem.place.column - 1, problem.offset);
   const std::size_t column = file.text.empty()

@@ -11,6 +11,7 @@
 #include "base/text.hpp"
 #include "document/document.hpp"
 #include "document/findings.hpp"
+#include "lint/lint.hpp"
 
 namespace tightfit {
 
@@ -19,6 +20,16 @@ namespace {
 constexpr std::string_view kKind = "ComparisonShard";
 constexpr std::string_view kShardVersion = "tightfit.dev/v1alpha1";
 constexpr std::string_view kJsonBlanks = " \t\r\n";
+
+// Stored parts know a former policy by the name that it had. Its fingerprint tells it apart.
+std::string name_in_shards(std::string name) {
+  const std::size_t suffix = name.rfind(kFormerPolicySuffix);
+  if (suffix != name.npos &&
+      !ready_policy(name.substr(0, suffix + kFormerPolicySuffix.size())).empty()) {
+    name.erase(suffix, kFormerPolicySuffix.size());
+  }
+  return name;
+}
 
 // A text that is the same for all shards of one comparison.
 std::string comparison_key(const Measurer& measurer,
@@ -31,7 +42,7 @@ std::string comparison_key(const Measurer& measurer,
                     std::to_string(measurer.scene().node_count()) + " nodes, " +
                     std::to_string(measurer.scene().asked_count()) + " pods";
   for (const Configuration& configuration : configurations) {
-    key += ", " + configuration.name;
+    key += ", " + name_in_shards(configuration.name);
     fingerprint = schedule::mix(fingerprint, configuration.fingerprint);
   }
   for (const Measure& measure : measurer.measures()) key += ", " + measure.name;

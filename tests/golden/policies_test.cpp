@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Checks the promises in the files of the ready-made policies, with a public trace and an invented
-// cluster. TIGHTFIT_ORDERS is the number of random orders; docs/policies.md has the medians of 10.
+// Checks the promise of pack-gpus-spread-cpu in an invented cluster. TIGHTFIT_ORDERS is the number
+// of random orders.
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -16,11 +16,7 @@
 #include <vector>
 
 #include "config/scheduler_config.hpp"
-#include "core/balanced_allocation.hpp"
-#include "core/node_score.hpp"
 #include "schedule/cycle/scheduler.hpp"
-#include "support/gpu_trace.hpp"
-#include "support/public_data.hpp"
 #include "support/repository.hpp"
 
 namespace tightfit::policies_test {
@@ -58,90 +54,6 @@ double median(const std::string& what, std::vector<double> values) {
 
 std::string title(const std::string& name) {
   return " with " + (name.empty() ? "kube-scheduler's default" : name);
-}
-
-// The other plugin of the default profile for which it matters on which node a pod of the trace is.
-std::int64_t balance(const testing::TraceNode& node, const testing::TracePod& pod) {
-  const std::int64_t allocatable[] = {node.cpu, node.memory};
-  const std::int64_t allocated[] = {node.cpu - node.free_cpu, node.memory - node.free_memory};
-  const std::int64_t requested[] = {allocated[0] + pod.cpu, allocated[1] + pod.memory};
-  return balanced_allocation(requested, allocated, allocatable, 2, kDefaultSemantics);
-}
-
-// A policy, and which of a pod's and a node's three amounts each of its resources is.
-struct TraceScorer {
-  Policy policy;
-  std::vector<std::size_t> amount;  // 0: cpu, 1: memory, 2: GPUs
-
-  explicit TraceScorer(const Policy& from) : policy(from) {
-    for (ResourceSpec& spec : policy.resources) {
-      amount.push_back(spec.name == kGpu ? 2 : spec.name == "memory" ? 1 : 0);
-      // The files tell the reader to set the size of the largest node.
-      if (spec.strategy == ScoringStrategyType::kBestFit) {
-        spec.largest_node = spec.name == kGpu ? 8'000 : 128'000;
-      }
-    }
-  }
-};
-
-// Scores one pod of the trace by the profile. One GPU is a thousand of the resource.
-testing::TracePolicy trace_policy(const schedule::Profile& profile) {
-  schedule::Pod with_gpu;
-  with_gpu.score_request.scalars = {{kGpu, 1}};
-  const TraceScorer of_gpus(fit_policy(profile, with_gpu));
-  const TraceScorer of_others(fit_policy(profile, {}));
-  const std::int64_t fit_weight = *score_weight(profile, schedule::Plugin::kNodeResourcesFit);
-  const std::int64_t balance_weight =
-      *score_weight(profile, schedule::Plugin::kNodeResourcesBalancedAllocation);
-  return [=](const testing::TraceNode& node, const testing::TracePod& pod) {
-    const TraceScorer& scorer = pod.gpus > 0 ? of_gpus : of_others;
-    const ResourceAmounts amounts[] = {
-        {node.cpu, node.cpu - node.free_cpu, pod.cpu},
-        {node.memory, node.memory - node.free_memory, pod.memory},
-        {node.gpus * 1000, node.gpus * 1000 - node.free_gpu_milli, pod.gpu_milli()}};
-    const std::int64_t fit =
-        score_node_by(scorer.policy, [&](std::size_t i) { return amounts[scorer.amount[i]]; });
-    return fit_weight * fit + balance_weight * balance(node, pod);
-  };
-}
-
-// Percent of the trace's GPUs that are allocated.
-struct AllocatedGpus {
-  double at_first_refusal;
-  double in_the_end;
-};
-
-AllocatedGpus allocated_gpus(const std::string& name) {
-  std::vector<double> first;
-  std::vector<double> last;
-  for (int order = 0; order < orders(); ++order) {
-    constexpr int kPublished = 5;  // further orders are shuffled
-    testing::Trace trace = testing::read_trace(42 + order % kPublished);
-    if (order >= kPublished) {
-      std::mt19937_64 random(static_cast<std::uint64_t>(order));
-      std::shuffle(trace.pods.begin(), trace.pods.end(), random);
-    }
-    const auto percent = [&](std::int64_t gpu_milli) {
-      return 100.0 * static_cast<double>(gpu_milli) / static_cast<double>(trace.gpu_milli);
-    };
-    const testing::TraceResult result =
-        testing::place_trace(trace, trace_policy(read_profile(name)));
-    first.push_back(percent(result.gpu_milli_before_refusal));
-    last.push_back(percent(result.gpu_milli));
-  }
-  return {median("GPUs allocated at the first refusal" + title(name), first),
-          median("GPUs allocated in the end" + title(name), last)};
-}
-
-TEST(ReadyMadePolicies, AllocateTheGpusOfAPublicTrace) {
-  if (!testing::has_public_data()) GTEST_SKIP() << testing::kNoPublicData;
-  const AllocatedGpus spread = allocated_gpus("");
-  const AllocatedGpus most = allocated_gpus("examples/policies/most-allocated-gpus.yaml");
-  const AllocatedGpus packed = allocated_gpus("policies/pack-gpus.yaml");
-  EXPECT_LT(spread.at_first_refusal, 40);
-  EXPECT_GT(packed.at_first_refusal, 94);
-  EXPECT_LT(most.in_the_end, 91.5);
-  EXPECT_GT(packed.in_the_end, 94.3);
 }
 
 // Nodes with and without GPUs, without taints. Web pods take 65 to 85 % of the CPU nodes' cores,

@@ -57,12 +57,20 @@ func TestPolicyByName(t *testing.T) {
 	}{
 		{policy: "pack-nodes"}, {policy: "headroom-80"}, {policy: "best-fit"}, {policy: "pack-gpus"}, {policy: "pack-gpus-spread-cpu"},
 		{policy: "pack-nodes-scale-in"}, {policy: "pack-jobs"},
-		{"best-fit", "largestNode: {cpu: 1500m, memory: 1Ti, gpu: 4}", []string{"Node: 64", "Node: 1500m", "256Gi", "1Ti"}},
-		{"pack-gpus", "largestNode: {gpu: 4}", []string{"Node: 8", "Node: 4"}},
-		{"pack-gpus", "gpuResource: amd.com/gpu\nlargestNode: {cpu: 128, gpu: 4}",
+		{"pack-gpus", "gpuResource: amd.com/gpu", nil},
+		{"pack-gpus", "gpuResource: nvidia.com/mig-1g.10gb", nil},
+		{"pack-gpus", "largestNode: {gpu: 4}", []string{"nvidia.com/gpu, weight: 8", "nvidia.com/gpu, weight: 8, largestNode: 4"}},
+		{"best-fit", "largestNode: {memory: 1Ti}", []string{"- {name: memory}", "- {name: memory, largestNode: 1Ti}"}},
+		{"pack-gpus", "gpuResource: a.io/npu\ngpuDeviceClass: npu.a.io",
+			[]string{"amd.com/gpu.", "amd.com/gpu.", "amd.com/gpu", "a.io/npu", "gpu.amd.com", "npu.a.io"}},
+		{"pack-gpus", "gpuResource: a.io/npu",
+			[]string{"- {name: gpu.amd.com, resource: amd.com/gpu}", "", "amd.com/gpu.", "amd.com/gpu.", "amd.com/gpu", "a.io/npu"}},
+		{"best-fit-0.2", "largestNode: {cpu: 1500m, memory: 1Ti, gpu: 4}", []string{"Node: 64", "Node: 1500m", "256Gi", "1Ti"}},
+		{"pack-gpus-0.2", "largestNode: {gpu: 4}", []string{"Node: 8", "Node: 4"}},
+		{"pack-gpus-0.2", "gpuResource: amd.com/gpu\nlargestNode: {cpu: 128, gpu: 4}",
 			[]string{class, "", "nvidia.com/gpu", "amd.com/gpu", "Node: 96", "Node: 128", "Node: 8", "Node: 4"}},
-		{"pack-gpus-spread-cpu", "gpuResource: amd.com/gpu\ngpuDeviceClass: gpu.amd.com", []string{"nvidia", "amd"}},
-		{"pack-gpus", "scarceNodeLabels: [a.io/model]", []string{class, class + "          scarceNodeLabels: [a.io/model]\n"}},
+		{"pack-gpus-spread-cpu-0.2", "gpuResource: amd.com/gpu\ngpuDeviceClass: gpu.amd.com", []string{"nvidia", "amd"}},
+		{"pack-gpus-0.2", "scarceNodeLabels: [a.io/model]", []string{class, class + "          scarceNodeLabels: [a.io/model]\n"}},
 	} {
 		edits := append([]string{"  - plugins:", "  - schedulerName: tightfit\n    plugins:"}, test.edits...)
 		want := parsed(t, strings.NewReplacer(edits...).Replace(textOf(t, policies+test.policy+".yaml")))
@@ -89,7 +97,7 @@ func TestPolicyKeepsTheRest(t *testing.T) {
 
 func TestBadPolicies(t *testing.T) {
 	wantRefused(t, map[string]string{
-		"policy: pack":                                "one of best-fit, headroom-80, pack-gpus, pack-gpus-spread-cpu, pack-jobs, pack-nodes,",
+		"policy: pack":                                "one of best-fit, best-fit-0.2, headroom-80, pack-gpus, pack-gpus-0.2, pack-gpus-spread-cpu,",
 		"policy: most-allocated":                      "must be one of",
 		"largestNode: {cpu: 4}":                       "need one",
 		"{policy: pack-nodes, scarceNodeLabels: [a]}": "has no TightFitArgs",
@@ -110,7 +118,8 @@ func TestCycleOfAPolicy(t *testing.T) {
 		"{policy: pack-nodes, cycle: null}":                                                                               "native",
 		"{policy: pack-nodes, args: [--tightfit-cycle=shadow]}":                                                           "shadow",
 		"{policy: pack-nodes, config: {percentageOfNodesToScore: 50}}":                                                    "",
-		"{policy: pack-gpus, schedulerName: default-scheduler}":                                                           "",
+		"{policy: pack-gpus, schedulerName: default-scheduler}":                                                           "native",
+		"{policy: pack-gpus-0.2, schedulerName: default-scheduler}":                                                       "",
 		"{policy: pack-nodes, config: {profiles: [{schedulerName: a}, {schedulerName: b, percentageOfNodesToScore: 0}]}}": "",
 	} {
 		var deployment appsv1.Deployment

@@ -64,7 +64,7 @@ run() {
     vet) tests/lint.sh --vet ;;
     lint) tests/lint/new_files.py ;;
     analyzer) tests/lint/new_files.py --analyzer ;;
-    build) build test tightfit tightfit_hpa tightfit_cli quantity_reader decisions device_answers yaml_reader ;;
+    build) build test tightfit tightfit_hpa tightfit_cli quantity_reader decisions device_answers yaml_reader packing_replay ;;
     cpp)
       build test
       cpp_tests test -E "^cli\.($long_cli_tests)\$"
@@ -134,7 +134,7 @@ run() {
     instructions) bench/instructions.py ;;
     emulation) tests/emulated.sh ;;
     policies)
-      python3 bench/policies.py build/release/bin/tightfit >build/policies.md
+      python3 bench/policies.py build/release/packing_replay >build/policies.md
       python3 bench/scale_in.py build/release/bin/tightfit >>build/policies.md
       if grep '^|' build/policies.md | grep -vxFf docs/reference/policy-results.md; then
         echo "error: docs/reference/policy-results.md lacks these rows" >&2

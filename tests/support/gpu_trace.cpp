@@ -196,7 +196,6 @@ TraceResult place_trace(Trace trace, const TracePolicy& policy, bool shared) {
       result.gpu_milli += pod.gpu_milli();
     } else if (result.first_refusal == trace.pods.size()) {
       result.first_refusal = i;
-      result.gpu_milli_before_refusal = result.gpu_milli;
     }
     arrived += pod.gpu_milli();
     const auto at = static_cast<std::size_t>(std::lrint(percent(arrived)));  // half to even

@@ -51,7 +51,6 @@ TracePolicy published_policy(const std::string& name);
 struct TraceResult {
   std::int64_t placed = 0;
   std::size_t first_refusal = 0;  // index of the arrival, or their number if none was refused
-  std::int64_t gpu_milli_before_refusal = 0;
   std::int64_t cpu = 0;
   std::int64_t memory = 0;
   std::int64_t gpu_milli = 0;

@@ -37,16 +37,17 @@ routing:
   exceptResources: []
 
 # A ready-made policy for the first profile of `config`: pack-nodes, pack-nodes-scale-in, pack-jobs, best-fit,
-# headroom-80, pack-gpus or pack-gpus-spread-cpu.
+# headroom-80, pack-gpus or pack-gpus-spread-cpu. docs/upgrade.md explains the names that end in -0.2.
 policy: ""
 # The name of that profile. If empty: as in `config`. Each release needs its own.
 schedulerName: ""
+# The policies know the GPUs of NVIDIA and AMD. Another resource takes the place of AMD's.
 gpuResource: nvidia.com/gpu
-# The DeviceClass that counts as gpuResource. If empty: gpu.nvidia.com for nvidia.com/gpu, else none.
+# The DeviceClass that counts as gpuResource. If empty: that of NVIDIA's or AMD's driver, else none.
 gpuDeviceClass: ""
-# For best-fit and pack-gpus: what your largest nodes have, such as {cpu: 96, memory: 768Gi, gpu: 8}.
+# For best-fit and the GPU policies: sizes such as {cpu: 96, memory: 768Gi, gpu: 8}. If empty: those of the largest nodes.
 largestNode: {}
-# For best-fit and the GPU policies: node labels that pods require, such as nvidia.com/gpu.product.
+# For best-fit and the GPU policies: node labels that pods require. They replace the policy's labels of GPU models.
 scarceNodeLabels: []
 
 # A KubeSchedulerConfiguration; check it with `tightfit validate`. This one ignores GPUs and does not

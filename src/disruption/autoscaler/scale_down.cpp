@@ -110,6 +110,7 @@ class NodeRemoval {
         cluster_(source.scheduled()),
         shows_initialized_(std::ranges::any_of(source.snapshot().nodes, has_initialized_label)) {
     configuration_.profiles.front().spread.system = false;  // default spreading only scores
+    configuration_.profiles.front().replica_limits.clear();
     for (PodId pod = 0; pod < cluster_.pods().size(); ++pod) pods_.push_back(&source.pod(pod));
     is_gone_.resize(cluster_.nodes().size());
     const ScaleDownFacts facts(source.snapshot(), autoscaling);

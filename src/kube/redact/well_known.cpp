@@ -79,7 +79,9 @@ bool is_well_known(std::string_view text) {
     csi.vsphere.vmware.com pxd.portworx.com nvidia.com/gpu amd.com/gpu google.com/tpu
     aws.amazon.com/neuron habana.ai/gaudi gpu.intel.com/i915 gpu.intel.com/xe
     microsoft.com/directx alibabacloud.com/gpu-milli gpu.nvidia.com mig.nvidia.com gpu.amd.com
-    gpu.intel.com tpu.google.com aws.amazon.com/neuroncore
+    gpu.intel.com tpu.google.com aws.amazon.com/neuroncore nvidia.com/gpu.shared nvidia.com/
+    nvidia.com/mig-device nvidia.com/gpu.product amd.com/gpu.product-name
+    karpenter.k8s.aws/instance-gpu-name
 
     pod-security.kubernetes.io/enforce pod-security.kubernetes.io/enforce-version privileged
     baseline restricted linux windows ALL RuntimeDefault Localhost Unconfined Unmasked FailedCreate
@@ -92,7 +94,12 @@ bool is_well_known(std::string_view text) {
     kubernetes.azure.com/agentpool kubernetes.azure.com/accelerator agentpool
     kops.k8s.io/instancegroup k8s.amazonaws.com/accelerator Balanced Consolidatable Initialized
     Gte Lte spot on-demand)");
-  return kWords.contains(text) ||
+  // The policies know MIG devices by this prefix, which only a size such as 1g.10gb follows.
+  constexpr std::string_view kMig = "nvidia.com/mig-";
+  const bool is_mig =
+      text.starts_with(kMig) &&
+      text.find_first_not_of("0123456789.bcegm", kMig.size()) == std::string_view::npos;
+  return is_mig || kWords.contains(text) ||
          std::count(kAutoscalerAnnotations.begin(), kAutoscalerAnnotations.end(), text) != 0;
 }
 

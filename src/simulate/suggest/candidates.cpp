@@ -42,7 +42,7 @@ struct TodaysText {
       plugin_args(profile, "NodeResourcesFit") = args;
       return;
     }
-    profile = {{"plugins", read_tree(ready_policy("pack-gpus"))["profiles"][0]["plugins"]}};
+    profile = {{"plugins", read_tree(ready_policy("pack-jobs"))["profiles"][0]["plugins"]}};
     plugin_args(profile, "TightFit") = args;
   }
 
@@ -240,13 +240,15 @@ Candidate unchanged_candidate(const TodaysScheduler& today, Route route) {
 std::string todays_policy(const Snapshot& snapshot, const PolicySuggestion& suggestion,
                           const TodaysScheduler& today, Semantics semantics) {
   const CandidateMaker maker(snapshot, suggestion, today, Route::kRelease, semantics);
+  // A later policy may be an earlier one with further settings.
+  std::string policy;
   for (const auto& variants : policy_variants(suggestion, {}, Route::kRelease, today.provider)) {
     const auto made = maker.make(variants.front());
     if (made.ok() && !made.value() && variants.front().policy != "default") {
-      return variants.front().policy;
+      policy = variants.front().policy;
     }
   }
-  return "";
+  return policy;
 }
 
 Result<std::vector<std::vector<Candidate>>, std::string> make_candidates(

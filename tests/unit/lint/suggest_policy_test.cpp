@@ -31,8 +31,7 @@ TEST(SuggestPolicy, GoesByDevicesAndTaints) {
   EXPECT_EQ(suggest_for({node(8, 0), node(96, 8, true)}).policy, "pack-gpus");
   const PolicySuggestion all = suggest_for({node(128, 4), node(96, 8)});
   EXPECT_EQ(all.policy, "pack-gpus");
-  using Largest = std::vector<std::pair<std::string, std::int64_t>>;
-  EXPECT_EQ(all.largest_node, (Largest{{"cpu", 128'000}, {"memory", 0}, {"amd.com/gpu", 8}}));
+  EXPECT_EQ(all.device, "amd.com/gpu");
 }
 
 }  // namespace

@@ -45,19 +45,34 @@ goes by the checksum of that profile. */ -}}
   {{- fail (printf "policy: must be one of %s, got %q" (sortAlpha $names | join ", ") .Values.policy) -}}
 {{- end -}}
 {{- $gpu := include "tightfit.gpuResource" . -}}
-{{- $policy := replace "nvidia.com/gpu" $gpu $text | fromYaml -}}
+{{- /* A GPU that the policy does not know takes the place of one that it names in every list. */ -}}
+{{- $named := ternary "amd.com/gpu" "nvidia.com/gpu" (contains "amd.com/gpu" $text) -}}
+{{- $isKnown := or (eq $gpu $named) (and (hasPrefix "nvidia.com/" $gpu) (contains "nvidia.com/*" $text)) -}}
+{{- if not $isKnown -}}
+  {{- $text = regexReplaceAll (printf "%s([^.])" $named) $text (printf "%s${1}" $gpu) -}}
+{{- end -}}
+{{- $policy := fromYaml $text -}}
 {{- $args := dict -}}
 {{- range (first $policy.profiles).pluginConfig -}}
   {{- if eq .name "TightFit" }}{{ $args = .args }}{{ end -}}
 {{- end -}}
-{{- range $resource := dig "scoringStrategy" "resources" list $args -}}
-  {{- $size := get ($.Values.largestNode | default dict) (ternary "gpu" $resource.name (eq $resource.name $gpu)) -}}
-  {{- if and $size (hasKey $resource "largestNode") }}{{ $_ := set $resource "largestNode" $size }}{{ end -}}
+{{- range $owner := append ($args.rules | default list) $args -}}
+  {{- range $resource := dig "scoringStrategy" "resources" list $owner -}}
+    {{- $isGPU := or (eq $resource.name $gpu) (and (ne $gpu "nvidia.com/gpu") (hasSuffix "*" $resource.name) (hasPrefix (trimSuffix "*" $resource.name) $gpu)) -}}
+    {{- $size := get ($.Values.largestNode | default dict) (ternary "gpu" $resource.name $isGPU) -}}
+    {{- if and $size (eq ($resource.type | default $owner.scoringStrategy.type) "BestFit") -}}
+      {{- $_ := set $resource "largestNode" $size -}}
+    {{- end -}}
+  {{- end -}}
 {{- end -}}
-{{- if and .Values.gpuDeviceClass $args.deviceClasses -}}
-  {{- $_ := set (first $args.deviceClasses) "name" .Values.gpuDeviceClass -}}
-{{- else if ne $gpu "nvidia.com/gpu" -}}
-  {{- $_ := unset $args "deviceClasses" -}}
+{{- if and $args.deviceClasses (or .Values.gpuDeviceClass (not $isKnown)) -}}
+  {{- $classes := list -}}
+  {{- range $args.deviceClasses -}}
+    {{- if and (ne .resource $gpu) (ne .name (toString $.Values.gpuDeviceClass)) }}{{ $classes = append $classes . }}{{ end -}}
+  {{- end -}}
+  {{- with .Values.gpuDeviceClass }}{{ $classes = append $classes (dict "name" . "resource" $gpu) }}{{ end -}}
+  {{- $_ := set $args "deviceClasses" $classes -}}
+  {{- if not $classes }}{{ $_ := unset $args "deviceClasses" }}{{ end -}}
 {{- end -}}
 {{- with .Values.scarceNodeLabels -}}
   {{- if not $args -}}
