@@ -10,6 +10,7 @@ import (
 	"io"
 	"maps"
 	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strconv"
@@ -47,6 +48,7 @@ const (
 	floor        = "floor"
 
 	nativePackGPUs = "native, pack-gpus"
+	nativeLimits   = "native, replica limits of pack-gpus"
 )
 
 // floorProfile neither filters nor scores. It has the native cycle's bound on bindings in flight, without which it would
@@ -111,7 +113,12 @@ func TestQueueIsDrained(t *testing.T) {
 			must(t, client.CoreV1().Services(namespace).Delete(context.WithoutCancel(t.Context()), s.Name, metav1.DeleteOptions{}))
 		})
 	}
-	compareQueues(t, "behind Services", queue{pods: waiting}, all[:4])
+	compareQueues(t, "behind Services", queue{pods: waiting}, append(all[:4:4], contender{nativeLimits, ours, packGPUsProfile(t), "--tightfit-cycle=native"}))
+}
+
+func packGPUsProfile(t *testing.T) string {
+	_, profiles, _ := strings.Cut(textOf(t, filepath.Join(root, "configs/policies/pack-gpus.yaml")), "\nprofiles:")
+	return "profiles:" + profiles
 }
 
 const queueGPU v1.ResourceName = "example.com/gpu"
@@ -157,6 +164,7 @@ func reportRatios(t *testing.T, kind string, isFull bool, made map[string]draine
 		FullFaster   float64 `json:"full_faster"`
 		OfFloor      float64 `json:"of_floor"`
 		ClaimsFaster float64 `json:"claims_faster"`
+		OfSpreading  float64 `json:"limits_of_spreading"`
 	}
 	if *queueGates != "" {
 		must(t, timing.ReadGates(*queueGates, "queue", &gates))
@@ -168,7 +176,7 @@ func reportRatios(t *testing.T, kind string, isFull bool, made map[string]draine
 		over, under string
 		least, most float64 // 0: no gate
 	}{{oursSample, inTreeSample, 0, gates.OfInTree}, {inTreeAll, nativeCycle, gates.FullFaster, 0}, {nativeCycle, floor, 0, gates.OfFloor},
-		{inTreeSample, nativePackGPUs, gates.ClaimsFaster, 0}} {
+		{inTreeSample, nativePackGPUs, gates.ClaimsFaster, 0}, {nativeLimits, nativeCycle, 0, gates.OfSpreading}} {
 		over, under := made[ratio.over].cpuMillis, made[ratio.under].cpuMillis
 		if over == nil || under == nil {
 			continue

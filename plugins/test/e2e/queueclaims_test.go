@@ -5,7 +5,6 @@ package e2e
 import (
 	"context"
 	"fmt"
-	"path/filepath"
 	"strings"
 	"testing"
 
@@ -26,11 +25,10 @@ const (
 // TestQueueWithClaimsIsDrained is TestQueueIsDrained for pods with a claim for one GPU, or for a quarter of one, on nodes
 // whose GPUs are half in use. Upstream takes so long for these that there are half as many nodes, and a fifth of the pods.
 func TestQueueWithClaimsIsDrained(t *testing.T) {
-	_, profiles, _ := strings.Cut(textOf(t, filepath.Join(root, "configs/policies/pack-gpus.yaml")), "\nprofiles:")
 	schedulers := []contender{
 		{inTreeSample, inTree, "", ""},
 		{oursSample, ours, "", ""},
-		{nativePackGPUs, ours, "profiles:" + profiles, "--tightfit-cycle=native"},
+		{nativePackGPUs, ours, packGPUsProfile(t), "--tightfit-cycle=native"},
 		{floor, ours, floorProfile, ""},
 	}
 	for _, kind := range []string{"a claim for a GPU", "a claim for a share"} {
