@@ -20,8 +20,8 @@ Shows tightfit at work, in five parts:
      with three strategies; both must agree;
   4. tightfit-autoscaler scales a Deployment under a changing load, and
      kube-controller-manager's autoscaler says what it would do;
-  5. the same pods with kube-scheduler's default, its MostAllocated and our
-     policy pack-gpus: nodes used, and GPU pods left Pending.
+  5. Deployments with three stock configurations and our policy pack-gpus:
+     nodes used, large pods Pending, and Deployments that are on one node.
 
   --details      also show the arithmetic of scores, and how full the nodes are
   --keep         leave the cluster up at the end, until Ctrl-C, and print its kubeconfig
@@ -29,7 +29,7 @@ Shows tightfit at work, in five parts:
                  ones: drop-in, with one profile (default-scheduler); leaves out part 5
   --help         this text
 
-The cluster of parts 3 and 5 is drawn from a seed, with the kinds of nodes and pods
+The cluster of part 3 is drawn from a seed, with the kinds of nodes and pods
 of the public trace OpenB. If TIGHTFIT_DATA names a folder with that trace, the demo
 uses a sample of the trace itself; docs/public-data.md says where to get the files.
 

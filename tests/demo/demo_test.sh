@@ -91,12 +91,12 @@ done
 expect '^4\. A Deployment under a changing load'
 expect '^ +1\.5 cpu +2 to 5 +cpu is at 150 % +(5|-)$'
 [[ "$(sed '/^5\. /,$d' "$scratch/stdout" | wc -l)" -le 48 ]] || fail "more than two screens before the last part"
-# Nodes used and GPU pods Pending, in both clusters.
+# Nodes used, large pods Pending and Deployments on one node, in both clusters.
 read -r -a default < <(sed -n 's/^ *kube-scheduler, default//p' "$scratch/stdout")
-read -r -a stock < <(sed -n 's/^ *kube-scheduler, MostAllocated//p' "$scratch/stdout")
+read -r -a stock < <(sed -n 's/^ *kube-scheduler, zones only//p' "$scratch/stdout")
 read -r -a ours < <(sed -n 's/^ *tightfit-scheduler, pack-gpus//p' "$scratch/stdout")
-for i in 0 2; do
-  ((ours[i] > 0 && ours[i] <= stock[i] && stock[i] < default[i] && ours[i + 1] <= default[i + 1])) ||
+for i in 0 3; do
+  ((ours[i] > 0 && ours[i] <= stock[i] + 1 && stock[i] < default[i] && ours[i + 1] + ours[i + 2] == 0)) ||
     fail "the policy gains nothing: ${ours[*]} against ${stock[*]} and ${default[*]}"
 done
 if LC_ALL=C grep -q $'[\r\033]' "$scratch/stdout" "$scratch/stderr"; then fail "control characters outside a terminal"; fi
@@ -105,7 +105,7 @@ if grep -vE '\.\.\.$|: done, [0-9:]+$' "$scratch/stderr"; then fail "stderr has 
 kubeconfig="$(sed -n 's/^ *export KUBECONFIG=//p' "$scratch/stdout")"
 [[ "$(stat -c %a "$kubeconfig")" == 600 ]] || fail "the kubeconfig is not private: $kubeconfig"
 if command -v kubectl >/dev/null; then
-  [[ "$(kubectl --kubeconfig "$kubeconfig" get pods --no-headers | wc -l)" == 510 ]] || fail "kubectl does not see the pods"
+  [[ "$(kubectl --kubeconfig "$kubeconfig" get pods --no-headers | wc -l)" == 68 ]] || fail "kubectl does not see the pods"
 fi
 stop 0
 

@@ -5,13 +5,11 @@ package demo
 import (
 	"context"
 	"fmt"
-	"os"
 	"path/filepath"
-	"regexp"
-	"strings"
 
 	v1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/resource"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
 )
 
 // contender is a scheduler with a file of the folder configs.
@@ -24,52 +22,42 @@ type contender struct {
 var contenders = []contender{
 	{"kube-scheduler, default", "examples/policies/default.yaml", false},
 	{"kube-scheduler, MostAllocated", "examples/policies/most-allocated-gpus.yaml", false},
+	{"kube-scheduler, zones only", "examples/policies/zones-only.yaml", false},
 	{"tightfit-scheduler, pack-gpus", "policies/pack-gpus.yaml", true},
 }
 
 // packing is what a contender made of the pods.
-type packing struct{ nodesUsed, gpuPodsPending int }
-
-// trial is a set of nodes, and the packing of each contender on it.
-type trial struct {
-	nodes    []item
-	packings []packing
+type packing struct {
+	nodesUsed        int // by the Deployments
+	largePodsPending int
+	onOneNode        int // Deployments that the failure of one node would take down
 }
 
-// showGain lets each contender place the pods on all nodes, and on every second one.
+// showGain lets each contender place the same Deployments on nodes in one zone, and in three.
 func (d *demo) showGain(ctx context.Context) error {
-	trials := []trial{{nodes: d.nodes}, {nodes: every(2, d.nodes)}}
-	for i := range trials {
-		for k, c := range contenders {
-			keep := d.Keep && i == len(trials)-1 && k == len(contenders)-1
-			packed, err := d.pack(ctx, c, trials[i].nodes, keep)
+	packings := make([][2]packing, len(contenders))
+	for k, c := range contenders {
+		for i, zones := range []int{1, 3} {
+			packed, err := d.pack(ctx, c, zones, d.Keep && i == 1 && k == len(contenders)-1)
 			if err != nil {
 				return fmt.Errorf("%s: %w", c.name, err)
 			}
-			trials[i].packings = append(trials[i].packings, packed)
+			packings[k][i] = packed
 		}
 	}
 	d.progress.end()
-	d.printGain(trials, len(d.pods))
+	d.printGain(packings)
 	return nil
 }
 
-// pack places all pods. With keep, the scheduler, the nodes and the pods stay.
-func (d *demo) pack(ctx context.Context, c contender, nodes []item, keep bool) (packing, error) {
-	d.progress.begin("%s: %d pods on %d nodes", c.name, len(d.pods), len(nodes))
-	text, err := os.ReadFile(filepath.Join(d.Configs, c.file))
-	if err != nil {
-		return packing{}, err
-	}
-	config := filepath.Join(d.dir, "contender.yaml")
-	if err := os.WriteFile(config, []byte(forTrace(string(text), nodes)), 0o600); err != nil {
-		return packing{}, err
-	}
+// pack places all pods. With keep, the scheduler and all objects stay.
+func (d *demo) pack(ctx context.Context, c contender, zones int, keep bool) (packing, error) {
+	d.progress.begin("%s: placing Deployments", c.name)
 	binary := d.InTree
 	if c.ours {
 		binary = d.Scheduler
 	}
-	process, err := d.start(ctx, binary, config)
+	process, err := d.start(ctx, binary, filepath.Join(d.Configs, c.file))
 	if err != nil {
 		return packing{}, err
 	}
@@ -78,67 +66,53 @@ func (d *demo) pack(ctx context.Context, c contender, nodes []item, keep bool) (
 	} else {
 		defer process.stop()
 	}
-	if err := d.createNodes(ctx, nodes); err != nil {
+	if err := d.createInference(ctx, zones); err != nil {
 		return packing{}, err
 	}
-	bindings, err := d.bind(ctx, d.pods)
+	pods, err := d.client.CoreV1().Pods(namespace).List(ctx, metav1.ListOptions{})
 	if err != nil {
 		return packing{}, err
 	}
 	if keep {
-		return packingOf(bindings, d.pods), d.removeBarrier(ctx)
+		return packingOf(pods.Items), nil
 	}
-	return packingOf(bindings, d.pods), d.clear(ctx)
+	return packingOf(pods.Items), d.clearInference(ctx)
 }
 
-// forTrace gives a configuration the trace's name for GPUs, and the sizes of its largest nodes.
-func forTrace(config string, nodes []item) string {
-	config = strings.ReplaceAll(config, "nvidia.com/gpu", string(gpuMilli))
-	for _, name := range []v1.ResourceName{v1.ResourceCPU, gpuMilli} {
-		var largest resource.Quantity
-		for _, n := range nodes {
-			if has := n.resources[name]; has.Cmp(largest) > 0 {
-				largest = has
-			}
+func packingOf(pods []v1.Pod) (made packing) {
+	used, byOwner := sets.New[string](), map[string][]string{}
+	for _, pod := range pods {
+		if owner := metav1.GetControllerOf(&pod); owner != nil {
+			used.Insert(pod.Spec.NodeName)
+			byOwner[owner.Name] = append(byOwner[owner.Name], pod.Spec.NodeName)
+		} else if !bound(pod) {
+			made.largePodsPending++
 		}
-		size := regexp.MustCompile(`(name: ` + regexp.QuoteMeta(string(name)) + `\s+largestNode: )\S+`)
-		config = size.ReplaceAllString(config, "${1}"+largest.String())
 	}
-	return config
+	for _, nodes := range byOwner {
+		if sets.New(nodes...).Len() == 1 {
+			made.onOneNode++
+		}
+	}
+	made.nodesUsed = used.Len()
+	return made
 }
 
-func packingOf(bindings map[string]string, pods []item) packing {
-	used, pending := map[string]bool{}, 0
-	for _, p := range pods {
-		if node := bindings[p.name]; node != "" {
-			used[node] = true
-		} else if amount(p.resources, gpuMilli) > 0 {
-			pending++
-		}
-	}
-	return packing{len(used), pending}
-}
-
-func (s screen) printGain(trials []trial, pods int) {
-	row := func(label string, cell func(trial) string) {
-		fmt.Fprintf(s, "   %-30s", label)
-		for _, t := range trials {
-			fmt.Fprintf(s, "%22s", cell(t))
-		}
-		fmt.Fprintln(s)
-	}
-	const columns = "%5v %9v"
-	fmt.Fprintf(s, "\n5. What a policy gains: the same %d pods, in the same order\n\n", pods)
-	row("", func(t trial) string { return fmt.Sprintf("on %d nodes", len(t.nodes)) })
-	row("", func(trial) string { return fmt.Sprintf(columns, "nodes", "GPU pods") })
-	row("", func(trial) string { return fmt.Sprintf(columns, "used", "Pending") })
+func (s screen) printGain(packings [][2]packing) {
+	const row = "   %-29s %7v %7v %6v %9v %7v %6v\n"
+	fmt.Fprintf(s, "\n5. What a policy gains: %d Deployments on %d nodes with 8 GPUs each,\n   and then %d pods that need a whole node\n\n",
+		len(replicasOfDeployments), gpuNodes, largePods)
+	fmt.Fprintf(s, "%55s%25s\n", "in one zone", "in three zones")
+	fmt.Fprintf(s, row, "", "nodes", "large", "on one", "nodes", "large", "on one")
+	fmt.Fprintf(s, row, "", "used", "Pending", "node", "used", "Pending", "node")
 	for i, c := range contenders {
-		row(c.name, func(t trial) string {
-			return fmt.Sprintf(columns, t.packings[i].nodesUsed, t.packings[i].gpuPodsPending)
-		})
+		one, three := packings[i][0], packings[i][1]
+		fmt.Fprintf(s, row, c.name, one.nodesUsed, one.largePodsPending, one.onOneNode, three.nodesUsed, three.largePodsPending, three.onOneNode)
 	}
 	fmt.Fprint(s, `
-   One run each, with all nodes scored. docs/policies.md has results on the
-   whole OpenB trace, and the cases in which packing loses.
+   "on one node" counts the Deployments that one node's failure takes down.
+   "zones only" is MostAllocated with default spreading over zones alone. Where
+   there are several zones, it does about as well as pack-gpus. This is one run
+   each. docs/reference/policy-results.md has more workloads and more rivals.
 `)
 }

@@ -61,8 +61,7 @@ func TestReportKeepsTo80Columns(t *testing.T) {
 		d.printSummary([]summaryRow{{s, use, all, shadow{comparisons: 999_999}}})
 		d.printKeep(s.shown)
 	}
-	packings := []packing{{199, 100}, {132, 0}, {129, 0}}
-	d.printGain([]trial{{nodes, packings}, {nodes, packings}}, len(pods))
+	d.printGain(make([][2]packing, len(contenders)))
 	for line := range strings.Lines(out.String()) {
 		if n := utf8.RuneCountInString(strings.TrimSuffix(line, "\n")); n > 80 {
 			t.Errorf("%d columns: %s", n, line)

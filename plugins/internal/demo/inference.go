@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package demo
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	appsv1 "k8s.io/api/apps/v1"
+	v1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/wait"
+	"k8s.io/client-go/informers"
+
+	"tightfit.dev/plugins/internal/controlplane/deployments"
+)
+
+// The invented cluster on which the policies are compared. Each replica has one GPU.
+const gpuNodes, largePods = 18, 8
+
+var replicasOfDeployments = []int32{2, 3, 8, 2, 4, 16, 2, 6, 3, 8, 2, 4}
+
+func withGPUs(gpus int64) v1.ResourceList {
+	return v1.ResourceList{"nvidia.com/gpu": *resource.NewQuantity(gpus, resource.DecimalSI),
+		v1.ResourceCPU: *resource.NewQuantity(12*gpus, resource.DecimalSI), v1.ResourceMemory: *resource.NewQuantity(96*gpus<<30, resource.BinarySI)}
+}
+
+// createInference creates the nodes, the Deployments and the large pods, and waits for the scheduler's decisions.
+func (c cluster) createInference(ctx context.Context, zones int) error {
+	for i := range gpuNodes {
+		node := newNode(item{fmt.Sprint("gpu-", i), withGPUs(8)})
+		node.Status.Capacity[v1.ResourcePods] = resource.MustParse("110")
+		node.Labels[v1.LabelTopologyZone] = fmt.Sprint("zone-", i%zones)
+		if err := c.createNode(ctx, node); err != nil {
+			return err
+		}
+	}
+	// Without further nodes, createNodes only waits until the scheduler knows these.
+	if err := errors.Join(c.createNodes(ctx, nil), c.removeBarrier(ctx)); err != nil {
+		return err
+	}
+	if err := c.createDeployments(ctx); err != nil {
+		return err
+	}
+	for i := range largePods {
+		if err := c.createPod(ctx, newPod(item{fmt.Sprint("training-", i), withGPUs(8)})); err != nil {
+			return err
+		}
+	}
+	_, err := c.await(ctx, decided, nil)
+	return err
+}
+
+// createDeployments lets Kubernetes' own controllers create the pods, for one Deployment after another.
+func (c cluster) createDeployments(ctx context.Context) error {
+	ctx, stopControllers := context.WithCancel(ctx)
+	defer stopControllers()
+	factory := informers.NewSharedInformerFactoryWithOptions(c.client, 0, informers.WithNamespace(namespace))
+	start, err := deployments.New(ctx, factory, c.client)
+	if err != nil {
+		return err
+	}
+	factory.Start(ctx.Done())
+	start(1)
+	for i, replicas := range replicasOfDeployments {
+		name := fmt.Sprint("model-", i)
+		labels := map[string]string{"app": name}
+		_, err := c.client.AppsV1().Deployments(namespace).Create(ctx, &appsv1.Deployment{
+			ObjectMeta: metav1.ObjectMeta{Name: name},
+			Spec: appsv1.DeploymentSpec{Replicas: &replicas, Selector: &metav1.LabelSelector{MatchLabels: labels},
+				Template: v1.PodTemplateSpec{ObjectMeta: metav1.ObjectMeta{Labels: labels}, Spec: newPod(item{name, withGPUs(1)}).Spec}},
+		}, metav1.CreateOptions{})
+		if err != nil {
+			return err
+		}
+		err = wait.PollUntilContextTimeout(ctx, pollInterval, stallTimeout, false, func(ctx context.Context) (bool, error) {
+			pods, err := c.client.CoreV1().Pods(namespace).List(ctx, metav1.ListOptions{LabelSelector: "app=" + name, FieldSelector: "spec.nodeName!="})
+			return err == nil && len(pods.Items) == int(replicas), err
+		})
+		if err != nil {
+			return fmt.Errorf("waiting for the pods of %s: %w", name, err)
+		}
+	}
+	return nil
+}
+
+func (c cluster) clearInference(ctx context.Context) error {
+	apps := c.client.AppsV1()
+	return errors.Join(apps.Deployments(namespace).DeleteCollection(ctx, metav1.DeleteOptions{}, metav1.ListOptions{}),
+		apps.ReplicaSets(namespace).DeleteCollection(ctx, metav1.DeleteOptions{}, metav1.ListOptions{}), c.clear(ctx))
+}
