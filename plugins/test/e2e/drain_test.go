@@ -17,7 +17,6 @@ import (
 	v1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/util/wait"
 
 	"tightfit.dev/plugins/internal/controlplane/controllers"
 	"tightfit.dev/plugins/internal/controlplane/kubectl"
@@ -175,7 +174,7 @@ func awaitHealthy(t *testing.T, count int) (pods []v1.Pod) {
 			}
 		}
 	}()
-	must(t, wait.PollUntilContextTimeout(t.Context(), 250*time.Millisecond, patience, true, func(ctx context.Context) (bool, error) {
+	must(t, pollPatiently(t.Context(), 250*time.Millisecond, progressOfPods, func(ctx context.Context) (bool, error) {
 		list, err := client.CoreV1().Pods("").List(ctx, metav1.ListOptions{})
 		if err != nil {
 			return false, err

@@ -171,7 +171,7 @@ func awaitRollout(t *testing.T, w updatedWorkload, replicas int) {
 func podsAtRest(t *testing.T, space string, waits bool) (pods []v1.Pod) {
 	t.Helper()
 	changed, probed := time.Now(), false
-	must(t, wait.PollUntilContextTimeout(t.Context(), 250*time.Millisecond, patience, true, func(ctx context.Context) (bool, error) {
+	must(t, pollPatiently(t.Context(), 250*time.Millisecond, progressOfPods, func(ctx context.Context) (bool, error) {
 		list, err := client.CoreV1().Pods(space).List(ctx, metav1.ListOptions{})
 		if err != nil {
 			return false, err

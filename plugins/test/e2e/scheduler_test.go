@@ -192,10 +192,10 @@ func has(metric *dto.Metric, labels []string) bool {
 	return true
 }
 
-// eventually polls until the condition holds; the test fails when it fails or takes too long.
+// eventually polls until the condition holds; the test fails when it fails or nothing progresses.
 func eventually(t *testing.T, what string, condition wait.ConditionWithContextFunc) {
 	t.Helper()
-	if err := wait.PollUntilContextTimeout(t.Context(), interval, patience, true, condition); err != nil {
+	if err := pollPatiently(t.Context(), interval, progressOfPods, condition); err != nil {
 		t.Fatalf("%s: %v", what, err)
 	}
 }
