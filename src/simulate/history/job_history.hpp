@@ -18,8 +18,10 @@ namespace tightfit {
 inline constexpr std::size_t kMostJobs = 5'000'000;
 inline constexpr std::size_t kMostJobKinds = 20'000;
 
-// The command that records a history. It appends, because a watch ends now and then.
+// The command that records a history. The API server ends every watch sooner or later, and kubectl
+// then exits with 0, so a loop starts it again. kubectl comes last, so that flags can be appended.
 inline constexpr std::string_view kRecordCommand =
+    R"(sh -c "while \"\$@\"; do sleep 1; done" sh )"
     "kubectl get pods -A --watch --output-watch-events -o json >> day.json";
 
 // A row of a table, or a pod of a recording.
