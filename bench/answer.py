@@ -17,6 +17,7 @@ import tempfile
 from pathlib import Path
 
 from dump_file import write_dump
+from gates import read_gates
 
 
 def run(command):
@@ -93,8 +94,7 @@ def main():
     parser.add_argument("--pods", type=int, default=3000)
     parser.add_argument("--rounds", type=int, default=15)
     options = parser.parse_args()
-    with open(options.gates, encoding="utf-8") as file:
-        gate = json.load(file)["answer"]
+    gate = read_gates("answer", options.gates)
 
     with tempfile.TemporaryDirectory() as folder:
         dump = Path(folder, "dump.json")

@@ -18,6 +18,8 @@ import subprocess
 import sys
 from typing import Any
 
+from gates import read_gates
+
 HERE = pathlib.Path(__file__).resolve().parent
 Objects = list[dict[str, Any]]
 
@@ -59,13 +61,14 @@ def holds(program: str, items: Objects, listed: list[str], seed: int) -> bool:
     return sum(bool(row["NODE"]) for row in rows) == len(waiting)
 
 
-def quality(program: str, replays: int) -> tuple[float, float]:
-    """Percent of the replays that hold, and of the best possible saving."""
+def quality(program: str, replays: int, rollouts: bool) -> tuple[float, float]:
+    """Percent of the replays that hold, and of the solver's bound, which keeps no room for rollouts."""
+    print(f"{'With' if rollouts else 'Without'} room for the next rollouts:")
     held, shares = [], []
     for name, bound in json.loads((HERE / "data/drain/bounds.json").read_text()).items():
         items = json.loads(gzip.decompress((HERE / f"data/drain/{name}.json.gz").read_bytes()))["items"]
         for item in items:
-            if item["kind"] == "ReplicaSet":  # As Deployments they also need room for their next rollout.
+            if rollouts and item["kind"] == "ReplicaSet":  # As Deployments they also need room for their next rollout.
                 owner = item["metadata"]["name"].rpartition("-")[0]
                 item["metadata"]["ownerReferences"] = [{"apiVersion": "apps/v1", "kind": "Deployment", "name": owner, "controller": True}]
         listed, seconds = plan(program, items, "--max-utilization", "100", "--price-label", "price")
@@ -94,11 +97,15 @@ def main() -> None:
     parser.add_argument("--pods", type=int, default=15000)
     parser.add_argument("--replays", type=int, default=50)
     options = parser.parse_args()
-    gates = json.loads((HERE / "gates.json").read_text())["drain"]
-    held, share = quality(options.tightfit, options.replays)
+    gates = read_gates("drain")
+    met = True
+    for rollouts, gate in (False, "saving_percent"), (True, "saving_percent_with_rollouts"):
+        held, share = quality(options.tightfit, options.replays, rollouts)
+        print(f"{held:.1f} % of the replays hold, and the lists save {share:.1f} % of the bound\n")
+        met = met and held >= gates["held_percent"] and share >= gates[gate]
     ratio = speed(options.tightfit, options.nodes, options.pods)
-    print(f"{held:.1f} % of the replays hold, {share:.0f} % of the best possible saving, {ratio:.1f} times simulate's CPU time")
-    if held < gates["held_percent"] or share < gates["saving_percent"] or ratio > gates["of_simulate"]:
+    print(f"A plan takes {ratio:.1f} times simulate's CPU time")
+    if not met or ratio > gates["of_simulate"]:
         raise SystemExit(f"a gate is missed: {gates}")
 
 

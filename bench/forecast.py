@@ -14,6 +14,7 @@ import sys
 import tempfile
 
 from cpu_time import Run, run
+from gates import read_gates
 
 HERE = pathlib.Path(__file__).resolve().parent
 
@@ -51,7 +52,7 @@ def main() -> None:
     parser.add_argument("--pods", type=int, default=30000)
     parser.add_argument("--rounds", type=int, default=3)
     options = parser.parse_args()
-    gates = json.loads((HERE / "gates.json").read_text())["forecast"]
+    gates = read_gates("forecast")
     with tempfile.NamedTemporaryFile(suffix=".json") as cluster:
         subprocess.run([sys.executable, HERE / "make_cluster.py", str(options.nodes), str(options.pods)], stdout=cluster, check=True)
         baseline = min(run(options.tightfit, "simulate", "-f", cluster.name, "--from-empty").seconds for _ in range(3))

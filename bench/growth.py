@@ -16,6 +16,7 @@ import tempfile
 from typing import Any
 
 from cpu_time import run
+from gates import read_gates
 
 HERE = pathlib.Path(__file__).resolve().parent
 STEPS = 288  # a day, every five minutes
@@ -103,7 +104,7 @@ def main() -> None:
     if options.check:
         check_placement(options.check[0], options.check[1], options.full)
         return
-    sizes = [each for each in json.loads((HERE / "gates.json").read_text())["growth"] if each["nodes"] <= options.most_nodes]
+    sizes = [each for each in read_gates("growth") if each["nodes"] <= options.most_nodes]
     with tempfile.TemporaryDirectory() as folder:
         met = [measure_size(options.tightfit, pathlib.Path(folder), each, options.rounds) for each in sizes]
     if not all(met):

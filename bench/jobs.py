@@ -18,10 +18,10 @@ from typing import Any
 
 import cpu_time
 from azure_jobs import Job, draw_jobs
+from gates import read_gates
 
 Object = dict[str, Any]
 
-HERE = pathlib.Path(__file__).resolve().parent
 BEGIN = 1_795_996_800  # any Monday
 CONFIGURATIONS = ("default", "MostAllocated", "pack-nodes", "pack-jobs")
 
@@ -125,7 +125,7 @@ def main() -> None:
     checks = {"saving": saving, "growth": growth}
     parser.add_argument("check", choices=checks)
     options = parser.parse_args()
-    gates = json.loads((HERE / "gates.json").read_text())["jobs"]
+    gates = read_gates("jobs")
     with tempfile.TemporaryDirectory() as folder:
         if not checks[options.check](options.tightfit, pathlib.Path(folder), gates):
             raise SystemExit(f"a gate is missed: {gates}")

@@ -9,6 +9,7 @@ set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../plugins"
 # shellcheck source=plugins/go-flags.sh
 source ./go-flags.sh
+../bench/gates.py leader
 grep -m 1 "model name" /proc/cpuinfo || true
 echo '| nodes | pods | first binding, s | over in-tree | the same in CPU time | filling the engine, s | peak MiB | in-tree | request |'
 echo '|---|---|---|---|---|---|---|---|---|'

@@ -9,6 +9,7 @@ set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 # shellcheck source=plugins/go-flags.sh
 source plugins/go-flags.sh
+bench/gates.py otherpods
 program="$(mktemp -d)"
 trap 'rm -rf "$program"' EXIT
 go build -o "$program/bench" ./plugins/test/otherpodsbench

@@ -12,6 +12,7 @@ set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../plugins"
 # shellcheck source=plugins/go-flags.sh
 source ./go-flags.sh
+../bench/gates.py queue
 grep -m 1 "model name" /proc/cpuinfo || true
 printf '| new pods | scheduler | pods per second | CPU per pod, ms |\n|---|---|---|---|\n'
 go test -vet=off -count=1 -v -timeout=0 -run '^TestQueue(WithClaims)?IsDrained$' -ldflags "$(internal/loader/ldflags.sh)" ./test/e2e -args \

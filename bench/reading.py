@@ -18,6 +18,7 @@ import tempfile
 from pathlib import Path
 
 from dump_file import write_dump
+from gates import read_gates
 
 
 def expected(name):
@@ -56,8 +57,7 @@ def main():
     parser.add_argument("--rounds", type=int, default=7)
     parser.add_argument("--beside")
     options = parser.parse_args()
-    with open(options.gates, encoding="utf-8") as file:
-        gate = json.load(file)["reading"]
+    gate = read_gates("reading", options.gates)
 
     with tempfile.TemporaryDirectory() as folder:
         dump = str(Path(folder, "dump.json"))

@@ -14,6 +14,8 @@ import os
 import re
 import sys
 
+from gates import read_gates
+
 
 def cpu_name():
     """Model and family of this CPU, as the kernel names them."""
@@ -144,8 +146,7 @@ def main():
         sys.exit(__doc__)
     kernels, table, placement = (medians(sys.argv[1], program, per) for program, per in
                                  (("kernel_bench", "rows"), ("table_bench", "rows"), ("placement_bench", "pods")))
-    with open(sys.argv[2], encoding="utf-8") as file:
-        gates = json.load(file)
+    gates = {name: read_gates(name, sys.argv[2]) for name in ("gates", "own", "header", "placement")}
     print(f"CPU: {cpu_name()}\n")
     missed = gate_table(kernels, gates)
     missed += variant_table(kernels, gates["own"])

@@ -11,6 +11,7 @@ set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 # shellcheck source=plugins/go-flags.sh
 source plugins/go-flags.sh
+bench/gates.py scheduler
 program="$(mktemp -d)"
 trap 'rm -rf "$program"' EXIT
 go build -o "$program/bench" ./plugins/test/bench

@@ -11,6 +11,7 @@ set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 # shellcheck source=plugins/go-flags.sh
 source plugins/go-flags.sh
+bench/gates.py scheduler_perf
 built="$(mktemp -d)"
 trap 'rm -rf "$built"' EXIT
 gates="$PWD/bench/gates.json"

@@ -16,6 +16,7 @@ from collections.abc import Callable
 from typing import Any, NamedTuple
 
 from cpu_time import run
+from gates import read_gates
 
 HERE = pathlib.Path(__file__).resolve().parent
 HOST = "kubernetes.io/hostname"
@@ -149,7 +150,7 @@ def main() -> None:
     parser.add_argument("--rounds", type=int, default=3)
     parser.add_argument("--only", nargs="+", choices=[*SHAPES, "refusal"], default=[*SHAPES, "refusal"])
     options = parser.parse_args()
-    gates = json.loads((HERE / "gates.json").read_text())["shapes"]
+    gates = read_gates("shapes")
     with tempfile.TemporaryDirectory() as name:
         folder = pathlib.Path(name)
         met = "refusal" not in options.only or refuse_million(options.tightfit, folder, gates)

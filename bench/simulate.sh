@@ -9,6 +9,7 @@ set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 # shellcheck source=plugins/go-flags.sh
 source plugins/go-flags.sh
+bench/gates.py simulate
 cmake --preset release >/dev/null
 cmake --build --preset release --target tightfit_cli --parallel "${TIGHTFIT_JOBS:-$(nproc)}" >&2
 program="$(mktemp -d)"

@@ -22,6 +22,7 @@ from typing import Any
 
 import cpu_time
 import suggest_properties
+from gates import read_gates
 from suggest_clusters import draw_case
 
 Object = dict[str, Any]
@@ -165,7 +166,7 @@ def main() -> None:
     parser.add_argument("--pods", type=int, default=15000)
     parser.add_argument("--pending", default="0.04", help="as for make_cluster.py")
     options = parser.parse_args()
-    gates = json.loads((HERE / "gates.json").read_text())["suggest"]
+    gates = read_gates("suggest")
     if not checks[options.check](options, gates):
         raise SystemExit(f"a gate is missed: {gates}")
 
