@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "base/text.hpp"
 #include "config/fit_args.hpp"
 #include "lint/rules.hpp"
 
@@ -60,10 +61,33 @@ void check_crowding(const RuleInput& input, const FitArgs& fit) {
                       : "validate --suggest writes a configuration that avoids them"));
 }
 
+// A limit for zones counts before scarceResources, so it sends pods to a zone that has only
+// devices.
+void check_zone_limit(const RuleInput& input, const FitArgs& fit) {
+  const auto& zones = input.options.cluster->device_only_zones;
+  if (zones.empty() || !is_tightfit_args(fit.args) || !scores(fit)) return;
+  const auto& [device, zone] = *zones.begin();
+  const FieldPath list = fit.path.child("replicaLimits");
+  const auto& limits = list_field(&fit.args, "replicaLimits", input.findings());
+  for (std::size_t i = 0; i < limits.size(); ++i) {
+    if (string_field(limits[i], "topologyKey", "", input.findings()) !=
+        "topology.kubernetes.io/zone") {
+      continue;
+    }
+    input.problems.add(
+        rules::kPackingCrowdsOutNote, *limits[i], list.index(i),
+        fmt::format("all untainted nodes {} have {}, so this limit sends pods without that device "
+                    "there; taint those nodes, or remove this limit",
+                    zone.empty() ? "without a zone" : "in the zone " + tightfit::quoted(zone),
+                    device));
+  }
+}
+
 }  // namespace
 
 void lint_crowding(const RuleInput& input) {
   if (!input.options.cluster) return;
+  for_each_fit_args(input, [&](const FitArgs& fit) { check_zone_limit(input, fit); });
   std::set<const Value*> checked;  // one finding for arguments with several strategies
   for_each_strategy(input, [&](const FitArgs& fit) {
     if (scores(fit) && fills_nodes(fit, input.findings()) &&

@@ -219,8 +219,9 @@ bool packs(const FitArgs& fit, const Findings& findings) {
 }
 
 bool fills_nodes(const FitArgs& fit, const Findings& findings) {
-  return packs(fit, findings) || string_field(fit.strategy, "type", "", findings) ==
-                                     strategy_name(ScoringStrategyType::kBestFit);
+  if (packs(fit, findings)) return true;
+  return is_tightfit_args(fit.args) && string_field(fit.strategy, "type", "", findings) ==
+                                           strategy_name(ScoringStrategyType::kBestFit);
 }
 
 std::vector<ShapePoint> read_shape_points(const FitArgs& fit, const Findings& findings) {

@@ -106,8 +106,9 @@ void lint_cluster_labels(const RuleInput& input) {
     each_listed(input, &fit.args, fit.path, "replicaLimits",
                 [&](const Value& limit, const FieldPath& at) {
                   const auto key = string_field(&limit, "topologyKey", "", input.findings());
-                  if (key == "kubernetes.io/hostname" || key == "topology.kubernetes.io/zone")
+                  if (key == "kubernetes.io/hostname" || key == "topology.kubernetes.io/zone") {
                     return;
+                  }
                   check_label(input, limit, at, "topologyKey", "it keeps no replicas apart");
                 });
   });

@@ -195,6 +195,7 @@ std::optional<Target> parse_target(std::string_view name) {
 ClusterFacts collect_facts(const Snapshot& snapshot) {
   ClusterFacts facts;
   facts.nodes = snapshot.nodes.size();
+  facts.device_only_zones = find_device_only_zones(snapshot);
   for (const SnapshotNode& node : snapshot.nodes) {
     const schedule::Resources& resources = node.allocatable;
     const auto count = [&](std::string_view name, std::int64_t amount) {

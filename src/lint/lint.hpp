@@ -32,6 +32,7 @@ struct ClusterFacts {
   std::set<std::string, std::less<>> label_keys;  // of nodes
   // By the name of a DeviceClass: the most devices that a node has of it.
   std::map<std::string, std::int64_t, std::less<>> devices;
+  std::map<std::string, std::string> device_only_zones;  // see find_device_only_zones()
 
   // Nodes that some pods require and need much of. collect_facts() leaves this list empty.
   struct NeededNodes {
@@ -59,8 +60,8 @@ struct PolicySuggestion {
   struct Device {
     std::string resource;
     std::string device_class;  // whose devices count as `resource`; "": none
-    bool only_claims =
-        false;  // the class has no extended resource, so `resource` is a made-up name
+    // The class has no extended resource, so `resource` is a made-up name.
+    bool only_claims = false;
   };
   std::vector<Device> devices;  // the main device and all other accelerators
   // Selects the nodes without the main device. Nothing if no label does, or if all other pods stay
@@ -73,6 +74,10 @@ struct PolicySuggestion {
 // Goes by the accelerators that pods request, and by the nodes that have them. In an input without
 // pods, those of the nodes count. Thread-safe.
 PolicySuggestion suggest_policy(const Snapshot& snapshot);
+
+// Returns, by resource, a zone in which all untainted nodes have that device. A device is left out
+// if the untainted nodes of every zone have it. Thread-safe.
+std::map<std::string, std::string> find_device_only_zones(const Snapshot& snapshot);
 
 // The scheduler or service that will read the configuration.
 enum class TargetKind : std::uint8_t {

@@ -118,6 +118,8 @@ inline constexpr Rule kPackingOutvoted{"packing-outvoted", kWarning,
 inline constexpr Rule kPackingOutvotedNote{kPackingOutvoted.name, kNote, kPackingOutvoted.summary};
 inline constexpr Rule kPackingCrowdsOut{"packing-crowds-out", kWarning,
                                         "Packing may fill the nodes that other pods require"};
+inline constexpr Rule kPackingCrowdsOutNote{kPackingCrowdsOut.name, kNote,
+                                            kPackingCrowdsOut.summary};
 inline constexpr Rule kSamplingDefeatsPacking{"sampling-defeats-packing", kWarning,
                                               "Only part of the nodes is scored"};
 inline constexpr Rule kPackingSamples{"packing-samples", kNote,

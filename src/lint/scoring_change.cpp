@@ -201,8 +201,9 @@ void keep_devices(Tree& args, const Tree& todays_args, bool keeps_weights) {
     const Tree weight = std::max(below(entry, {"weight"}), Tree(1));
     if (!scores_resource(args, name)) {
       resources.push_back({{"name", name}, {"weight", weight}});
-      if (args["scoringStrategy"]["type"] != "MostAllocated")
+      if (args["scoringStrategy"]["type"] != "MostAllocated") {
         resources.back()["type"] = "MostAllocated";
+      }
     } else if (const auto listed = find_named(resources, name);
                keeps_weights && listed != resources.end() && below(*listed, {"weight"}) < weight) {
       (*listed)["weight"] = weight;

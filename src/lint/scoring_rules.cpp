@@ -344,7 +344,9 @@ void check_packing(const RuleInput& input, const FitArgs& fit, const Rule& rule)
     advice +=
         "give PodTopologySpread defaultingType: List without a default constraint for nodes; to "
         "keep replicas apart, ";
-    advice += is_tightfit_args(fit.args) ? "set replicaLimits" : "list a constraint for zones";
+    advice += is_tightfit_args(fit.args) ? "set replicaLimits"
+                                         : "list a constraint for zones, but with a single zone "
+                                           "all replicas can then share a node";
   }
   const FieldPath strategy = fit.path.child("scoringStrategy");
   input.problems.add(rule, *fit.strategy->find("type"), strategy.child("type"),

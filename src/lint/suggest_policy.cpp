@@ -150,13 +150,36 @@ std::optional<schedule::SelectorRequirement> select_nodes_without(const DeviceKi
                       entry.second.with.size());
   });
   using enum schedule::SelectorOperator;
-  if (use.without.empty())
+  if (use.without.empty()) {
     return schedule::SelectorRequirement{std::string(key), kDoesNotExist, {}};
+  }
   return schedule::SelectorRequirement{
       std::string(key), kNotIn, {use.with.begin(), use.with.end()}};
 }
 
 }  // namespace
+
+std::map<std::string, std::string> find_device_only_zones(const Snapshot& snapshot) {
+  std::map<std::string, std::size_t> open_nodes;  // by zone
+  std::map<std::string_view, std::string> zones;  // by untainted node
+  for (const SnapshotNode& node : snapshot.nodes) {
+    if (keeps_pods_away(node)) continue;
+    const std::string* const zone = label_of_node(node, "topology.kubernetes.io/zone");
+    ++open_nodes[zones[node.name] = zone != nullptr ? *zone : ""];
+  }
+  std::map<std::string, std::string> found;
+  for (const auto& [resource, kind] : device_kinds(snapshot)) {
+    std::map<std::string, std::size_t> with_device;  // by zone
+    for (const auto& [node, amount] : kind.by_node) {
+      if (const auto zone = zones.find(node); zone != zones.end()) ++with_device[zone->second];
+    }
+    if (with_device == open_nodes) continue;
+    for (const auto& [zone, count] : with_device) {
+      if (count == open_nodes[zone]) found.emplace(resource, zone);
+    }
+  }
+  return found;
+}
 
 PolicySuggestion suggest_policy(const Snapshot& snapshot) {
   PolicySuggestion suggestion;

@@ -95,10 +95,18 @@ class Policies(unittest.TestCase):
                 self.assertEqual(len(placed(nodes + replicas("a", 8, device=GPU, **spec), policy)["a"]), 8, policy)
             self.assertEqual(placed(tainted + replicas("a", 2, device=GPU), policy)["a"], {"g1": 2}, policy)
 
+    def test_the_zone_limit_counts_before_scarce_gpus_until_it_is_removed(self):
+        items = gpu_nodes(1, zones=1) + [node(name, {ZONE: "z1"}) for name in "xy"] + replicas("a", 2) + replicas("b", 1, device=GPU)
+        self.assertIn('all untainted nodes in the zone "z0" have nvidia.com/gpu', said(items, "validate", "--strict", "pack-gpus"))
+        self.assertNotIn("packing-crowds-out", said([*items, node("w", {ZONE: "z0"})], "validate", "pack-gpus"))
+        self.assertIn("g0", placed(items, "pack-gpus")["a"])
+        lines = (ROOT / "configs/policies/pack-gpus.yaml").read_text().splitlines(keepends=True)
+        self.assertEqual(set(placed(items, "c", c="".join(line for line in lines if ZONE not in line))["a"]), {"x", "y"})
+
     def test_explain_shows_the_limit(self):
         items, words = gpu_nodes(2) + replicas("a", 2, ["g0"], GPU), ("explain", "team/a-1", "-c", "pack-gpus")
         self.assertIn("g0 is the best node, but it exceeds replicaLimits. g0 would have 2 of the workload's 2 replicas", said(items, *words))
-        self.assertIn("The largest nodes have 96 cpu, 768Gi memory and 8 nvidia.com/gpu.", said(items, *words, "-o", "wide"))
+        self.assertIn("The largest nodes have 96 cpu, 768Gi memory, 8 nvidia.com/gpu.", said(items, *words, "-o", "wide"))
         self.assertEqual(document(items, *words)["nodes"][1]["replicaLimits"][0],
                          {"topologyKey": "kubernetes.io/hostname", "replicas": 2, "replicasInDomain": 2, "maxReplicasInDomain": 1})
 
@@ -135,9 +143,9 @@ class Stock(unittest.TestCase):
 
     def test_suggest_spreads_over_zones_only_where_there_are_several(self):
         for zones in 1, 2:
-            items = gpu_nodes(12, zones=zones) + replicas("a", 12, [f"g{i}" for i in range(12)], cpu="4")
-            suggested = run(items, "validate", "--suggest", "--target", "upstream-1.37", "--assume-complete").stdout
-            self.assertEqual("defaultingType: List" in suggested, zones == 2, suggested)
+            items = [*gpu_nodes(12, zones=zones), workload("a", 12, cpu="4"), *(pod(f"a-{i}", f"g{i}", cpu="4") for i in range(12))]
+            suggested = run(items, "suggest", "--fixed-nodes", "--no-files", "--assume-complete").stdout
+            self.assertEqual(suggested.startswith("Schedule with pack-in-zones"), zones == 2, suggested)
 
     def test_suggest_keeps_other_pods_off_gpu_nodes(self):
         nodes = [node(f"g{i}", {"accelerator": "a100"}, {"cpu": "16", GPU: "2"}) for i in range(3)]
@@ -147,6 +155,12 @@ class Stock(unittest.TestCase):
         self.assertRegex(suggested, r"balance-gpus .* suggested")
         self.assertRegex(suggested, r"key: accelerator\s+operator: DoesNotExist")
         self.assertEqual(run(items, "validate", "--strict", "c", c=suggested).returncode, 0)
+        nodes = gpu_nodes(3) + replicas("b", 1, ["g0"], GPU, "5", cpu="60")
+        term = {"topologyKey": "kubernetes.io/hostname", "labelSelector": {"matchLabels": {"app": "a"}}}
+        apart = {"podAntiAffinity": {"preferredDuringSchedulingIgnoredDuringExecution": [{"weight": 1, "podAffinityTerm": term}]}}
+        self.assertEqual(len(placed(nodes + replicas("a", 3, device=GPU, affinity=apart), "c", c=suggested)["a"]), 3)
+        nodes[0]["spec"]["taints"] = [{"key": "leaving", "effect": "PreferNoSchedule"}]
+        self.assertNotIn("g0", placed(nodes + replicas("a", 1, device=GPU), "c", c=suggested)["a"])
 
     def test_suggest_keeps_every_device(self):
         items = gpu_nodes(6) + gpu_nodes(2, "a.io/npu", prefix="n") + replicas("a", 6, [f"g{i}" for i in range(6)], GPU)

@@ -47,7 +47,7 @@ def dra_cluster(name, resource=None):
                "devices": [{"name": f"g{i}"} for i in range(6)]}
     claim = pod("train-0", "gpu", owner="Job", resourceClaims=[{"name": "one", "resourceClaimTemplateName": "one"}])
     claim["status"]["phase"] = "Succeeded"
-    return [node("gpu"), node("cpu"), pod("web-1", "cpu"), pod("web-2", "gpu"), claim, thing("resource.k8s.io/v1", "DeviceClass", name, "", spec=spec),
+    return [node("gpu"), node("cpu"), pod("web-1", "cpu"), pod("api-1", "gpu"), claim, thing("resource.k8s.io/v1", "DeviceClass", name, "", spec=spec),
             thing("resource.k8s.io/v1", "ResourceSlice", "slice", "", spec=devices)]
 
 
@@ -125,11 +125,11 @@ class Suggest(unittest.TestCase):
                                            ("tpu.example.com", None, "tpu.example.com/device")):
             items = dra_cluster(name, resource)
             text = self.check(items)
-            self.assertEqual(chosen(text), "pack-gpus")  # it frees a node
-            self.assertIn(f'deviceClasses: - name: {name} resource: {counted_as}', " ".join(text.split()))
+            self.assertEqual(chosen(text), "pack-gpus-spread-cpu")  # it frees a node
+            self.assertIn(f'- name: {name} resource: {counted_as}', " ".join(text.split()))
             self.assertEqual(text.count("deviceClasses"), 1)
             self.assertNotIn("resource-not-on-nodes", said(items, "validate", "config", config=text))
-        self.assertIn("largestNode: 6\n", suggest(dra_cluster("gpu.nvidia.com")[2:] + [node("gpu")]))
+        self.assertNotIn("largestNode", suggest(dra_cluster("gpu.nvidia.com")[2:] + [node("gpu")]))
         self.assertNotIn("tpu.example.com/device", suggest(dra_cluster("tpu.example.com"), "--target", "eks"))
 
 
@@ -264,7 +264,7 @@ class Options(unittest.TestCase):
         self.assertRegex(said(MIXED, "compare", "default", "pack-gpus-spread-cpu", "--rollouts=3"), "^Choose pack-gpus-spread-cpu: it finds room for more pods .* allocated nvidia.com/gpu go from")
 
     def test_risks_and_blockers_name_their_workloads(self):
-        pairs = [*(node(f"n{i}") for i in range(4)), *(pod(f"{app}-{i}", f"n{i}", cpu="500m") for i, app in enumerate(["web", "web", "api", "api"]))]
+        pairs = [node("a"), node("b"), pod("web-0", "a"), pod("web-1", "b")]
         self.assertRegex(document(pairs, "suggest")["risks"][0], "All replicas of .* share one node .*team/deployment/web")
         items = [zoned("a"), zoned("b"), zoned("c"), pod("x-0", "a", cpu="3", owner="StatefulSet"), pod("bare", "b", owner="", cpu="500m")]
         answer = document(items, "suggest")

@@ -152,6 +152,8 @@ def check_quiet(folder, path):
         flags += ["--target", path.stem.replace("defaults", "upstream")]
     status, problems = validate(folder, path.read_text(), *flags)
     problems = [p for p in problems if p["rule"] != "no-kubeconfig"]  # right for a Deployment
+    if path.stem.endswith("-0.2"):  # Default spreading does outvote the former policies.
+        problems = [p for p in problems if p["rule"] != "packing-outvoted"]
     if status == FINE and not problems:
         return []
     return [f"{path}: exit status {status}: {p['line']}:{p['column']} {p['rule']}" for p in problems]

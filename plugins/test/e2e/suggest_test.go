@@ -28,15 +28,17 @@ type suggestedFor struct {
 	special             v1.ResourceList   // what they have; the others have 8 cores
 	labels              map[string]string // of them, and the selector of the first Deployment
 	first               v1.ResourceList   // what its two pods request
+	zones               int               // if there are any, the pods of all Deployments request the same
 }
 
 // The file that `tightfit suggest` writes starts a scheduler, with which every workload can be restarted.
 func TestSuggestedFileLeavesNoPodPending(t *testing.T) {
 	const gpu = "nvidia.com/gpu"
 	for _, c := range []suggestedFor{
-		{"one size", "pack-nodes", quantities("cpu", "8", "memory", "32Gi"), nil, quantities("cpu", "1")},
-		{"required nodes", "pack-nodes + addedAffinity", quantities("cpu", "4", "memory", "16Gi"), map[string]string{"disk": "ssd"}, quantities("cpu", "2500m")},
-		{"GPUs", "pack-gpus-spread-cpu", quantities("cpu", "8", "memory", "32Gi", gpu, "4"), nil, quantities("cpu", "6", gpu, "4")},
+		{"one size", "pack-nodes", quantities("cpu", "8", "memory", "32Gi"), nil, quantities("cpu", "1"), 0},
+		{"required nodes", "pack-nodes + addedAffinity", quantities("cpu", "4", "memory", "16Gi"), map[string]string{"disk": "ssd"}, quantities("cpu", "2500m"), 0},
+		{"GPUs", "pack-gpus-spread-cpu", quantities("cpu", "8", "memory", "32Gi", gpu, "4"), nil, quantities("cpu", "6", gpu, "4"), 0},
+		{"zones", "pack-in-zones", quantities("cpu", "8", "memory", "32Gi"), nil, quantities("cpu", "200m"), 2},
 	} {
 		t.Run(c.name, func(t *testing.T) { checkSuggestion(t, c) })
 	}
@@ -53,6 +55,9 @@ func checkSuggestion(t *testing.T, c suggestedFor) {
 			has = c.special
 		}
 		n := node(fmt.Sprint("node-", i), has)
+		if c.zones > 0 {
+			n.Labels[v1.LabelTopologyZone] = fmt.Sprint("zone-", i%c.zones)
+		}
 		for key, value := range c.labels {
 			if i < 3 {
 				n.Labels[key] = value
@@ -65,10 +70,13 @@ func checkSuggestion(t *testing.T, c suggestedFor) {
 	names := make([]string, deployments)
 	for i := range names {
 		names[i] = fmt.Sprint("app", i)
-		if i == 0 {
+		switch {
+		case i == 0:
 			createDeployment(t, names[i], replicas-1, c.first, c.labels)
 			awaitHealthy(t, replicas-1)
-		} else {
+		case c.zones > 0:
+			createDeployment(t, names[i], replicas, c.first, nil)
+		default:
 			createDeployment(t, names[i], replicas, quantities("cpu", fmt.Sprint(500+150*i, "m"), "memory", "2Gi"), nil)
 		}
 	}

@@ -79,7 +79,7 @@ void NextSteps::ask_for_input() {
     add_for_cluster("kubectl get nodepools,nodeclaims -o json > karpenter.json");
   }
   if (view_.suggestion.needs_history) {
-    comment("Record the pods for a day. If the watch ends sooner, start it again.");
+    comment("Record the pods for a day, and end with Ctrl-C.");
     add_for_cluster(kRecordCommand);
     comment("Then ask again.");
     add(fmt::format("{} suggest{}{}{} --trace day.json", view_.program, view_.flags,

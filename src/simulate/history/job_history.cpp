@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "core/arithmetic.hpp"
+
 namespace tightfit {
 
 JobTotals::JobTotals(const JobHistory& history)

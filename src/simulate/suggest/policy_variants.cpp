@@ -118,21 +118,32 @@ Tree preferred_terms(const std::vector<RequiredNodes>& sets) {
 
 Tree with_added_affinity(Tree config, const Tree& terms) {
   Tree& added = plugin_args(config["profiles"][0], "NodeAffinity")["addedAffinity"];
-  for (const Tree& term : terms)
+  for (const Tree& term : terms) {
     added["preferredDuringSchedulingIgnoredDuringExecution"].push_back(term);
+  }
   return config;
 }
 
 // The two policies below follow the best stock rivals of bench/policies.py.
-void weigh_as_packing(Tree& profile, const char* plugin) {
-  const Tree weight = profile["plugins"]["score"]["enabled"][0]["weight"];
-  profile["plugins"]["multiPoint"]["enabled"].push_back({{"name", plugin}, {"weight", weight}});
+void weigh_as_packing(Tree& profile, const char* plugin, int times = 1) {
+  const auto packing = profile["plugins"]["score"]["enabled"][0]["weight"].get<int>();
+  profile["plugins"]["multiPoint"]["enabled"].push_back(
+      {{"name", plugin}, {"weight", times * packing}});
+}
+
+// Against the resources, taints and affinities count as much as in the default configuration.
+Tree keeping_preferences(Tree config) {
+  Tree& profile = config["profiles"][0];
+  weigh_as_packing(profile, "TaintToleration", 3);
+  weigh_as_packing(profile, "NodeAffinity", 2);
+  weigh_as_packing(profile, "InterPodAffinity", 2);
+  return config;
 }
 
 // Default spreading over nodes outvotes packing. Over zones alone, it still keeps replicas apart.
 Tree spread_over_zones_only(Tree config) {
   Tree& profile = config["profiles"][0];
-  weigh_as_packing(profile, "PodTopologySpread");
+  weigh_as_packing(profile, "PodTopologySpread", 2);
   Tree& args = plugin_args(profile, "PodTopologySpread");
   args["defaultingType"] = "List";
   args["defaultConstraints"].push_back({{"maxSkew", 1},
@@ -152,11 +163,10 @@ Tree balancing_devices(const PolicySuggestion& cluster) {
   balanced.push_back({{"name", "cpu"}, {"weight", 1}});
   list_devices(cluster, 1, balanced);
   if (cluster.nodes_without_device) {
-    weigh_as_packing(profile, "NodeAffinity");
     config = with_added_affinity(
         config, Tree::array({preferred_term(100, {*cluster.nodes_without_device})}));
   }
-  return cluster.has_zones ? spread_over_zones_only(config) : config;
+  return keeping_preferences(cluster.has_zones ? spread_over_zones_only(config) : config);
 }
 
 std::set<std::string> scarce_node_labels(const std::vector<RequiredNodes>& sets) {
@@ -186,7 +196,8 @@ std::vector<PolicyVariant> plain_policies(const PolicySuggestion& cluster, Route
     policies.push_back({"pack-nodes", "", in_tree_packing(cluster)});
   }
   if (cluster.has_zones) {
-    policies.push_back({"pack-in-zones", "", spread_over_zones_only(in_tree_packing(cluster))});
+    policies.push_back({"pack-in-zones", "",
+                        keeping_preferences(spread_over_zones_only(in_tree_packing(cluster)))});
   }
   if (!std::ranges::all_of(cluster.devices, &PolicySuggestion::Device::only_claims)) {
     policies.push_back({"balance-gpus", "", balancing_devices(cluster)});

@@ -212,8 +212,8 @@ class Search {
            (packs(candidate) && (placement.frees_capacity || placement.is_too_full));
   }
 
-  // Returns the best of the contenders. A later one has to be clearly better than an earlier one.
-  // Those that come close, or take less effort, are added to `rivals`.
+  // Returns the best of the contenders. A later one has to be clearly better than an earlier one
+  // that pays. Those that come close, or take less effort, are added to `rivals`.
   std::size_t choose_lead(const std::vector<std::size_t>& contenders,
                           std::vector<std::size_t>& rivals) {
     // All at once, to keep the processors busy.
@@ -234,6 +234,12 @@ class Search {
         const int further_effort =
             effort_of(made_.tried[other].candidate) - effort_of(made_.tried[lead].candidate);
         const bool is_cheaper = early_cost(other) <= early_cost(lead) * (1 - kWorthwhile);
+        // A policy that saves too little alone may still pay together with a higher threshold.
+        if (is_cheaper && further_effort <= 0 && !held.is_chosen() &&
+            !judge_candidate(other).is_harmful()) {
+          lead = other;
+          continue;
+        }
         if (!is_cheaper || !plans_.judge(plan_of(lead), plan_of(other)).is_chosen()) {
           if (further_effort < 0 || (is_cheaper && further_effort > 0)) rivals.push_back(other);
           continue;

@@ -6,6 +6,7 @@
 #include <map>
 #include <nlohmann/json.hpp>
 #include <random>
+#include <set>
 
 #include "lint/rewrite.hpp"
 #include "simulate/suggest/files.hpp"
@@ -25,7 +26,8 @@ TodaysScheduler todays_file(const std::string& file) {
 }
 
 PolicySuggestion cluster_with(const std::string& device) {
-  return {device.empty() ? "pack-nodes" : "pack-gpus-spread-cpu", "", device, {{"cpu", 8000}}, ""};
+  if (device.empty()) return {"pack-nodes", "", "", {}, std::nullopt, false};
+  return {"pack-gpus-spread-cpu", "", device, {{device, "", false}}, std::nullopt, true};
 }
 
 std::vector<Candidate> candidates_of(const TodaysScheduler& today, Route route,
@@ -176,15 +178,19 @@ Tree without_scoring(const Tree& tree, const std::string& path = "") {
   if (is_scorer && (path.find("/score/") != path.npos || path.find("/preScore/") != path.npos)) {
     return {};
   }
+  if (path.find("/enabled/") != path.npos && tree.contains("weight")) return {};
   if (tree.contains("preference") && tree.dump().find("disk") != std::string::npos) return {};
-  if (tree.contains("requests") && tree["requests"] == "amd.com/gpu") return {};
+  if (tree.contains("requests") && tree["requests"] != "example.com/seat") return {};
   Tree kept;
   for (const auto& entry : tree.items()) {
     const std::string& key = entry.key();
     const bool is_argument = path.ends_with("/args");
+    static const std::set<std::string> kSetByPolicies = {
+        "scoringStrategy", "apiVersion",         "kind",
+        "replicaLimits",   "deviceClasses",      "ignoreAbsentResources",
+        "defaultingType",  "defaultConstraints", "resources"};
     if ((key == "percentageOfNodesToScore" && entry.value() == 100) ||
-        (is_argument && (key == "scoringStrategy" || key.starts_with("scarce") ||
-                         key == "apiVersion" || key == "kind"))) {
+        (is_argument && (kSetByPolicies.contains(key) || key.starts_with("scarce")))) {
       continue;
     }
     const Tree inner = without_scoring(entry.value(), std::string(path).append("/").append(key));
