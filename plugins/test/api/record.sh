@@ -6,5 +6,5 @@ set -euo pipefail
 
 cd "$(dirname "${BASH_SOURCE[0]}")/../../.."
 commit="$(git rev-parse --verify --short=8 "${1:?which commit?}^{commit}")"
-git ls-tree -r --name-only "$commit" plugins | grep '\.go$' | grep -vE '/(cmd|internal|test)/|_test\.go$' |
+git ls-tree -r --name-only "$commit" plugins | grep '\.go$' | grep -vE '/(cmd|image|internal|test)/|_test\.go$' |
   xargs git archive --output="plugins/test/api/testdata/$commit.zip" "$commit"
