@@ -496,7 +496,9 @@ namespace detail {
 template <typename Exception>
 [[noreturn]] void raise(const Exception& exception) {
 #if defined(__cpp_exceptions)
-  throw exception;  // NOLINT(misc-throw-by-value-catch-by-reference): the caller keeps its own.
+  // The caller keeps its own copy. If this one cannot be made, std::bad_alloc is the right error.
+  // NOLINTNEXTLINE(misc-throw-by-value-catch-by-reference,bugprone-exception-copy-constructor-throws)
+  throw exception;
 #else
   std::fprintf(stderr, "tightfit: %s\n", exception.what());
   std::abort();

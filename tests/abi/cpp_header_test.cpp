@@ -169,8 +169,9 @@ TEST(CppHeader, KeepsReplicasApart) {
       own_scorer("scoringStrategy: {type: MostAllocated}\nreplicaLimits:\n"
                  "- {topologyKey: kubernetes.io/hostname, maxPercent: 50}\n- {topologyKey: zone, "
                  "maxPercent: 50}"));
-  for (const char* cpu : {"2", "4", "8"})
+  for (const char* cpu : {"2", "4", "8"}) {
     table.insert_or_assign(cpu, Node(Allocatable{{"cpu", cpu}}));
+  }
   const Pod pod{{"cpu", "1"}};
   tightfit::Replicas replicas;
   EXPECT_EQ(table.rank(pod, replicas), table.rank(pod));

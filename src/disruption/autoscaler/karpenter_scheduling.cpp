@@ -203,6 +203,7 @@ const schedule::Pod& Round::with_unused_zones(const schedule::Pod& pod,
     if (!copy) copy = pod;
     copy->spread_constraints[i].min_domains = INT32_MAX;
   }
+  // NOLINTNEXTLINE(bugprone-return-const-ref-from-parameter): the caller holds both pods.
   return copy ? *copy : pod;
 }
 
