@@ -102,9 +102,9 @@ func TestFindings(t *testing.T) {
       scarceResources: [{name: cpu}]
       rules: [{scoringStrategy: {type: MostAllocated}}]
 `, false, []string{
-			":13:21: profiles[0].pluginConfig[0].args.scoringStrategy.resources[0].largestNode: ",
-			":13:75: profiles[0].pluginConfig[0].args.scoringStrategy.resources[1].weight: ",
-			":13:101: profiles[0].pluginConfig[0].args.scoringStrategy.resources[2].type: ",
+			":13:46: profiles[0].pluginConfig[0].args.scoringStrategy.resources[0].largestNode: ",
+			":13:91: profiles[0].pluginConfig[0].args.scoringStrategy.resources[1].weight: ",
+			":13:117: profiles[0].pluginConfig[0].args.scoringStrategy.resources[2].type: ",
 			":14:32: profiles[0].pluginConfig[0].args.scarceResources[0].name: ",
 			":15:15: profiles[0].pluginConfig[0].args.rules[0]: ",
 		}},

@@ -429,6 +429,29 @@ TEST(AllocationFailure, TheScoringPathDoesNotAllocate) {
   }));
 }
 
+TEST(AllocationFailure, CopiesForACluster) {
+  const ByName made;
+  const auto policy = new_policy(kJson);
+  fail_each_allocation([&](Outputs& outputs, tightfit_error* error) {
+    const std::int64_t largest[] = {4000, 1};
+    return tightfit_policy_for_cluster(policy.get(), largest, 2, 1, &outputs.policy, error);
+  });
+  fail_each_allocation([&](Outputs& outputs, tightfit_error* error) {
+    return tightfit_scorer_for_cluster(made.scorer, &made.node, 1, &outputs.scorer, error);
+  });
+}
+
+TEST(AllocationFailure, ReplicaLimitsDoNotAllocate) {
+  const ByName made;
+  EXPECT_FALSE(allocates([&](Outputs&) {
+    std::int32_t percent = 50;
+    EXPECT_EQ(tightfit_scorer_replica_limit(made.scorer, 0, &percent), nullptr);
+    const std::int32_t counts[] = {1, 0};
+    std::uint8_t scores[] = {90, 10};
+    return tightfit_limit_replicas(&percent, 1, 1, counts, 2, scores, 2, nullptr);
+  }));
+}
+
 // Only a name that ends in * makes these calls allocate.
 TEST(AllocationFailure, ScoringAndRemovingByNameDoNotAllocate) {
   const ByName made;

@@ -26,6 +26,8 @@ STORED = RELEASED / "stored"
 CORRECTED = {"stored-c137f250/expected/merge-forecast.json": [
     f"[0].configurations[1].{place}.monthlyPrice: 2115.54 became 2740.42"
     for place in ("runs[0]", "runs[1]", "runs[2]", "outcome.median", "outcome.lowest", "outcome.highest")]}
+# This answer forecasts the pack-gpus of release 0.2, which suggest no longer tries.
+OF_FORMER_POLICY = {"stored-ae20b9c6/expected/suggest.json"}
 
 
 def run(command, folder=STORED):
@@ -78,7 +80,8 @@ class Compatibility(unittest.TestCase):
                 done = run(command, folder)
                 self.assertEqual(done.returncode, 0, done.stderr)
                 old, new = documents((folder / expected).read_text()), documents(done.stdout)
-                if "forecast" in old[0] and "--merge" not in command:  # a corrected model may change its figures
+                # A corrected model may change its figures.
+                if ("forecast" in old[0] and "--merge" not in command) or f"{folder.name}/{expected}" in OF_FORMER_POLICY:
                     self.assertEqual(sorted(members(old) - members(new)), [])
                     continue
                 if old[0].get("kind") == "ValidationReport":  # a new rule may add a note

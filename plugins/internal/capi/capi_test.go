@@ -66,7 +66,7 @@ func TestImpossiblePoliciesAreRefused(t *testing.T) {
 	cpu, shape := []capi.Resource{{"cpu", 1}}, []capi.ShapePoint{{0, 0}, {100, 10}}
 	for name, make := range map[string]func() (*capi.Policy, error){
 		"release":      func() (*capi.Policy, error) { return capi.NewPolicy(99, capi.LeastAllocated, cpu, nil) },
-		"strategy":     func() (*capi.Policy, error) { return capi.NewPolicy(0, 3, cpu, nil) },
+		"strategy":     func() (*capi.Policy, error) { return capi.NewPolicy(0, 99, cpu, nil) },
 		"no resources": func() (*capi.Policy, error) { return capi.NewPolicy(0, capi.LeastAllocated, nil, nil) },
 		"too many resources": func() (*capi.Policy, error) {
 			return capi.NewPolicy(0, capi.LeastAllocated, slices.Repeat(cpu, 1025), nil)

@@ -136,8 +136,9 @@ func TestSharesOfDevices(t *testing.T) {
 				return
 			}
 			s.stop()
-			// With half-2, 28 of 96 cores and 3 of 8 GPUs stay free: (71 + 63 + 2 x 100) / 4. As whole GPUs it would be 86.
-			if want := `pod="default/half-2" plugin="TightFit" node="` + used + `" score=83`; !strings.Contains(s.log.String(), want) {
+			// With half-2, 7/8 of the cpu and memory and 3 of 4 GPUs stay free: (3 x 13 + 8 x 25 + 6 x 100) / 17.
+			// As whole GPUs it would be 61 instead of 49. The log multiplies it by the weight of 20.
+			if want := `pod="default/half-2" plugin="TightFit" node="` + used + `" score=980`; !strings.Contains(s.log.String(), want) {
 				t.Errorf("the log lacks %s, it has %v", want, loggedScore.FindAllString(s.log.String(), -1))
 			}
 		})

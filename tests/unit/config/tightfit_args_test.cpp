@@ -158,8 +158,7 @@ rules:
                    "3:19 strict Unknown scoringStrategy.typ", "4:1 strict Unknown scarce"}));
   EXPECT_EQ(findings_on(kHead + "scoringStrategy: {type: RequestedToCapacityRatio}\n"),
             Lines{"3:18 plugin-init Required scoringStrategy.requestedToCapacityRatio"});
-  EXPECT_EQ(findings_on(kHead + "scoringStrategy: {type: BestFit}\n"),
-            Lines{"3:18 plugin-init Required scoringStrategy.resources"});
+  EXPECT_EQ(findings_on(kHead + "scoringStrategy: {type: BestFit}\n"), Lines{});
   EXPECT_EQ(findings_on(kHead + "rules: [null]\n"),
             (Lines{"3:9 plugin-init Required rules[0]",
                    "3:9 plugin-init Required rules[0].scoringStrategy"}));

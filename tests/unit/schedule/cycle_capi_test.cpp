@@ -95,7 +95,8 @@ Flat profile() {
   flat.number(0).texts(filters).texts(filters).texts(scorers).texts(scorers);
   for (std::size_t i = 0; i < scorers.size(); ++i) flat.int64(1);
   flat.texts({}).texts({}).number(0).texts({"cpu", "memory"});
-  return flat.byte(0).number(0).byte(1).number(0).number(1).byte(0).number(0).texts({});
+  flat.byte(0).number(0).byte(1).number(0).number(1).byte(0).number(0).texts({});
+  return flat.number(0).byte(0);  // no replica limits, and absent resources count
 }
 
 struct Policy {
