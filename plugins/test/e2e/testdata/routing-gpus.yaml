@@ -16,11 +16,16 @@ data:
     profiles:
     - pluginConfig:
       - args:
+          defaultConstraints: []
+          defaultingType: List
+        name: PodTopologySpread
+      - args:
           scoringStrategy:
             resources:
             - name: cpu
             - name: memory
             - name: nvidia.com/gpu
+            - name: amd.com/gpu
             type: MostAllocated
         name: NodeResourcesFit
       - args:
@@ -28,24 +33,102 @@ data:
           deviceClasses:
           - name: gpu.nvidia.com
             resource: nvidia.com/gpu
+          - name: mig.nvidia.com
+            resource: nvidia.com/mig-device
+          - name: gpu.amd.com
+            resource: amd.com/gpu
+          ignoreAbsentResources: true
           kind: TightFitArgs
+          replicaLimits:
+          - maxPercent: 50
+            topologyKey: kubernetes.io/hostname
+          - maxPercent: 50
+            topologyKey: topology.kubernetes.io/zone
+          rules:
+          - requests: nvidia.com/gpu
+            scarceResources: []
+            scoringStrategy:
+              resources:
+              - name: cpu
+                weight: 2
+              - name: memory
+              - name: nvidia.com/gpu
+                weight: 8
+              - name: nvidia.com/gpu
+                type: Pairing
+                weight: 6
+              type: BestFit
+          - requests: amd.com/gpu
+            scarceResources: []
+            scoringStrategy:
+              resources:
+              - name: cpu
+                weight: 2
+              - name: memory
+              - name: amd.com/gpu
+                weight: 8
+              - name: amd.com/gpu
+                type: Pairing
+                weight: 6
+              type: BestFit
+          - requests: nvidia.com/mig-*
+            scarceResources: []
+            scoringStrategy:
+              resources:
+              - name: cpu
+                weight: 2
+              - name: memory
+              - name: nvidia.com/mig-*
+                weight: 8
+              - name: nvidia.com/mig-*
+                type: Pairing
+                weight: 6
+              type: BestFit
+          - requests: nvidia.com/*
+            scarceResources: []
+            scoringStrategy:
+              resources:
+              - name: cpu
+                weight: 2
+              - name: memory
+              - name: nvidia.com/*
+                weight: 8
+              - name: nvidia.com/*
+                type: Pairing
+                weight: 6
+              type: BestFit
           scarceNodeLabels:
           - nvidia.com/gpu.product
+          - amd.com/gpu.product-name
+          - cloud.google.com/gke-accelerator
+          - k8s.amazonaws.com/accelerator
+          - karpenter.k8s.aws/instance-gpu-name
           scarceResources:
-          - name: nvidia.com/gpu
-            weight: 6
+          - name: nvidia.com/*
+            weight: 12
+          - name: amd.com/gpu
+            weight: 12
           scoringStrategy:
             resources:
-            - largestNode: 192
-              name: cpu
-            - largestNode: 8
-              name: nvidia.com/gpu
-            - name: nvidia.com/gpu
-              type: Pairing
-              weight: 2
-            type: BestFit
+            - name: cpu
+            - name: memory
+            - name: cpu
+              type: BestFit
+            type: MostAllocated
         name: TightFit
       plugins:
+        multiPoint:
+          enabled:
+          - name: TaintToleration
+            weight: 300
+          - name: NodeAffinity
+            weight: 200
+          - name: PodTopologySpread
+            weight: 200
+          - name: InterPodAffinity
+            weight: 200
+          - name: DynamicResources
+            weight: 200
         preScore:
           disabled:
           - name: NodeResourcesFit
@@ -56,6 +139,7 @@ data:
           - name: NodeResourcesFit
           enabled:
           - name: TightFit
+            weight: 20
       schedulerName: tightfit
 ---
 apiVersion: admissionregistration.k8s.io/v1
