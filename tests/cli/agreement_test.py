@@ -5,7 +5,8 @@ import json
 import random
 import unittest
 
-from small_cluster import main, meta, node, pod, run, thing
+from launcher import main
+from small_cluster import meta, node, pod, run, thing
 
 CA = "cluster-autoscaler.kubernetes.io/"
 HOST = "kubernetes.io/hostname"

@@ -5,7 +5,8 @@ import json
 import pathlib
 import unittest
 
-from small_cluster import document, main, meta, node, pod, run, said, thing, workload
+from launcher import main
+from small_cluster import document, meta, node, pod, run, said, thing, workload
 
 ZONE = "topology.kubernetes.io/zone"
 REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"

@@ -9,12 +9,12 @@ import os
 import pathlib
 import pty
 import subprocess
-import sys
 import tempfile
 import termios
 import unittest
 
-from small_cluster import document, main, meta, node, pod, run, said, thing, workload
+from launcher import launch, main
+from small_cluster import document, meta, node, pod, run, said, thing, workload
 
 BUDGET = thing("policy/v1", "PodDisruptionBudget", "other", spec={"selector": {"matchLabels": {"app": "other"}}})
 LOGS = [{"name": "logs", "hostPath": {"path": "/var/log"}}]
@@ -156,16 +156,15 @@ class Forecasts(unittest.TestCase):
 
 class Terminal(unittest.TestCase):
     def test_warnings_and_findings_wrap(self):
-        program = str(pathlib.Path(sys.argv[1], "tightfit").resolve())
         config = {"apiVersion": "kubescheduler.config.k8s.io/v1", "kind": "KubeSchedulerConfiguration", "percentageOfNodesToScore": 101}
         for words, text in (["nodes", "-o", "name", "-f"], listed([node("a"), node("b")])), (["validate"], json.dumps(config)):
             with tempfile.TemporaryDirectory() as folder:
                 pathlib.Path(folder, "in").write_text(text)
-                command = [program, "--color", "never", *words, "in"]
-                piped = subprocess.run(command, cwd=folder, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False).stdout
+                command = ["--color", "never", *words, "in"]
+                piped = launch(*command, cwd=folder, stderr=subprocess.STDOUT).stdout
                 screen, terminal = pty.openpty()
                 termios.tcsetwinsize(terminal, (24, 50))
-                subprocess.run(command, cwd=folder, stdout=terminal, stderr=terminal, env={"TERM": "dumb"}, check=False)
+                launch(*command, cwd=folder, stdout=terminal, stderr=terminal, env={"TERM": "dumb"})
             os.close(terminal)
             shown = ""
             with contextlib.suppress(OSError):  # a closed terminal ends so

@@ -9,17 +9,14 @@ stored-COMMIT/ has those of each later release. Never edit them.
 """
 
 import json
-import os
 import shutil
-import subprocess
-import sys
 import tempfile
 import unittest
 from pathlib import Path
 
 import interface
+from launcher import launch, main, program
 
-BINARIES = Path(sys.argv.pop(1)).resolve()
 RELEASED = Path(__file__).resolve().parent / "data/released"
 STORED = RELEASED / "stored"
 # Stored answers that were wrong. This one left out two empty nodes of 312.44 that nothing removes.
@@ -31,11 +28,7 @@ OF_FORMER_POLICY = {"stored-ae20b9c6/expected/suggest.json"}
 
 
 def run(command, folder=STORED):
-    environment = {**os.environ, "PATH": f"{BINARIES}:{os.environ['PATH']}"}
-    return subprocess.run(
-        command.split(), cwd=folder, env=environment, stdin=subprocess.DEVNULL, capture_output=True, text=True,
-        check=False,
-    )
+    return launch(*command.removeprefix("tightfit ").split(), cwd=folder)
 
 
 def documents(text):
@@ -69,7 +62,7 @@ class Compatibility(unittest.TestCase):
     def test_released_names_remain(self):
         released = set((RELEASED / "names.txt").read_text().splitlines())
         self.assertIn("tightfit explain --all", released)
-        self.assertEqual(sorted(released - interface.interface(BINARIES)), [])
+        self.assertEqual(sorted(released - interface.interface(program().parent)), [])
 
     def test_stored_files_give_the_same_answers(self):
         lines = [(each, line) for each in sorted(RELEASED.glob("stored*"))
@@ -109,4 +102,4 @@ class Compatibility(unittest.TestCase):
                 self.assertRegex(done.stderr, f"{name}.*v9")
 
 
-unittest.main()
+main()

@@ -6,7 +6,8 @@ import json
 import random
 import unittest
 
-from small_cluster import document, main, meta, node, pod, run, said, thing, workload
+from launcher import main
+from small_cluster import document, meta, node, pod, run, said, thing, workload
 
 HOST, ZONE = "kubernetes.io/hostname", "topology.kubernetes.io/zone"
 UNREACHABLE = "node.kubernetes.io/unreachable"

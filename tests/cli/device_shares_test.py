@@ -16,7 +16,8 @@ from devices_test import (
     wants,
     wants_share,
 )
-from small_cluster import document, main, pod, said
+from launcher import main
+from small_cluster import document, pod, said
 
 
 class Shares(unittest.TestCase):

@@ -7,8 +7,9 @@ import shlex
 import unittest
 
 from input_fixture import InputCase, listed
+from launcher import main
 from redaction_test import planted
-from small_cluster import document, main, meta, node, pod, run, said, thing, workload
+from small_cluster import document, meta, node, pod, run, said, thing, workload
 
 API = "resource.k8s.io/v1"
 GPU, RESOURCE = "gpu.nvidia.com", "nvidia.com/gpu"

@@ -6,12 +6,12 @@ usage: drain_test.py BIN_FOLDER
 """
 import json
 import pathlib
-import subprocess
-import sys
 import tempfile
 import unittest
 
 import schemas
+import small_cluster as build
+from launcher import launch, main
 
 HOST, ZONE = "kubernetes.io/hostname", "topology.kubernetes.io/zone"
 CA = "cluster-autoscaler.kubernetes.io/"
@@ -20,12 +20,11 @@ CLAIM = [{"name": "data", "persistentVolumeClaim": {"claimName": "data"}}]
 
 
 def thing(version, kind, name, meta=None, **fields):
-    return {"apiVersion": version, "kind": kind, "metadata": {"name": name, **(meta or {})}, **fields}
+    return build.meta(build.thing(version, kind, name, "default", **fields), **(meta or {}))
 
 
 def node(name, cpu=4, labels=None, meta=None, **spec):
-    return thing("v1", "Node", name, {"labels": {HOST: name, **(labels or {})}, **(meta or {})}, spec=spec,
-                 status={"allocatable": {"cpu": str(cpu), "memory": "16Gi", "pods": "110"}})
+    return build.meta(build.node(name, labels, {"cpu": str(cpu)}, **spec), **(meta or {}))
 
 
 def pod(name, on, cpu=1, owner="apps/v1/ReplicaSet", meta=None, phase="Running", ready=True, **spec):
@@ -63,8 +62,7 @@ def pinned(on):
 
 
 def run(items, *words, cwd=None):
-    return subprocess.run([PROGRAM, *words, "-f", "-", "--assume-complete"], text=True, capture_output=True, check=False,
-                          cwd=cwd, input=json.dumps({"apiVersion": "v1", "kind": "List", "items": items}))
+    return launch(*words, "-f", "-", "--assume-complete", cwd=cwd, input=json.dumps({"apiVersion": "v1", "kind": "List", "items": items}))
 
 
 def document(items, *words, cwd=None):
@@ -295,5 +293,4 @@ class Compare(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    PROGRAM = pathlib.Path(sys.argv.pop(1), "tightfit").resolve()
-    unittest.main()
+    main()

@@ -6,7 +6,8 @@ A forecast ends early only if its harm shows in every run and its numbers are st
 import json
 import unittest
 
-from small_cluster import main, node, pod, run, said
+from launcher import main
+from small_cluster import node, pod, run, said
 
 ZONE = "topology.kubernetes.io/zone"
 PACK = ["compare", "default", "pack-nodes", "--remove-nodes", "a"]

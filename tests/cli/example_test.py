@@ -5,7 +5,7 @@ import json
 import unittest
 
 import shop_example
-from small_cluster import launch, main
+from launcher import launch, main
 
 # Each question, and words of its answer.
 ANSWERS = {

@@ -9,11 +9,11 @@ import pty
 import re
 import shlex
 import subprocess
-import sys
 import termios
 import unittest
 
-from small_cluster import document, main, node, pod, run, said, workload
+from launcher import launch, main
+from small_cluster import document, node, pod, run, said, workload
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 ZONE, TYPE = "topology.kubernetes.io/zone", "node.kubernetes.io/instance-type"
@@ -23,24 +23,19 @@ CLUSTER = [node("n1", {ZONE: "east", TYPE: "small", "gpu": "", "spot": ""}), nod
 REPLAY = ["-f", "configs/examples/hpa/web.yaml", "--series", "configs/examples/hpa/day.csv"]
 
 
-def tightfit(*words, **options):
-    program = pathlib.Path(sys.argv[1], "tightfit").resolve()
-    return subprocess.run([program, *words], cwd=ROOT, stdin=subprocess.DEVNULL, text=True, check=False, **(options or {"capture_output": True}))
-
-
 def flags_of_type(pattern):
     """Each flag of each command whose value has such a name in the help text."""
-    commands = re.findall(r"^  ((?:hpa )?[a-z]+)  ", tightfit("--help").stdout, re.MULTILINE)
+    commands = re.findall(r"^  ((?:hpa )?[a-z]+)  ", launch("--help").stdout, re.MULTILINE)
     return [(command.split(), flag) for command in commands
-            for flag in re.findall(rf"^ +(?:-\w, )?(--[\w-]+)[ =](?:{pattern})(?:,\.\.\.)?(?: |$)", tightfit(*command.split(), "--help").stdout, re.MULTILINE)]
+            for flag in re.findall(rf"^ +(?:-\w, )?(--[\w-]+)[ =](?:{pattern})(?:,\.\.\.)?(?: |$)", launch(*command.split(), "--help").stdout, re.MULTILINE)]
 
 
 class Help(unittest.TestCase):
     def test_it_fits_80_columns(self):
-        commands = re.findall(r"^  ((?:hpa )?[a-z]+)  ", tightfit("--help").stdout, re.MULTILINE)
+        commands = re.findall(r"^  ((?:hpa )?[a-z]+)  ", launch("--help").stdout, re.MULTILINE)
         self.assertIn("hpa lint", commands)
         for command in "", *commands:
-            self.assertEqual([line for line in tightfit(*command.split(), "--help").stdout.splitlines() if len(line) > 80], [])
+            self.assertEqual([line for line in launch(*command.split(), "--help").stdout.splitlines() if len(line) > 80], [])
 
 
 class Flags(unittest.TestCase):
@@ -57,7 +52,7 @@ class Flags(unittest.TestCase):
         flags = flags_of_type("N|K|INDEX|PERCENT")
         self.assertGreater(len(flags), 20)
         for command, flag in flags:  # 08 is no octal number
-            self.assertNotRegex(tightfit(*command, flag, "08", "-f", "absent").stderr, f"convert|{flag}: must be", (command, flag))
+            self.assertNotRegex(launch(*command, flag, "08", "-f", "absent").stderr, f"convert|{flag}: must be", (command, flag))
         self.refused("simulate --rollouts 0x10", "must be a whole number")
 
     def test_durations(self):
@@ -69,7 +64,7 @@ class Flags(unittest.TestCase):
         flags = flags_of_type("DURATION")
         self.assertGreater(len(flags), 40)
         for command, flag in flags:
-            self.assertNotIn("must be", tightfit(*command, flag, "1.5min", "-f", "absent").stderr, (command, flag))
+            self.assertNotIn("must be", launch(*command, flag, "1.5min", "-f", "absent").stderr, (command, flag))
 
     def test_percentages(self):
         self.same("drain --max-utilization", "30%", "30")
@@ -81,13 +76,13 @@ class Flags(unittest.TestCase):
         self.assertNotIn("did you mean", run(CLUSTER, "capacity", "--cpu", "500m", "--memory", "512Mi").stderr)
 
     def test_flags_of_autoscalers(self):
-        answers = [tightfit("hpa", "sweep", *REPLAY, "-o", "json", *flags.split()) for flags in (
+        answers = [launch("hpa", "sweep", *REPLAY, "-o", "json", *flags.split()) for flags in (
             "--tolerance 20% --hpa-tolerance 5%,30% --down-window 060,2min --sync-period 0.5min --replicas 010",
             "--tolerance 0.2 --hpa-tolerance 0.05,0.3 --down-window 60,120 --sync-period 30s --replicas 10")]
         self.assertEqual(len(json.loads(answers[0].stdout)["settings"]), 5)
         self.assertEqual(answers[0].stdout, answers[1].stdout)
         for typed, time in ("2026-12-01", "00:00"), ("2026-12-01 08:00", "08:00"):
-            self.assertIn(f"At 2026-12-01T{time}:00Z", tightfit("hpa", "explain", *REPLAY[:2], "--now", typed).stdout)
+            self.assertIn(f"At 2026-12-01T{time}:00Z", launch("hpa", "explain", *REPLAY[:2], "--now", typed).stdout)
 
     def test_lists(self):
         self.same("simulate --orders 1", "--remove-nodes 'n1, n3'", "--remove-nodes n1 --remove-nodes n3")
@@ -151,7 +146,7 @@ class Commands(unittest.TestCase):
         screen, terminal = pty.openpty()
         termios.tcsetwinsize(terminal, (24, 50))
         words = ["hpa", "explain", *REPLAY[:2]]
-        tightfit(*words, stderr=terminal, env={"TERM": "dumb"})
+        launch(*words, stderr=terminal, env={"TERM": "dumb"})
         os.close(terminal)
         shown = ""
         with contextlib.suppress(OSError):  # a closed terminal ends so
@@ -161,7 +156,7 @@ class Commands(unittest.TestCase):
         *text, command = shown.splitlines()
         self.assertLessEqual(max(map(len, text)), 50, shown)
         self.assertEqual(command, "kubectl get --raw /apis/metrics.k8s.io/v1beta1/pods > usage.json")
-        self.assertEqual(shown.split(), tightfit(*words).stderr.split())
+        self.assertEqual(shown.split(), launch(*words).stderr.split())
 
 
 if __name__ == "__main__":

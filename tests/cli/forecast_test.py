@@ -6,7 +6,8 @@ import pathlib
 import re
 import unittest
 
-from small_cluster import document, main, meta, node, pod, run, said, thing, workload
+from launcher import main
+from small_cluster import document, meta, node, pod, run, said, thing, workload
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 ZONE = "topology.kubernetes.io/zone"

@@ -4,11 +4,10 @@
 import json
 import pathlib
 import re
-import subprocess
-import sys
 import unittest
 
-from small_cluster import main, node, pod, run, said, workload
+from launcher import launch, main, program
+from small_cluster import node, pod, run, said, workload
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 REFERENCE = "docs/reference/commands.md"
@@ -22,12 +21,8 @@ RENAMED = [
 ]
 
 
-def program():
-    return pathlib.Path(sys.argv[1], "tightfit").resolve()
-
-
 def printed(*words):
-    return subprocess.check_output([program(), *words], cwd=ROOT, stdin=subprocess.DEVNULL, text=True)
+    return launch(*words, check=True).stdout
 
 
 def commands():

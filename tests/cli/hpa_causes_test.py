@@ -3,7 +3,8 @@
 """The causes of docs/cli/hpa-explain.md, and the choice of hpa sweep. Usage: hpa_causes_test.py BIN"""
 import unittest
 
-from small_cluster import NOW, document, main, meta, node, pod, run, said, thing, workload
+from launcher import main
+from small_cluster import NOW, document, meta, node, pod, run, said, thing, workload
 
 OLD = "2026-12-01T06:00:00Z"
 QUEUE = {"type": "External", "external": {"metric": {"name": "queue"}, "target": {"type": "AverageValue", "averageValue": "10"}}}

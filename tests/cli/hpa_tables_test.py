@@ -4,14 +4,13 @@
 import datetime
 import json
 import pathlib
-import subprocess
-import sys
 import tempfile
 import unittest
 
+from launcher import launch, main
+
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 EXAMPLES = ROOT / "configs/examples"
-TIGHTFIT = pathlib.Path(sys.argv.pop(1)).resolve() / "tightfit"
 START = datetime.datetime(2026, 11, 30, 12, 50, tzinfo=datetime.UTC)
 POINTS = [(START + datetime.timedelta(minutes=2 * i), cores) for i, cores in enumerate([1.5, 2.5, 4.5, 3, 1, 1, 1, 1])]
 
@@ -20,8 +19,7 @@ def run(text, *words, encoding="utf-8"):
     with tempfile.NamedTemporaryFile() as file:
         file.write(text.encode(encoding))
         file.flush()
-        return subprocess.run([TIGHTFIT, *(word.replace("FILE", file.name) for word in words), "-o", "json"], cwd=EXAMPLES,
-                              stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
+        return launch(*(word.replace("FILE", file.name) for word in words), "-o", "json", cwd=EXAMPLES)
 
 
 def table(heading="time,cpu", row="{t:%FT%TZ},{v}", points=POINTS):
@@ -109,4 +107,4 @@ class Tables(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    main()

@@ -4,19 +4,19 @@
 import json
 import os
 import pathlib
-import subprocess
-import sys
 import tempfile
 import unittest
 
-TIGHTFIT = pathlib.Path(sys.argv.pop(1)).resolve() / "tightfit"
+import small_cluster as build
+from launcher import launch, main
+
 NOW = "2026-12-01T08:00:00Z"
 ARGO = "argoproj.io/v1alpha1"
 CONTAINERS = {"containers": [{"name": "main", "image": "a", "resources": {"requests": {"cpu": "1"}}}]}
 
 
 def thing(version, kind, name, metadata=None, **rest):
-    return {"apiVersion": version, "kind": kind, "metadata": {"name": name, "namespace": "shop", **(metadata or {})}, **rest}
+    return build.meta(build.thing(version, kind, name, "shop", **rest), **(metadata or {}))
 
 
 def deployment(replicas, name="web", app="web"):
@@ -65,8 +65,7 @@ def lag(value, name="s0-kafka-a"):
 
 
 def run(objects, *words, **options):
-    source = {"input": "\n".join(map(json.dumps, objects))} if objects else {"stdin": subprocess.DEVNULL}
-    return subprocess.run([TIGHTFIT, "hpa", *words], capture_output=True, text=True, check=False, **source, **options)
+    return launch("hpa", *words, input="\n".join(map(json.dumps, objects)) if objects else None, **options)
 
 
 class Targets(unittest.TestCase):
@@ -200,4 +199,4 @@ class Targets(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    main()

@@ -4,10 +4,11 @@ import json
 import os
 import pathlib
 import subprocess
-import sys
 import tempfile
 import unittest
 from typing import Any
+
+from launcher import launch
 
 Object = dict[str, Any]
 
@@ -45,16 +46,10 @@ class InputCase(unittest.TestCase):
 
     def tightfit(self, words: str, *more: str, status: int | None = 0) -> subprocess.CompletedProcess[str]:
         """PATH has the test's bin only, so no real kubectl can run."""
-        done = subprocess.run([pathlib.Path(sys.argv[1]).resolve() / "tightfit", *words.split(), *more],
-                              cwd=self.folder, env={**os.environ, "PATH": str(self.folder / "bin")},
-                              stdin=subprocess.DEVNULL, capture_output=True, encoding="utf-8", check=False)
+        done = launch(*words.split(), *more, cwd=self.folder, env={**os.environ, "PATH": str(self.folder / "bin")}, encoding="utf-8")
         if status is not None:
             self.assertEqual(done.returncode, status, done)
         return done
 
     def unwrapped(self, words: str, status: int = 0) -> str:
         return self.tightfit(words, status=status).stdout.replace("\n", " ")
-
-
-def main() -> None:
-    unittest.main(argv=sys.argv[:1] + sys.argv[2:])

@@ -5,7 +5,8 @@ import json
 import shlex
 import textwrap
 
-from input_fixture import InputCase, listed, main, node, pod
+from input_fixture import InputCase, listed, node, pod
+from launcher import main
 
 NODES = [node("ash"), node("oak")]
 PODS = [pod("web-1", "ash"), pod("dns", "oak", "kube-system", cpu="2")]  # leave 5 of 8 CPUs

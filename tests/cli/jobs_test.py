@@ -8,7 +8,8 @@ import random
 import unittest
 
 from input_fixture import InputCase, listed
-from small_cluster import document, main, meta, node, pod, pod_spec, run, said, thing
+from launcher import main
+from small_cluster import document, meta, node, pod, pod_spec, run, said, thing
 
 BEGIN = datetime.datetime(2026, 12, 1, 8, tzinfo=datetime.UTC)
 ONE_RUN = "--orders=1", "--assume-complete"

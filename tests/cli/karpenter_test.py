@@ -5,13 +5,12 @@ import collections
 import json
 import pathlib
 import statistics
-import subprocess
-import sys
 import tempfile
 import unittest
 
 import recordings
-from small_cluster import document, main, meta, node, pod, run, said, thing, workload
+from launcher import launch, main
+from small_cluster import document, meta, node, pod, run, said, thing, workload
 
 ZONE = "topology.kubernetes.io/zone"
 TYPE = "node.kubernetes.io/instance-type"
@@ -274,8 +273,7 @@ class Recordings(unittest.TestCase):
         recordings.unpack(cls.data, recordings.ARCHIVE.parent.parent / "karpenter/recordings.tar.xz")
 
     def ask(self, name, *words):
-        command = [str(pathlib.Path(sys.argv[1], "tightfit")), *words, "-f", str(self.data / name / "cluster.json"), "-o", "json"]
-        return json.loads(subprocess.run(command, capture_output=True, check=True).stdout)
+        return json.loads(launch(*words, "-f", self.data / name / "cluster.json", "-o", "json", check=True).stdout)
 
     def recorded(self, name, file):
         return json.loads((self.data / name / file).read_text())

@@ -4,7 +4,8 @@
 import json
 import unittest
 
-from small_cluster import document, main, node, pod, run, said
+from launcher import main
+from small_cluster import document, node, pod, run, said
 
 SPREAD_OUT = [node("a"), node("b"), node("c"), pod("x-0", "a"), pod("y-0", "b"), pod("z-0", "c")]
 RESOURCES = [{"name": "cpu", "weight": 1}, {"name": "memory", "weight": 1}]

@@ -4,12 +4,11 @@
 import json
 import os
 import pathlib
-import subprocess
-import sys
 import tempfile
 
+from launcher import launch, main
 from manifests_test import CLUSTER, GATE, Case, changed, text, unnamed
-from small_cluster import document, main, meta, pod, run, thing, workload
+from small_cluster import document, meta, pod, run, thing, workload
 
 
 def autoscaler(least, most, name="web"):
@@ -35,8 +34,7 @@ def ask_live(words, **lists):
             (folder / file).write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": items}))
         (folder / "kubectl").write_text('#!/bin/sh\ncase "$*" in *nodes,*) cat all;; *horizontalpod*) cat hpa;; *rollouts*) cat argo;; *) exit 1;; esac\n')
         (folder / "kubectl").chmod(0o755)
-        return subprocess.run([pathlib.Path(sys.argv[1], "tightfit").resolve(), *words], cwd=folder, check=False,
-                              env={"PATH": name + os.pathsep + os.defpath}, stdin=subprocess.DEVNULL, capture_output=True, text=True)
+        return launch(*words, cwd=folder, env={"PATH": name + os.pathsep + os.defpath})
 
 
 class Autoscalers(Case):

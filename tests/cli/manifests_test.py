@@ -8,7 +8,8 @@ import random
 import string
 import unittest
 
-from small_cluster import main, meta, node, pod, run, said, thing, workload
+from launcher import main
+from small_cluster import meta, node, pod, run, said, thing, workload
 
 CHART = pathlib.Path(__file__).resolve().parent / "data/rendered-chart.yaml"
 GATE = ("--fail-on", "podsWaiting > 0", "--assume-complete", "--orders", "1")

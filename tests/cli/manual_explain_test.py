@@ -6,7 +6,7 @@ import re
 import tempfile
 import unittest
 
-from small_cluster import ROOT, bash, main
+from launcher import ROOT, bash, main
 
 SHOP = "configs/examples/shop/cluster.json"
 # Stands in for kubectl: writes down each call, and lists the example cluster.

@@ -8,7 +8,7 @@ import sys
 import tempfile
 import unittest
 
-from small_cluster import ROOT, bash, main
+from launcher import ROOT, bash, main
 
 SHOP = ROOT / "configs/examples/shop"
 sys.path.insert(0, str(ROOT / "tests/docs"))

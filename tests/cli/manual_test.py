@@ -7,7 +7,7 @@ import textwrap
 import unittest
 from xml.etree import ElementTree
 
-from small_cluster import ROOT, launch, main
+from launcher import ROOT, launch, main
 
 SHOP = "-f configs/examples/shop/cluster.json"
 OTHER = "-f configs/examples/compare/cluster.json"

@@ -3,10 +3,11 @@
 
 import shutil
 import subprocess
-import sys
 import tempfile
 import unittest
 from pathlib import Path
+
+from launcher import main
 
 ROOT = Path(__file__).resolve().parents[2]
 SHELL_TOOLS = ("cut", "dirname", "find", "grep", "mkdir", "realpath", "sed", "sort", "tail", "uname")
@@ -47,4 +48,4 @@ class WithoutApt(unittest.TestCase):
         self.assertEqual((done.returncode, done.stdout, done.stderr), (0, "went on\n", ""))
 
 
-unittest.main(argv=sys.argv[:1])
+main()

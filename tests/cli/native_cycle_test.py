@@ -3,7 +3,8 @@
 """A profile that asks for the native cycle in its pluginConfig."""
 import unittest
 
-from small_cluster import document, main, node, pod, run
+from launcher import main
+from small_cluster import document, node, pod, run
 
 # The fullest node is beyond the sample of the first pod.
 CLUSTER = [*(node(f"n-{i:03}") for i in range(300)), pod("old-1", on="n-299", cpu="2"), pod("new-1")]

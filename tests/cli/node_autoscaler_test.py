@@ -4,7 +4,8 @@
 import json
 import unittest
 
-from small_cluster import document, main, meta, node, pod, run, said, thing, workload
+from launcher import main
+from small_cluster import document, meta, node, pod, run, said, thing, workload
 
 CA = "cluster-autoscaler.kubernetes.io/"
 SAFE = CA + "safe-to-evict"

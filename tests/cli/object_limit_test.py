@@ -4,13 +4,12 @@
 Files with too many pods are refused near their beginning, and only these.
 """
 import re
-import subprocess
-import sys
 import tempfile
 import unittest
 from pathlib import Path
 
-PROGRAM = Path(sys.argv.pop(1), "tightfit").resolve()
+from launcher import launch, main
+
 POD = '{"apiVersion":"v1","kind":"Pod","metadata":{"name":"p%d"},"spec":{"containers":[{"name":"c"}]}}\n'
 
 
@@ -21,8 +20,7 @@ def errors_of(more_pods):
         with Path(folder, "b").open("wb") as sparse:
             sparse.write(b"{]\n")
             sparse.truncate(1 << 30)
-        return subprocess.run([PROGRAM, "nodes", "-f", "a", "-f", "b"], cwd=folder, stdin=subprocess.DEVNULL,
-                              capture_output=True, text=True, check=False).stderr
+        return launch("nodes", "-f", "a", "-f", "b", cwd=folder).stderr
 
 
 class ObjectLimit(unittest.TestCase):
@@ -38,4 +36,4 @@ class ObjectLimit(unittest.TestCase):
         self.assertNotIn("more than", errors)
 
 
-unittest.main()
+main()

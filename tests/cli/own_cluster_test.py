@@ -4,7 +4,8 @@
 import json
 import shlex
 
-from input_fixture import InputCase, listed, main
+from input_fixture import InputCase, listed
+from launcher import main
 from small_cluster import meta, node, pod, thing
 
 PACKS = """apiVersion: kubescheduler.config.k8s.io/v1

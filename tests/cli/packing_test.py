@@ -5,7 +5,8 @@ import collections
 import json
 import unittest
 
-from small_cluster import ROOT, document, main, node, pod, run, said, thing, workload
+from launcher import ROOT, main
+from small_cluster import document, node, pod, run, said, thing, workload
 
 POLICIES = "pack-gpus", "pack-gpus-spread-cpu", "best-fit"
 GPU, MIG, AMD, ZONE = "nvidia.com/gpu", "nvidia.com/mig-1g.10gb", "amd.com/gpu", "topology.kubernetes.io/zone"
@@ -102,6 +103,10 @@ class Policies(unittest.TestCase):
         self.assertIn("g0", placed(items, "pack-gpus")["a"])
         lines = (ROOT / "configs/policies/pack-gpus.yaml").read_text().splitlines(keepends=True)
         self.assertEqual(set(placed(items, "c", c="".join(line for line in lines if ZONE not in line))["a"]), {"x", "y"})
+
+    def test_validate_counts_pods_and_not_their_templates(self):
+        items = gpu_nodes(1) + replicas("a", 3, device=GPU) + [workload("b", more={GPU: "1"}, limits={GPU: "1"})]
+        self.assertIn("3 pods request", said(items, "validate", "c", c="scoringStrategy: {type: MostAllocated}"))
 
     def test_explain_shows_the_limit(self):
         items, words = gpu_nodes(2) + replicas("a", 2, ["g0"], GPU), ("explain", "team/a-1", "-c", "pack-gpus")

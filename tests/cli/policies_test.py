@@ -6,7 +6,8 @@ import re
 import sys
 import unittest
 
-from small_cluster import document, main
+from launcher import main, program
+from small_cluster import document
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "bench"))
@@ -19,7 +20,7 @@ PAGE = (ROOT / "docs/reference/policy-results.md").read_text()
 
 
 def measure(workload, seeds=workloads.REPORTED_SEEDS):
-    return policies.measure(pathlib.Path(sys.argv[1]).resolve().parent / "packing_replay", workload, seeds)
+    return policies.measure(program().parents[1] / "packing_replay", workload, seeds)
 
 
 def sample(name, step):

@@ -5,13 +5,12 @@ A price table gives the right sum, or a message that names the ambiguity and the
 """
 
 import json
-import subprocess
-import sys
 import tempfile
 import unittest
 from pathlib import Path
 
-PROGRAM = Path(sys.argv.pop(1)).resolve() / "tightfit"
+from launcher import launch, main
+
 EXAMPLE = Path(__file__).resolve().parents[2] / "configs/examples/compare"
 MONTHLY = (9 * 0.428 + 3 * 0.379) * 730
 
@@ -80,8 +79,7 @@ WRONG = [
 def compare(table, *flags):
     with tempfile.NamedTemporaryFile("w", encoding="utf-8") as file:
         print(table.format(m="m6i.2xlarge", i="i4i.xlarge"), file=file, flush=True)
-        command = [PROGRAM, "compare", "today.yaml", "-f", "cluster.json", "--prices", file.name, *flags]
-        return subprocess.run(command, cwd=EXAMPLE, capture_output=True, text=True, check=False)
+        return launch("compare", "today.yaml", "-f", "cluster.json", "--prices", file.name, *flags, cwd=EXAMPLE)
 
 
 class Prices(unittest.TestCase):
@@ -143,4 +141,4 @@ class Prices(unittest.TestCase):
         self.assert_sum("{m},0.428", "--price=0.379")
 
 
-unittest.main()
+main()

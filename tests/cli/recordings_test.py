@@ -3,12 +3,11 @@
 """tightfit against what the real cluster-autoscaler did: see data/cluster-autoscaler/README.md."""
 import json
 import pathlib
-import sys
 import tempfile
 import unittest
 
 import recordings
-from small_cluster import main
+from launcher import main, program
 
 # The real one calls such a node unneeded, and then cannot delete it.
 NEVER_DELETED = {"MultiplePdbs", "NotEnoughPdb", "OnCompletion"}
@@ -20,7 +19,7 @@ class Recordings(unittest.TestCase):
         folder = tempfile.TemporaryDirectory()
         cls.addClassCleanup(folder.cleanup)
         cls.data = pathlib.Path(folder.name)
-        cls.program = str(pathlib.Path(sys.argv[1], "tightfit"))
+        cls.program = str(program())
         recordings.unpack(cls.data)
 
     def answers(self, pattern):

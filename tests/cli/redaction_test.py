@@ -6,7 +6,8 @@ import json
 import random
 import re
 
-from input_fixture import InputCase, listed, main, node, pod
+from input_fixture import InputCase, listed, node, pod
+from launcher import main
 
 MARK = "zebracorp"
 # Names that look like Kubernetes' own.

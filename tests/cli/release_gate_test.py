@@ -4,7 +4,8 @@
 import json
 import unittest
 
-from small_cluster import document, main, meta, node, pod, run, said, thing, workload
+from launcher import main
+from small_cluster import document, meta, node, pod, run, said, thing, workload
 
 GATE = ("--fail-on", "rolloutsStalled > 0", "--fail-on", "podsWaiting > now", "--orders", "3")
 WAITING = ("--fail-on", "podsWaiting > 0")

@@ -6,13 +6,11 @@ The expected answers were read from the source of both releases.
 """
 import copy
 import json
-import pathlib
-import subprocess
-import sys
 import unittest
 
 from devices_test import API, GPU, RESOURCE, cel, cluster, gpu_class, gpus, template, wants
-from small_cluster import NOW, document, main, meta, node, pod, run, said, thing, workload
+from launcher import launch, main
+from small_cluster import NOW, document, meta, node, pod, run, said, thing, workload
 
 NOT_SURE, SURE = "not sure", "sure"
 
@@ -266,8 +264,7 @@ class Configuration(unittest.TestCase):
             text = json.dumps({"apiVersion": "kubescheduler.config.k8s.io/v1", "kind": "KubeSchedulerConfiguration",
                                "profiles": [{"plugins": {point: {"enabled": [{"name": plugin}]}}}]})
             for minor, valid in (37, before), (38, after):
-                command = [pathlib.Path(sys.argv[1], "tightfit"), "validate", "--target", f"upstream-1.{minor}", "-"]
-                done = subprocess.run(command, input=text, capture_output=True, text=True, check=False)
+                done = launch("validate", "--target", f"upstream-1.{minor}", "-", input=text)
                 self.assertEqual(done.returncode, 0 if valid else 4, (point, plugin, minor, done.stdout))
 
 

@@ -2,12 +2,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """Numbers that decide are taken apart, and remedies follow from the cause. Where it can, a test applies the remedy."""
 import json
-import pathlib
-import subprocess
-import sys
 import unittest
 
-from small_cluster import document, main, meta, node, pod, run, said, thing, workload
+from launcher import launch, main
+from small_cluster import document, meta, node, pod, run, said, thing, workload
 
 GPU = "nvidia.com/gpu"
 SHARE = {"more": {GPU: "1", "nvidia.com/gpumem": "4000"}, "schedulerName": "hami"}
@@ -270,8 +268,7 @@ class Schedulers(unittest.TestCase):
 
     def test_a_second_default_scheduler_is_a_note(self):
         def validate(text):
-            command = [pathlib.Path(sys.argv[1], "tightfit"), "validate", "-", "--strict"]
-            done = subprocess.run(command, input=text, capture_output=True, text=True, check=True)
+            done = launch("validate", "-", "--strict", input=text, check=True)
             return "[second-default-scheduler]" in done.stdout
 
         def config_map(text):

@@ -4,12 +4,11 @@
 import json
 import os
 import pathlib
-import subprocess
-import sys
 import tempfile
 import unittest
 
-from small_cluster import NOW, main, meta, node, pod, run, said, thing, workload
+from launcher import launch, main
+from small_cluster import NOW, meta, node, pod, run, said, thing, workload
 
 BARE = [{"name": "main", "image": "app:1"}]
 GPU = "nvidia.com/gpu"
@@ -149,9 +148,8 @@ class Admission(Replacing):
                 (folder / file).write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": listed}))
             (folder / "kubectl").write_text('#!/bin/sh\ncase "$*" in *nodes,*,resourcequotas,*) cat all;; *nodes,*) cat some;; *) exit 1;; esac\n')
             (folder / "kubectl").chmod(0o755)
-            command = [pathlib.Path(sys.argv[1], "tightfit").resolve(), "simulate", "--pods", "new", "--fail-on", "rolloutsStalled > 0"]
-            done = subprocess.run(command, cwd=folder, env={"PATH": name + os.pathsep + os.defpath}, stdin=subprocess.DEVNULL,
-                                  capture_output=True, text=True, check=False)
+            done = launch("simulate", "--pods", "new", "--fail-on", "rolloutsStalled > 0",
+                          cwd=folder, env={"PATH": name + os.pathsep + os.defpath})
         self.assertEqual(done.returncode, 1, done)
         self.assertIn("ResourceQuota team has 1 of 1 pods in use", " ".join(done.stdout.split()))
 

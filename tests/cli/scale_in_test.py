@@ -3,7 +3,8 @@
 """Forecasts with the plugin TightFitDeletionCost."""
 import unittest
 
-from small_cluster import document, main, meta, node, pod, said, workload
+from launcher import main
+from small_cluster import document, meta, node, pod, said, workload
 
 COST = "controller.kubernetes.io/pod-deletion-cost"
 POLICY = "pack-nodes-scale-in"

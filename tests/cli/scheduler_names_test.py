@@ -4,7 +4,8 @@
 import json
 import unittest
 
-from small_cluster import document, main, node, pod, run, said, thing, workload
+from launcher import main
+from small_cluster import document, node, pod, run, said, thing, workload
 
 GKE = "gke.io/optimize-utilization-scheduler"
 ASSUMED = "is assumed to filter and score by kube-scheduler's defaults"

@@ -2,12 +2,12 @@
 """The published schemas of our output accept the members of later releases, and our own tests do not."""
 
 import json
-import sys
 import unittest
 from pathlib import Path
 
 import jsonschema
 import schemas
+from launcher import main
 
 PUBLISHED = {path.name.partition(".")[0]: json.loads(path.read_text()) for path in schemas.FOLDER.glob("*.json")}
 ANSWER = Path(__file__).resolve().parent / "data/released/stored-0a85b150/expected/args-score.json"
@@ -32,4 +32,4 @@ class Schemas(unittest.TestCase):
             self.assertIn("ofALaterRelease", schemas.problem(answer))
 
 
-unittest.main(argv=sys.argv[:1])
+main()

@@ -1,18 +1,15 @@
 # SPDX-License-Identifier: Apache-2.0
 """Makes small clusters for tests, and asks the built executable about them."""
 import json
-import os
 import pathlib
 import subprocess
-import sys
 import tempfile
-import unittest
 from typing import Any
 
 import schemas
+from launcher import launch
 
 Object = dict[str, Any]
-ROOT = pathlib.Path(__file__).resolve().parents[2]
 NOW = "2026-12-01T12:00:00Z"
 
 
@@ -54,19 +51,6 @@ def workload(name: str, replicas: int = 1, kind: str = "Deployment", **spec: Any
                  spec={**count, "selector": {"matchLabels": {"app": name}}, "template": template})
 
 
-def launch(*words: str | pathlib.Path, cwd: str | pathlib.Path = ROOT) -> "subprocess.CompletedProcess[str]":
-    """Runs the built executable."""
-    command = [pathlib.Path(sys.argv[1], "tightfit").resolve(), *words]
-    return subprocess.run(command, cwd=cwd, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
-
-
-def bash(script: str, cwd: str | pathlib.Path, stand_ins: str | pathlib.Path) -> "subprocess.CompletedProcess[str]":
-    """Runs a script up to its first failure. PATH begins with the folder `stand_ins`, and then has the built executable."""
-    path = os.pathsep.join([str(stand_ins), str(pathlib.Path(sys.argv[1]).resolve()), os.environ["PATH"]])
-    return subprocess.run(["bash", "-eo", "pipefail", "-c", script], cwd=cwd, env={**os.environ, "PATH": path},
-                          stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
-
-
 def run(items: list[Object], *words: str, **files: str) -> "subprocess.CompletedProcess[str]":
     """`files` are written to the working folder, by name."""
     with tempfile.TemporaryDirectory() as folder:
@@ -89,7 +73,3 @@ def document(items: list[Object], *words: str, **files: str) -> Any:
     problem = schemas.problem(answer)
     assert problem is None, problem
     return answer
-
-
-def main() -> None:
-    unittest.main(argv=sys.argv[:1] + sys.argv[2:])

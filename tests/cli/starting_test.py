@@ -4,7 +4,8 @@
 import json
 import unittest
 
-from small_cluster import NOW, main, meta, node, pod, run, thing, workload
+from launcher import main
+from small_cluster import NOW, meta, node, pod, run, thing, workload
 
 HOST, ZONE = "kubernetes.io/hostname", "topology.kubernetes.io/zone"
 WAITING, STALLED = ("--fail-on", "podsWaiting > 0"), ("--fail-on", "rolloutsStalled > 0")

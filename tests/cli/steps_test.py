@@ -9,7 +9,8 @@ import shutil
 import subprocess
 
 import schemas
-from input_fixture import InputCase, listed, main
+from input_fixture import InputCase, listed
+from launcher import main
 from small_cluster import meta, node, pod, thing, workload
 
 DEPLOY = pathlib.Path(__file__).resolve().parents[2] / "configs/deploy"

@@ -5,7 +5,8 @@ import json
 import pathlib
 import unittest
 
-from small_cluster import document, main, node, pod, run, said, workload
+from launcher import main
+from small_cluster import document, node, pod, run, said, workload
 
 TYPE = "node.kubernetes.io/instance-type"
 # Three nodes of 4 cores at 146 a month, two of them empty.

@@ -12,7 +12,8 @@ import textwrap
 import unittest
 
 from input_fixture import InputCase, listed
-from small_cluster import document, main, node, pod, run, said, thing
+from launcher import main, program
+from small_cluster import document, node, pod, run, said, thing
 
 EXAMPLES = pathlib.Path(__file__).resolve().parents[2] / "configs/examples"
 SSD = json.loads((EXAMPLES / "compare/cluster.json").read_text())["items"]
@@ -221,7 +222,7 @@ class Options(unittest.TestCase):
         self.assertIn("at its minimum: main (8 nodes)", answer)
 
     def test_the_six_properties_hold_on_seeded_clusters(self):
-        command = [sys.executable, "bench/suggest.py", pathlib.Path(sys.argv[1], "tightfit").resolve(), "properties", "--clusters=30"]
+        command = [sys.executable, "bench/suggest.py", program(), "properties", "--clusters=30"]
         done = subprocess.run(command, cwd=EXAMPLES.parents[1], capture_output=True, text=True, check=False)
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
 
@@ -288,7 +289,7 @@ class Options(unittest.TestCase):
 
     def test_compare_agrees_on_seeded_clusters(self):
         command = shlex.split("python3 bench/suggest.py build/release/bin/tightfit agreement")
-        done = subprocess.run([sys.executable, command[1], pathlib.Path(sys.argv[1], "tightfit").resolve(), command[3], "--clusters=5", "--orders", "11", "31"],
+        done = subprocess.run([sys.executable, command[1], program(), command[3], "--clusters=5", "--orders", "11", "31"],
                               cwd=EXAMPLES.parents[1], capture_output=True, text=True, check=False)
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
 

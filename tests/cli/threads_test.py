@@ -5,21 +5,19 @@ Runs on two threads give the bytes of runs on one. The step tsan runs this under
 """
 
 import os
-import subprocess
-import sys
 import unittest
 from pathlib import Path
 
-PROGRAM = Path(sys.argv.pop(1), "tightfit").resolve()
+from launcher import launch, main
+
 EXAMPLE = Path(__file__).resolve().parents[2] / "configs/examples/compare"
 
 
 def compare(processors, flags):
     """It takes a thread for each processor that it may use."""
     allowed = sorted(os.sched_getaffinity(0))[:processors]
-    command = [PROGRAM, "compare", "today.yaml", "pack-nodes", "-f", "cluster.json", "--orders=4", "-o", "json", *flags]
-    return subprocess.run(command, cwd=EXAMPLE, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False,
-                          preexec_fn=lambda: os.sched_setaffinity(0, allowed))
+    command = ["compare", "today.yaml", "pack-nodes", "-f", "cluster.json", "--orders=4", "-o", "json", *flags]
+    return launch(*command, cwd=EXAMPLE, preexec_fn=lambda: os.sched_setaffinity(0, allowed))
 
 
 @unittest.skipUnless(hasattr(os, "sched_getaffinity") and len(os.sched_getaffinity(0)) > 1, "needs two processors")
@@ -33,4 +31,4 @@ class Threads(unittest.TestCase):
                 self.assertEqual(one.stdout, two.stdout)
 
 
-unittest.main()
+main()

@@ -5,7 +5,8 @@ import json
 import pathlib
 import unittest
 
-from small_cluster import main, meta, node, pod, run, thing, workload
+from launcher import main
+from small_cluster import meta, node, pod, run, thing, workload
 
 # An end-to-end test compares this table with a real API server.
 TABLE = pathlib.Path(__file__).resolve().parents[2] / "plugins/test/e2e/testdata/manifest-rules.txt"

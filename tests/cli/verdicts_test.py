@@ -6,7 +6,7 @@ import html
 import re
 import unittest
 
-from small_cluster import ROOT, launch, main
+from launcher import ROOT, launch, main
 
 EXAMPLES = ROOT / "configs/examples"
 SHOP = "-f shop/cluster.json --prices shop/prices.csv"

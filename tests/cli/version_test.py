@@ -7,15 +7,15 @@ Every file that names the release names the one that the program prints.
 import re
 import shutil
 import subprocess
-import sys
 import tempfile
 import unittest
 from pathlib import Path
 
-BINARIES = Path(sys.argv.pop(1)).resolve()
+from launcher import launch, main, program
+
 ROOT = Path(__file__).resolve().parents[2]
 NUMBER = r"(\d+\.\d+\.\d+)"
-RELEASE = re.search(NUMBER, subprocess.check_output([BINARIES / "tightfit", "version"], text=True))[1]
+RELEASE = re.search(NUMBER, launch("version", check=True).stdout)[1]
 # Images, archives and packages, and the examples in the comments of the version functions.
 MENTION = re.compile(rf'(?:tightfit(?:-scheduler|-autoscaler|-dev)?[-:_]|[Rr]elease[^"\n]*, such as "){NUMBER}')
 SUFFIXES = {"", ".go", ".h", ".hpp", ".md", ".py", ".sh", ".yaml"}
@@ -34,7 +34,7 @@ def texts():
 def cmake_accepts(version):
     """Whether find_package(tightfit VERSION) accepts this build."""
     with tempfile.TemporaryDirectory() as folder:
-        shutil.copy(BINARIES.parent / "src/tightfitConfigVersion.cmake", folder)
+        shutil.copy(program().parents[1] / "src/tightfitConfigVersion.cmake", folder)
         Path(folder, "tightfitConfig.cmake").touch()
         Path(folder, "CMakeLists.txt").write_text(
             "cmake_minimum_required(VERSION 3.25)\nproject(consumer NONE)\n"
@@ -63,4 +63,4 @@ class Version(unittest.TestCase):
                          [True, True, False])
 
 
-unittest.main()
+main()
