@@ -202,7 +202,7 @@ func (s *scene) kubeconfig() string {
 func (s *scene) await(name string, replicas int32) {
 	s.t.Helper()
 	var last *appsv1.Deployment
-	for deadline := time.Now().Add(patience); time.Now().Before(deadline); time.Sleep(period / 10) {
+	for waits := s.whileProgress(); waits(); time.Sleep(period / 10) {
 		var err error
 		if last, err = s.client.AppsV1().Deployments(namespace).Get(s.t.Context(), name, metav1.GetOptions{}); err == nil &&
 			*last.Spec.Replicas == replicas && last.Status.ReadyReplicas == replicas && last.Status.Replicas == replicas {
@@ -216,7 +216,7 @@ func (s *scene) await(name string, replicas int32) {
 func (s *scene) awaitEvent(message string) {
 	s.t.Helper()
 	var seen []string
-	for deadline := time.Now().Add(patience); time.Now().Before(deadline); time.Sleep(period / 10) {
+	for waits := s.whileProgress(); waits(); time.Sleep(period / 10) {
 		events, err := s.client.CoreV1().Events(namespace).List(s.t.Context(), metav1.ListOptions{FieldSelector: "involvedObject.kind=HorizontalPodAutoscaler,reason=SuccessfulRescale"})
 		if err != nil {
 			continue
@@ -296,7 +296,7 @@ func TestWritesNothing(t *testing.T) {
 
 	record := filepath.Join(t.TempDir(), "decisions.jsonl")
 	dry := s.run(func(o *autoscaler.Options) { o.DryRun, o.DryRunNotes, o.RecordFile = true, true, record })
-	for deadline := time.Now().Add(patience); ; time.Sleep(period) {
+	for waits := s.whileProgress(); ; time.Sleep(period) {
 		found, err := s.client.AutoscalingV2().HorizontalPodAutoscalers(namespace).Get(t.Context(), "web", metav1.GetOptions{})
 		if err != nil {
 			t.Fatal(err)
@@ -304,7 +304,7 @@ func TestWritesNothing(t *testing.T) {
 		if found.Annotations["tightfit.dev/dry-run-replicas"] == "5" {
 			break
 		}
-		if time.Now().After(deadline) {
+		if !waits() {
 			t.Fatalf("the dry run answers %v", found.Annotations)
 		}
 	}
