@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package tightfit embeds the C++ sources that packages of plugins/internal compile, so that Go's build cache
-// notices changes to them and `go mod vendor` copies them.
+// notices changes to them and `go mod vendor` copies them. To score nodes, import tightfit.dev/plugins/scoring.
+// The scheduler plugin is tightfit.dev/plugins/tightfit.
 package tightfit
 
 import (
@@ -12,7 +13,8 @@ import (
 )
 
 //go:embed include/tightfit/tightfit.h src/schedule
-//go:embed src/lib/api src/lib/base src/lib/capi src/lib/core src/lib/kernels src/lib/table
+//go:embed src/lib/api src/lib/base src/lib/capi src/lib/choice src/lib/config src/lib/core src/lib/document
+//go:embed src/lib/kernels src/lib/manifest src/lib/rules src/lib/table
 var sources embed.FS
 
 // SourceDigest is a sha256 of the library's sources and their names, in hexadecimal. It tells builds of one

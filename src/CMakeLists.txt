@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 include(GNUInstallDirs)
 include(CMakePackageConfigHelpers)
-find_package(nlohmann_json 3.11 REQUIRED)
 
 # A target is a set of folders, so a new file needs no line here. Included, not added as a
 # subdirectory: the rest of this file uses its variables.
@@ -76,7 +75,7 @@ if(DESK)
   if(BUILD_SHARED_LIBS)
     # The shared scoring library hides its inside, so this one holds the parts that it uses itself. From
     # an archive the linker takes no others, and so neither simdjson nor zlib.
-    target_sources(tightfit_hpa_inside PRIVATE $<TARGET_OBJECTS:tightfit>)
+    target_sources(tightfit_hpa_inside PRIVATE $<TARGET_OBJECTS:tightfit> $<TARGET_OBJECTS:tightfit_readers>)
     add_library(tightfit_hpa SHARED ${HPA_CAPI})
     target_include_directories(tightfit_hpa
       PUBLIC $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}/include> $<INSTALL_INTERFACE:include>)
@@ -193,6 +192,9 @@ if(NOT BUILD_SHARED_LIBS AND TIGHTFIT_CLI)
 endif()
 
 # Installation: headers, libraries, find_package and pkg-config.
+if(NOT TIGHTFIT_INSTALL)
+  return()
+endif()
 set(TIGHTFIT_CMAKE_DIR ${CMAKE_INSTALL_LIBDIR}/cmake/tightfit)
 # A program that links a static library must also link that library's dependencies, with any
 # compiler. Paths are relative, so that the installed folder can move.
@@ -201,7 +203,12 @@ if(NOT BUILD_SHARED_LIBS)
   list(JOIN TIGHTFIT_CXX_RUNTIME " -l" runtime)
   string(APPEND TIGHTFIT_PC_LIBS " -lyaml -l${runtime}")
 endif()
-file(RELATIVE_PATH TIGHTFIT_PC_PREFIX /${CMAKE_INSTALL_LIBDIR}/pkgconfig /)
+file(RELATIVE_PATH TIGHTFIT_PC_PREFIX ${CMAKE_INSTALL_FULL_LIBDIR}/pkgconfig ${CMAKE_INSTALL_PREFIX})
+foreach(folder LIBDIR INCLUDEDIR)
+  # An absolute folder replaces the prefix.
+  set(TIGHTFIT_PC_${folder} "\${prefix}")
+  cmake_path(APPEND TIGHTFIT_PC_${folder} ${CMAKE_INSTALL_${folder}})
+endforeach()
 
 # tightfit_install(LIBRARY PKG_CONFIG HEADER_PATTERN...): installs one library.
 function(tightfit_install library pkg_config)

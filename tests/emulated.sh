@@ -43,12 +43,12 @@ setup_packages "$logs/setup.log" "${SETUP_BUILD[@]}" "${SETUP_TESTS[@]}" "${SETU
 setup_go "$logs/setup.log"
 cd "$root"
 
-targets=(unit_core unit_kernels unit_table golden_scorer)
+targets=(unit_core unit_kernels unit_table golden_scorer header)
 build() {
   cmake --preset "$1" -DTIGHTFIT_TESTS=ON && cmake --build --preset "$1" --parallel "$jobs" --target "${@:2}"
 }
 run_logged "build for arm64" "$logs/build-arm64.log" build arm64 "${targets[@]}"
-run_logged "build for x86-64" "$logs/build-x86-64.log" build release unit_kernels
+run_logged "build for x86-64" "$logs/build-x86-64.log" build test unit_kernels
 
 failed=""
 # run NAME COMMAND...

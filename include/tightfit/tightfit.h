@@ -132,11 +132,13 @@ TIGHTFIT_API tightfit_status tightfit_kernel_force(const char* name, size_t name
 #define TIGHTFIT_MAX_CONFIG_BYTES 1048576 /* a longer configuration is refused */
 
 /*
- * Finds everything that kube-scheduler of the default release would refuse in a configuration, all
- * at once.
+ * Finds all reasons why the library cannot load a configuration, by the rules of the default
+ * release. It assumes that every plugin exists. Ask tightfit_config_validate whether a scheduler
+ * starts.
  *
  * text:  a KubeSchedulerConfiguration (kubescheduler.config.k8s.io/v1) or NodeResourcesFitArgs
  *        alone (recognized by kind or by one of its fields), YAML or JSON, at most 1 MiB.
+ *        One configuration within another object, such as a ConfigMap, is read too.
  * out:   a JSON array in the order of the text; *out_count findings (at most 100 a stage), 0 if
  *        there are none:
  *        [{"line":9,"column":15,"field":"profiles[0].pluginConfig[0].args.scoringStrategy.type",
@@ -174,6 +176,32 @@ typedef struct tightfit_finding {
 TIGHTFIT_API tightfit_status tightfit_config_findings(tightfit_semantics semantics,
                                                       const char* text, size_t text_length,
                                                       tightfit_finding* out_findings,
+                                                      size_t capacity, size_t* out_count,
+                                                      tightfit_error* error) TIGHTFIT_NOEXCEPT;
+
+/* An error or a warning of `tightfit validate`. The texts end with a zero byte. */
+typedef struct tightfit_problem {
+  tightfit_finding finding;
+  int32_t
+      is_error;   /* 1: a scheduler does not start; 0: it starts, but this is probably a mistake */
+  char rule[48];  /* the name of its page in docs/rules, such as "unknown-plugin" */
+  char stage[16]; /* as in tightfit_config_check, where plugin-init is all that comes after
+                     validation; empty for a warning */
+} tightfit_problem;
+
+/*
+ * Finds all errors that `tightfit validate` finds, and its warnings about plugins, arguments and
+ * resources that have no effect or count twice. A comment in the text can silence a warning.
+ *
+ * text:    as in tightfit_config_check.
+ * plugins: the names of the plugins that you have built into your scheduler, separated by newlines.
+ *          Those of kube-scheduler and of tightfit are always known.
+ * The results are returned as by tightfit_config_findings, at most 100 for each rule.
+ */
+TIGHTFIT_API tightfit_status tightfit_config_validate(tightfit_semantics semantics,
+                                                      const char* text, size_t text_length,
+                                                      const char* plugins, size_t plugins_length,
+                                                      tightfit_problem* out_problems,
                                                       size_t capacity, size_t* out_count,
                                                       tightfit_error* error) TIGHTFIT_NOEXCEPT;
 
@@ -432,7 +460,8 @@ TIGHTFIT_API tightfit_status tightfit_quantity_parse(const char* resource, const
  *
  * A list has at most 1024 amounts. A list is refused with TIGHTFIT_INVALID_ARGUMENT if a name
  * occurs twice, if Kubernetes accepts no resource of that name ("CPU", "gpu"), or if a quantity is
- * malformed or negative. The resource "pods" belongs only to nodes.
+ * malformed or negative. The resource "pods" belongs only to nodes. A node may also report names
+ * such as "storage", which count for nothing, unless they resemble a standard name.
  */
 typedef struct tightfit_amount {
   const char* name;
@@ -525,6 +554,50 @@ TIGHTFIT_API int64_t tightfit_node_allocatable(const tightfit_node* node,
 TIGHTFIT_API int64_t tightfit_node_requested(const tightfit_node* node,
                                              const char* resource) TIGHTFIT_NOEXCEPT;
 
+/* ---- Manifests ----------------------------------------------------------------------------- */
+
+#define TIGHTFIT_MAX_MANIFEST_BYTES 16777216 /* a longer text is refused */
+
+/* The Pods and Nodes of a text, each in the order of the text. It is immutable. */
+typedef struct tightfit_manifests tightfit_manifests;
+
+/*
+ * Reads YAML documents or JSON, as people write them or as `kubectl get` prints them. Objects of
+ * other kinds are passed over. One document has at most a million keys and values.
+ *
+ * A node counts the pods of the text that are bound to it. A pod that has succeeded or failed
+ * counts on no node. As in kube-scheduler, no pod fits on a Node without an amount of "pods".
+ *
+ * semantics:  decides the API server's defaults, and how a pod counts while it is resized.
+ * are_stored: if it is 0, limits are copied to missing requests as by the API server, and a
+ * misspelt field is refused. Otherwise the objects are taken as they are. finding:    may be NULL.
+ * If the text is refused, it gets the line and the field of the reason. Errors:
+ * TIGHTFIT_INVALID_ARGUMENT.
+ */
+TIGHTFIT_API tightfit_status tightfit_manifests_new(tightfit_semantics semantics, const char* text,
+                                                    size_t text_length, int32_t are_stored,
+                                                    tightfit_manifests** out_manifests,
+                                                    tightfit_finding* finding,
+                                                    tightfit_error* error) TIGHTFIT_NOEXCEPT;
+
+TIGHTFIT_API void tightfit_manifests_free(tightfit_manifests* manifests) TIGHTFIT_NOEXCEPT;
+
+/* The name of the pod or node with this index, or NULL after the last one. *out_node_name is empty
+ * for a pod without a node. Both outputs may be NULL. The names live as long as the handle. */
+TIGHTFIT_API const char* tightfit_manifests_pod_name(const tightfit_manifests* manifests,
+                                                     size_t index, const char** out_namespace,
+                                                     const char** out_node_name) TIGHTFIT_NOEXCEPT;
+TIGHTFIT_API const char* tightfit_manifests_node_name(const tightfit_manifests* manifests,
+                                                      size_t index) TIGHTFIT_NOEXCEPT;
+
+/* Each makes a copy, which the caller frees. Errors: TIGHTFIT_INVALID_ARGUMENT (no such index). */
+TIGHTFIT_API tightfit_status tightfit_manifests_pod(const tightfit_manifests* manifests,
+                                                    size_t index, tightfit_pod** out_pod,
+                                                    tightfit_error* error) TIGHTFIT_NOEXCEPT;
+TIGHTFIT_API tightfit_status tightfit_manifests_node(const tightfit_manifests* manifests,
+                                                     size_t index, tightfit_node** out_node,
+                                                     tightfit_error* error) TIGHTFIT_NOEXCEPT;
+
 /* ---- Scorer -------------------------------------------------------------------------------- */
 
 /* The filter and the score of NodeResourcesFit, or of TightFit with all its rules, in one profile.
@@ -532,12 +605,21 @@ TIGHTFIT_API int64_t tightfit_node_requested(const tightfit_node* node,
 typedef struct tightfit_scorer tightfit_scorer;
 
 /* Takes a text and a profile as tightfit_policy_new_for does, and has the same errors, except that
- * the profile may have rules. */
+ * the profile may have rules. What only tightfit_config_validate finds becomes a warning. */
 TIGHTFIT_API tightfit_status tightfit_scorer_new(tightfit_semantics semantics, const char* text,
                                                  size_t text_length, const char* profile,
                                                  size_t profile_length,
                                                  tightfit_scorer** out_scorer,
                                                  tightfit_error* error) TIGHTFIT_NOEXCEPT;
+
+/* The same with `plugins` as in tightfit_config_validate. If `strict` is not 0, the first error or
+ * warning of that function refuses the text with TIGHTFIT_INVALID_CONFIG. */
+TIGHTFIT_API tightfit_status tightfit_scorer_load(tightfit_semantics semantics, const char* text,
+                                                  size_t text_length, const char* profile,
+                                                  size_t profile_length, const char* plugins,
+                                                  size_t plugins_length, int32_t strict,
+                                                  tightfit_scorer** out_scorer,
+                                                  tightfit_error* error) TIGHTFIT_NOEXCEPT;
 
 /* A scorer that scores every pod by a copy of this policy. */
 TIGHTFIT_API tightfit_status tightfit_scorer_new_from(const tightfit_policy* policy,
@@ -552,6 +634,10 @@ TIGHTFIT_API tightfit_status tightfit_scorer_for_cluster(const tightfit_scorer* 
                                                          tightfit_scorer** out_scorer,
                                                          tightfit_error* error) TIGHTFIT_NOEXCEPT;
 
+/* 1 if the scores can differ from a scheduler's until tightfit_scorer_for_cluster is called, else
+ * 0. */
+TIGHTFIT_API int32_t tightfit_scorer_needs_cluster(const tightfit_scorer* scorer) TIGHTFIT_NOEXCEPT;
+
 /* The topology key of the entry of replicaLimits with this index, ended by a zero byte, or NULL
  * after the last one. It lives as long as the scorer. out_max_percent may be NULL. */
 TIGHTFIT_API const char* tightfit_scorer_replica_limit(const tightfit_scorer* scorer, size_t index,
@@ -559,8 +645,8 @@ TIGHTFIT_API const char* tightfit_scorer_replica_limit(const tightfit_scorer* sc
 
 TIGHTFIT_API void tightfit_scorer_free(tightfit_scorer* scorer) TIGHTFIT_NOEXCEPT;
 
-/* The warning with this index, or NULL after the last one. A warning is a sentence about a valid
- * configuration whose answers may mislead: it scores a resource that no node can have ("CPU"), or a
+/* The warning with this index, or NULL after the last one. A warning is a sentence about a
+ * configuration whose answers may mislead: tightfit_config_validate finds a problem in it, or a
  * scheduler would do something that the library cannot. It lives as long as the scorer. */
 TIGHTFIT_API const char* tightfit_scorer_warning(const tightfit_scorer* scorer,
                                                  size_t index) TIGHTFIT_NOEXCEPT;
@@ -646,6 +732,12 @@ TIGHTFIT_API tightfit_status tightfit_nodes_set(tightfit_nodes* nodes, size_t ro
                                                 const tightfit_node* node,
                                                 tightfit_error* error) TIGHTFIT_NOEXCEPT;
 
+/* The same, and gives the row a name, by which tightfit_nodes_rank orders rows of equal scores. */
+TIGHTFIT_API tightfit_status tightfit_nodes_set_named(tightfit_nodes* nodes, size_t row,
+                                                      const tightfit_node* node, const char* name,
+                                                      size_t name_length,
+                                                      tightfit_error* error) TIGHTFIT_NOEXCEPT;
+
 /* Removes a row. The last row moves into its place. */
 TIGHTFIT_API tightfit_status tightfit_nodes_remove(tightfit_nodes* nodes, size_t row,
                                                    tightfit_error* error) TIGHTFIT_NOEXCEPT;
@@ -656,6 +748,20 @@ TIGHTFIT_API tightfit_status tightfit_nodes_score(const tightfit_nodes* nodes,
                                                   const tightfit_pod* pod, uint8_t* out_scores,
                                                   size_t row_count,
                                                   tightfit_error* error) TIGHTFIT_NOEXCEPT;
+
+typedef struct tightfit_ranked_row {
+  uint32_t row;
+  int32_t score;
+} tightfit_ranked_row;
+
+/* Filters, scores and chooses in one pass. It writes the best rows where the pod fits, at most
+ * `capacity` of them, and their number. The highest score comes first. Equal rows are ordered by
+ * the bytes of their names, and then by their numbers. A capacity of 1 is the fastest. */
+TIGHTFIT_API tightfit_status tightfit_nodes_rank(const tightfit_nodes* nodes,
+                                                 const tightfit_pod* pod,
+                                                 tightfit_ranked_row* out_rows, size_t capacity,
+                                                 size_t* out_count,
+                                                 tightfit_error* error) TIGHTFIT_NOEXCEPT;
 
 #ifdef __cplusplus
 } /* extern "C" */

@@ -53,7 +53,7 @@ inline namespace v1 {
 
 // ---- Errors ------------------------------------------------------------------------------------
 
-// One reason why kube-scheduler would refuse a configuration.
+// One reason why a configuration or a manifest is refused.
 struct Finding {
   int line = 0;         // from 1
   int column = 0;       // from 1, in bytes
@@ -69,7 +69,8 @@ class Error : public std::runtime_error {
       : std::runtime_error(message), findings_(std::move(findings)) {}
 
   // If a configuration was refused, these are all the reasons, in the order of its text. Then
-  // what() has a line "FILE:LINE:COLUMN: FIELD: MESSAGE" for each. Other errors have no findings.
+  // what() has a line "FILE:LINE:COLUMN: FIELD: MESSAGE" for each. A refused manifest has one
+  // finding, and other errors have none.
   const std::vector<Finding>& findings() const noexcept { return findings_; }
 
  private:
@@ -154,6 +155,20 @@ inline std::optional<std::int64_t> try_parse_quantity(const std::string& resourc
 
 // ---- Pods and nodes ----------------------------------------------------------------------------
 
+// Releases differ in what a configuration may contain, and in how pod-level requests are scored.
+// NOLINTBEGIN(readability-identifier-naming): k134 would not read as a version.
+enum class KubernetesVersion : std::int32_t {
+  kDefault = TIGHTFIT_SEMANTICS_DEFAULT,  // 1.37 in this version of the library
+  k1_34 = TIGHTFIT_SEMANTICS_K8S_1_34,
+  k1_35 = TIGHTFIT_SEMANTICS_K8S_1_35,
+  k1_36 = TIGHTFIT_SEMANTICS_K8S_1_36,
+  k1_37 = TIGHTFIT_SEMANTICS_K8S_1_37,
+  k1_38 = TIGHTFIT_SEMANTICS_K8S_1_38,
+};
+// NOLINTEND(readability-identifier-naming)
+
+struct Manifests;
+
 struct InitContainer {
   Amounts requests{};
   bool is_sidecar = false;  // it has restartPolicy: Always
@@ -190,13 +205,21 @@ class Pod {
   [[nodiscard]] static std::optional<Pod> try_make(const Amounts& requests, Error* error);
   [[nodiscard]] static std::optional<Pod> try_make(const PodSpec& spec, Error* error);
 
-  // How much of the resource the whole pod needs on a node, without defaults. It may be 0.
-  std::int64_t request(const std::string& resource) const noexcept;
+  // The only Pod of a manifest. Manifests says how it is read, and has the try_ forms.
+  static Pod from_file(const std::string& path,
+                       KubernetesVersion version = KubernetesVersion::kDefault);
+  static Pod from_text(std::string_view text,
+                       KubernetesVersion version = KubernetesVersion::kDefault);
+
+  // How much of the resource the whole pod needs on a node, without defaults. It may be 0. Throws
+  // Error for a misspelt standard name, such as "CPU".
+  std::int64_t request(const std::string& resource) const;
 
   // For calls of tightfit.h.
   const tightfit_pod* handle() const noexcept { return handle_.get(); }
 
  private:
+  friend struct Manifests;
   struct Adopt {};
   Pod(tightfit_pod* handle, Adopt /*unused*/) : handle_(handle, tightfit_pod_free) {}
 
@@ -232,6 +255,12 @@ class Node {
   [[nodiscard]] static std::optional<Node> try_make(const Allocatable& allocatable,
                                                     const Requested& requested, Error* error);
 
+  // The only Node of a manifest. Manifests says how it is read, and has the try_ forms.
+  static Node from_file(const std::string& path,
+                        KubernetesVersion version = KubernetesVersion::kDefault);
+  static Node from_text(std::string_view text,
+                        KubernetesVersion version = KubernetesVersion::kDefault);
+
   Node(const Node& other);
   Node& operator=(const Node& other) { return *this = Node(other); }
   Node(Node&&) noexcept = default;
@@ -247,13 +276,15 @@ class Node {
 
   // Both are 0 for a resource that was never named, except that a node without a limit on "pods"
   // has the largest std::int64_t of them. requested() does not include the defaults of scoring.
-  std::int64_t allocatable(const std::string& resource) const noexcept;
-  std::int64_t requested(const std::string& resource) const noexcept;
+  // Both throw Error for a misspelt standard name, such as "CPU".
+  std::int64_t allocatable(const std::string& resource) const;
+  std::int64_t requested(const std::string& resource) const;
 
   // For calls of tightfit.h.
   const tightfit_node* handle() const noexcept { return handle_.get(); }
 
  private:
+  friend struct Manifests;
   struct Free {
     void operator()(tightfit_node* node) const noexcept { tightfit_node_free(node); }
   };
@@ -263,24 +294,51 @@ class Node {
   Handle handle_;
 };
 
-// ---- Scorer ------------------------------------------------------------------------------------
+// The Pods and Nodes of YAML documents or JSON of at most 16 MiB, as people write them or as
+// `kubectl get` prints them. Objects of other kinds are passed over. A limit is copied to a missing
+// request, as by the API server. A misspelt field or a bad value is refused with its line and
+// field.
+struct Manifests {
+  struct NamedPod {
+    std::string namespace_name;
+    std::string name;
+    std::string node_name;  // empty if the pod has no node
+    Pod pod;
+  };
 
-// Releases differ in what a configuration may contain, and in how pod-level requests are scored.
-// NOLINTBEGIN(readability-identifier-naming): k134 would not read as a version.
-enum class KubernetesVersion : std::int32_t {
-  kDefault = TIGHTFIT_SEMANTICS_DEFAULT,  // 1.37 in this version of the library
-  k1_34 = TIGHTFIT_SEMANTICS_K8S_1_34,
-  k1_35 = TIGHTFIT_SEMANTICS_K8S_1_35,
-  k1_36 = TIGHTFIT_SEMANTICS_K8S_1_36,
-  k1_37 = TIGHTFIT_SEMANTICS_K8S_1_37,
-  k1_38 = TIGHTFIT_SEMANTICS_K8S_1_38,
+  std::vector<NamedPod> pods{};  // in the order of the text
+  // By name. Each node counts the pods of the text that are bound to it and have not finished. As
+  // in kube-scheduler, no pod fits on a Node whose manifest has no amount of "pods".
+  std::map<std::string, Node> nodes{};
+
+  static Manifests from_file(const std::string& path,
+                             KubernetesVersion version = KubernetesVersion::kDefault);
+  static Manifests from_text(std::string_view text,
+                             KubernetesVersion version = KubernetesVersion::kDefault);
+  [[nodiscard]] static std::optional<Manifests> try_from_file(const std::string& path,
+                                                              KubernetesVersion version,
+                                                              Error* error);
+  [[nodiscard]] static std::optional<Manifests> try_from_text(std::string_view text,
+                                                              KubernetesVersion version,
+                                                              Error* error);
+
+ private:
+  static std::optional<Manifests> read(std::string_view text, const std::string& source,
+                                       KubernetesVersion version, Error* error);
 };
-// NOLINTEND(readability-identifier-naming)
+
+// ---- Scorer ------------------------------------------------------------------------------------
 
 struct ConfigOptions {
   // The schedulerName of the profile. It may be empty if the configuration has only one profile.
   std::string profile{};
   KubernetesVersion version = KubernetesVersion::kDefault;
+  // The plugins that you have built into your scheduler. Those of tightfit are always known.
+  std::vector<std::string> own_plugins{};
+  // Also refuse a configuration that the library could score with, if a scheduler does not start
+  // with it, or if a plugin, arguments or a resource in it have no effect or count twice. Use it in
+  // tests.
+  bool strict = false;
 };
 
 enum class StrategyType : std::int32_t {
@@ -347,8 +405,9 @@ struct Explanation {
 class Scorer {
  public:
   // Reads a KubeSchedulerConfiguration, or NodeResourcesFitArgs or TightFitArgs alone, in YAML or
-  // JSON of at most 1 MiB. Refuses what kube-scheduler would refuse, and a profile that does not
-  // exist. An empty text means kube-scheduler's defaults, but an empty file is refused.
+  // JSON of at most 1 MiB, also within a ConfigMap. Refuses invalid fields, and a profile that does
+  // not exist. An unknown plugin gives only a warning, unless the options are strict. An empty text
+  // means kube-scheduler's defaults, but an empty file is refused.
   static Scorer from_file(const std::string& path, const ConfigOptions& options = {});
   static Scorer from_text(std::string_view text, const ConfigOptions& options = {});
   // Refuses a weight or a point that is out of range. The strategies that kube-scheduler lacks,
@@ -380,8 +439,8 @@ class Scorer {
   // does ignoreAbsentResources. One node of each size is enough. Throws Error if there is none.
   [[nodiscard]] Scorer for_cluster(const std::vector<Node>& nodes) const;
 
-  // Sentences about a valid configuration whose answers may mislead: it scores a resource that no
-  // node can have ("CPU"), or a scheduler would do something that this library cannot.
+  // Sentences about a configuration whose answers may mislead: strict options would refuse it, or a
+  // scheduler would do something that this library cannot.
   std::vector<std::string> warnings() const;
 
   // Whether the node has enough of every resource that the pod requests, scored or not. Resources
@@ -406,9 +465,10 @@ class Scorer {
   std::shared_ptr<const tightfit_scorer> handle_;
 };
 
-// Returns the reasons why kube-scheduler would refuse this text, in any of its profiles: at most
-// 100, and of the points of a shape that are out of order only the first. The command `tightfit
-// validate` also finds mistakes that it accepts, such as a misspelt plugin.
+// Returns the reasons why a scheduler would not start with this text, in any of its profiles. They
+// are the errors of `tightfit validate`, at most 100 of each kind. With strict options it returns
+// all that these refuse. The options' profile is not used.
+inline std::vector<Finding> check_config(std::string_view text, const ConfigOptions& options);
 inline std::vector<Finding> check_config(std::string_view text,
                                          KubernetesVersion version = KubernetesVersion::kDefault);
 
@@ -456,11 +516,13 @@ class NodeTable {
   std::optional<NodeScore> best(const Pod& pod) const;
   // All nodes where the pod fits, the highest score first. Equal nodes are sorted by name.
   std::vector<NodeScore> rank(const Pod& pod) const;
+  // The first `count` of them, which is much faster than all.
+  std::vector<NodeScore> rank(const Pod& pod, std::size_t count) const;
   // Both with the scorer's replicaLimits. They throw Error if `on_node` names a node that the table
   // lacks, or has a count below 0.
   std::optional<NodeScore> best(const Pod& pod, const Replicas& replicas) const;
   std::vector<NodeScore> rank(const Pod& pod, const Replicas& replicas) const;
-  // The fastest call: element i is the score of the node name(i), whether the pod fits there or
+  // Element i is the score of the node name(i), whether the pod fits there or
   // not. A stream prints std::uint8_t as a character, so convert a score to int first.
   std::vector<std::uint8_t> scores_unfiltered(const Pod& pod) const;
 
@@ -478,9 +540,6 @@ class NodeTable {
     void operator()(tightfit_nodes* nodes) const noexcept { tightfit_nodes_free(nodes); }
   };
   std::size_t row_of(std::string_view name) const;
-  bool is_better(const std::vector<std::uint8_t>& scores, std::size_t a, std::size_t b) const {
-    return scores[a] != scores[b] ? scores[a] > scores[b] : names_[a] < names_[b];
-  }
 
   Scorer scorer_;
   std::unique_ptr<tightfit_nodes, Free> handle_;
@@ -580,6 +639,55 @@ inline std::string describe(const std::vector<Finding>& findings, const std::str
   return text;
 }
 
+inline std::nullopt_t refuse(Error* error, std::vector<Finding> findings,
+                             const std::string& source) {
+  const std::string message = describe(findings, source);
+  return refuse(error, message, std::move(findings));
+}
+
+inline Finding finding_of(const tightfit_finding& from) {
+  return {static_cast<int>(from.line), static_cast<int>(from.column), from.field, from.message};
+}
+
+inline std::string c_plugins(const ConfigOptions& options) {
+  std::string lines;
+  for (const std::string& name : options.own_plugins) lines.append(name).push_back('\n');
+  return lines;
+}
+
+// Stops soon after `limit` bytes, which is enough for the library to refuse a longer file.
+inline std::optional<std::string> read_file(const std::string& path, std::size_t limit,
+                                            Error* error) {
+  const auto close = [](std::FILE* open) { std::fclose(open); };
+  const std::unique_ptr<std::FILE, decltype(close)> file(std::fopen(c_text(path), "rb"), close);
+  std::string text;
+  char piece[4096];
+  for (std::size_t got = sizeof piece; file && got == sizeof piece && text.size() <= limit;) {
+    got = std::fread(piece, 1, sizeof piece, file.get());
+    text.append(piece, got);
+  }
+  if (!file || std::ferror(file.get()) != 0) {
+    const int problem = errno;
+    return refuse(error, path + ": " + std::generic_category().message(problem));
+  }
+  if (text.empty()) return refuse(error, path + ": the file is empty");
+  return text;
+}
+
+template <typename Objects>
+auto only_one(Objects objects, const char* kind, const std::string& source) {
+  if (objects.size() != 1) {
+    raise(Error((source.empty() ? "" : source + ": ") + "expected one object of the kind " + kind +
+                ", got " + std::to_string(objects.size())));
+  }
+  return std::move(*objects.begin());
+}
+
+// An amount of 0 would hide that the caller has misspelt the resource.
+inline std::int64_t of_known(const std::string& resource, std::int64_t amount) {
+  return amount != 0 ? amount : parse_quantity(resource, "0");
+}
+
 }  // namespace detail
 
 inline Amounts& Amounts::set(std::string name, Quantity quantity) {
@@ -659,8 +767,8 @@ inline Pod::Pod(const Amounts& requests)
 inline Pod::Pod(const PodSpec& spec)
     : Pod(detail::or_raise([&](Error* error) { return try_make(spec, error); })) {}
 
-inline std::int64_t Pod::request(const std::string& resource) const noexcept {
-  return tightfit_pod_request(handle(), detail::c_text(resource));
+inline std::int64_t Pod::request(const std::string& resource) const {
+  return detail::of_known(resource, tightfit_pod_request(handle(), detail::c_text(resource)));
 }
 
 inline std::optional<Node> Node::try_make(const Allocatable& allocatable,
@@ -695,12 +803,78 @@ inline bool Node::remove_pod(const Pod& pod) {
   return tightfit_node_remove_pod(handle_.get(), pod.handle(), nullptr) == TIGHTFIT_OK;
 }
 
-inline std::int64_t Node::allocatable(const std::string& resource) const noexcept {
-  return tightfit_node_allocatable(handle(), detail::c_text(resource));
+inline std::int64_t Node::allocatable(const std::string& resource) const {
+  return detail::of_known(resource, tightfit_node_allocatable(handle(), detail::c_text(resource)));
 }
 
-inline std::int64_t Node::requested(const std::string& resource) const noexcept {
+inline std::int64_t Node::requested(const std::string& resource) const {
+  allocatable(resource);  // checks the name
   return tightfit_node_requested(handle(), detail::c_text(resource));
+}
+
+inline std::optional<Manifests> Manifests::read(std::string_view text, const std::string& source,
+                                                KubernetesVersion version, Error* error) {
+  tightfit_manifests* handle = nullptr;
+  tightfit_finding finding;
+  tightfit_error why;
+  if (tightfit_manifests_new(detail::c_version(version), text.data(), text.size(), 0, &handle,
+                             &finding, &why) != TIGHTFIT_OK) {
+    if (why.line == 0) return detail::refuse(error, source, why);
+    return detail::refuse(error, {detail::finding_of(finding)}, source);
+  }
+  const std::unique_ptr<tightfit_manifests, void (*)(tightfit_manifests*)> owner(
+      handle, tightfit_manifests_free);
+  Manifests all;
+  const char* name_space = nullptr;
+  const char* node_name = nullptr;
+  while (const char* name =
+             tightfit_manifests_pod_name(handle, all.pods.size(), &name_space, &node_name)) {
+    tightfit_pod* made = nullptr;
+    detail::call(tightfit_manifests_pod, handle, all.pods.size(), &made);
+    const Pod pod(made, Pod::Adopt{});
+    all.pods.push_back({name_space, name, node_name, pod});
+  }
+  for (std::size_t i = 0; const char* name = tightfit_manifests_node_name(handle, i); ++i) {
+    tightfit_node* made = nullptr;
+    detail::call(tightfit_manifests_node, handle, i, &made);
+    all.nodes.emplace(name, Node(Node::Handle(made)));
+  }
+  return all;
+}
+
+inline std::optional<Manifests> Manifests::try_from_text(std::string_view text,
+                                                         KubernetesVersion version, Error* error) {
+  return read(text, "", version, error);
+}
+
+inline std::optional<Manifests> Manifests::try_from_file(const std::string& path,
+                                                         KubernetesVersion version, Error* error) {
+  const auto text = detail::read_file(path, TIGHTFIT_MAX_MANIFEST_BYTES, error);
+  return text ? read(*text, path, version, error) : std::nullopt;
+}
+
+inline Manifests Manifests::from_file(const std::string& path, KubernetesVersion version) {
+  return detail::or_raise([&](Error* error) { return try_from_file(path, version, error); });
+}
+
+inline Manifests Manifests::from_text(std::string_view text, KubernetesVersion version) {
+  return detail::or_raise([&](Error* error) { return try_from_text(text, version, error); });
+}
+
+inline Pod Pod::from_file(const std::string& path, KubernetesVersion version) {
+  return detail::only_one(Manifests::from_file(path, version).pods, "Pod", path).pod;
+}
+
+inline Pod Pod::from_text(std::string_view text, KubernetesVersion version) {
+  return detail::only_one(Manifests::from_text(text, version).pods, "Pod", "").pod;
+}
+
+inline Node Node::from_file(const std::string& path, KubernetesVersion version) {
+  return detail::only_one(Manifests::from_file(path, version).nodes, "Node", path).second;
+}
+
+inline Node Node::from_text(std::string_view text, KubernetesVersion version) {
+  return detail::only_one(Manifests::from_text(text, version).nodes, "Node", "").second;
 }
 
 inline std::optional<ResourceScore> Explanation::find(std::string_view name) const {
@@ -710,29 +884,35 @@ inline std::optional<ResourceScore> Explanation::find(std::string_view name) con
   return std::nullopt;
 }
 
-inline std::vector<Finding> check_config(std::string_view text, KubernetesVersion version) {
+inline std::vector<Finding> check_config(std::string_view text, const ConfigOptions& options) {
+  const std::string plugins = detail::c_plugins(options);
   std::vector<Finding> findings;
-  for (const tightfit_finding& each : detail::call_for_array<tightfit_finding>(
-           tightfit_config_findings, detail::c_version(version), text.data(), text.size())) {
-    findings.push_back(
-        {static_cast<int>(each.line), static_cast<int>(each.column), each.field, each.message});
+  for (const tightfit_problem& each : detail::call_for_array<tightfit_problem>(
+           tightfit_config_validate, detail::c_version(options.version), text.data(), text.size(),
+           plugins.data(), plugins.size())) {
+    if (each.is_error != 0 || options.strict) findings.push_back(detail::finding_of(each.finding));
   }
   return findings;
 }
 
+inline std::vector<Finding> check_config(std::string_view text, KubernetesVersion version) {
+  return check_config(text, ConfigOptions{"", version});
+}
+
 inline std::optional<Scorer> Scorer::read(std::string_view text, const std::string& source,
                                           const ConfigOptions& options, Error* error) {
+  const std::string plugins = detail::c_plugins(options);
   tightfit_scorer* handle = nullptr;
   tightfit_error why;
   const tightfit_status status =
-      tightfit_scorer_new(detail::c_version(options.version), text.data(), text.size(),
-                          options.profile.data(), options.profile.size(), &handle, &why);
+      tightfit_scorer_load(detail::c_version(options.version), text.data(), text.size(),
+                           options.profile.data(), options.profile.size(), plugins.data(),
+                           plugins.size(), options.strict ? 1 : 0, &handle, &why);
   if (status == TIGHTFIT_OK) return Scorer(handle);
   std::vector<Finding> findings;
-  if (status == TIGHTFIT_INVALID_CONFIG) findings = check_config(text, options.version);
+  if (status == TIGHTFIT_INVALID_CONFIG) findings = check_config(text, options);
   if (findings.empty()) return detail::refuse(error, source, why);
-  const std::string message = detail::describe(findings, source);
-  return detail::refuse(error, message, std::move(findings));
+  return detail::refuse(error, std::move(findings), source);
 }
 
 inline std::optional<Scorer> Scorer::try_from_text(std::string_view text,
@@ -742,17 +922,8 @@ inline std::optional<Scorer> Scorer::try_from_text(std::string_view text,
 
 inline std::optional<Scorer> Scorer::try_from_file(const std::string& path,
                                                    const ConfigOptions& options, Error* error) {
-  // One byte more than the limit is enough for the library to refuse a longer file.
-  std::string text(TIGHTFIT_MAX_CONFIG_BYTES + 1, '\0');
-  std::FILE* const file = std::fopen(detail::c_text(path), "rb");
-  if (file != nullptr) text.resize(std::fread(text.data(), 1, text.size(), file));
-  const int problem = file == nullptr || std::ferror(file) != 0 ? errno : 0;
-  if (file != nullptr) std::fclose(file);
-  if (problem != 0) {
-    return detail::refuse(error, path + ": " + std::generic_category().message(problem));
-  }
-  if (text.empty()) return detail::refuse(error, path + ": the file is empty");
-  return read(text, path, options, error);
+  const auto text = detail::read_file(path, TIGHTFIT_MAX_CONFIG_BYTES, error);
+  return text ? read(*text, path, options, error) : std::nullopt;
 }
 
 inline std::optional<Scorer> Scorer::try_from_strategy(const ScoringStrategy& strategy,
@@ -874,7 +1045,8 @@ inline void NodeTable::insert_or_assign(std::string_view name, Node node) {
   decltype(rows_) entry{{own_name, row}};
   if (names_.capacity() == row) names_.reserve(2 * row + 1);
   if (nodes_.capacity() == row) nodes_.reserve(2 * row + 1);
-  detail::call(tightfit_nodes_set, handle_.get(), row, node.handle());
+  detail::call(tightfit_nodes_set_named, handle_.get(), row, node.handle(), own_name.data(),
+               own_name.size());
   rows_.merge(entry);
   names_.push_back(std::move(own_name));
   nodes_.push_back(std::move(node));
@@ -927,28 +1099,23 @@ inline std::vector<std::uint8_t> NodeTable::scores_unfiltered(const Pod& pod) co
 }
 
 inline std::optional<NodeScore> NodeTable::best(const Pod& pod) const {
-  const std::vector<std::uint8_t> scores = scores_unfiltered(pod);
-  std::size_t winner = size();
-  for (std::size_t row = 0; row < size(); ++row) {
-    const bool leads = winner == size() || is_better(scores, row, winner);
-    if (leads && scorer_.fits(pod, nodes_[row])) winner = row;
-  }
-  if (winner == size()) return std::nullopt;
-  return NodeScore{names_[winner], scores[winner]};
+  tightfit_ranked_row winner{};
+  std::size_t count = 0;
+  detail::call(tightfit_nodes_rank, handle_.get(), pod.handle(), &winner, std::size_t{1}, &count);
+  if (count == 0) return std::nullopt;
+  return NodeScore{names_[winner.row], winner.score};
 }
 
-inline std::vector<NodeScore> NodeTable::rank(const Pod& pod) const {
-  const std::vector<std::uint8_t> scores = scores_unfiltered(pod);
-  std::vector<std::size_t> rows;
-  for (std::size_t row = 0; row < size(); ++row) {
-    if (scorer_.fits(pod, nodes_[row])) rows.push_back(row);
-  }
-  std::sort(rows.begin(), rows.end(), [&](auto a, auto b) { return is_better(scores, a, b); });
+inline std::vector<NodeScore> NodeTable::rank(const Pod& pod, std::size_t count) const {
+  std::vector<tightfit_ranked_row> rows(std::min(count, size()));
+  detail::call(tightfit_nodes_rank, handle_.get(), pod.handle(), rows.data(), rows.size(), &count);
   std::vector<NodeScore> ranked;
-  ranked.reserve(rows.size());
-  for (const std::size_t row : rows) ranked.push_back({names_[row], scores[row]});
+  ranked.reserve(count);
+  for (std::size_t i = 0; i < count; ++i) ranked.push_back({names_[rows[i].row], rows[i].score});
   return ranked;
 }
+
+inline std::vector<NodeScore> NodeTable::rank(const Pod& pod) const { return rank(pod, size()); }
 
 inline std::vector<NodeScore> NodeTable::rank(const Pod& pod, const Replicas& replicas) const {
   std::int32_t placed = 0;

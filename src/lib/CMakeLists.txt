@@ -9,7 +9,9 @@ if(LIB STREQUAL CMAKE_CURRENT_SOURCE_DIR)
   include(${LIB}/cmake/TightfitFlags.cmake)
 endif()
 
-find_package(nlohmann_json 3.11 REQUIRED)
+if(NOT TARGET nlohmann_json::nlohmann_json)
+  find_package(nlohmann_json 3.11 REQUIRED)
+endif()
 find_path(TIGHTFIT_YAML_INCLUDE yaml.h REQUIRED)
 if(TIGHTFIT_SIMDJSON)
   find_library(TIGHTFIT_YAML_ARCHIVE libyaml.a REQUIRED)
@@ -37,8 +39,9 @@ if(CMAKE_SYSTEM_PROCESSOR MATCHES "^(x86_64|AMD64)$")
   set(VECTORS "$<$<CXX_COMPILER_ID:GNU>:-Wno-uninitialized;-Wno-maybe-uninitialized>")
   # Under its address sanitizer GCC 12 keeps 64-byte vectors at stack addresses that are not aligned
   # to 64 bytes and then stores to them as if they were (GCC bug 110027). Accesses outside
-  # the stack stay checked.
-  if(TIGHTFIT_SANITIZE MATCHES "address" AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+  # the stack stay checked. A parent project can turn the sanitizer on in many ways, and without it
+  # this option does nothing.
+  if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     list(APPEND VECTORS "--param=asan-stack=0")
   endif()
   set(AVX512 "${VECTORS};-mavx512f;-mavx512bw")
@@ -61,10 +64,21 @@ set_source_files_properties(${LIB}/kernels/avx2.cpp ${LIB}/kernels/avx512.cpp ${
 # So a third-party header affects no other file.
 set_source_files_properties(${LIB}/document/json_reader.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 
-add_library(tightfit ${TIGHTFIT_SOURCES})
+# These run once for a text, so they are compiled for size, which takes half the time.
+file(GLOB READER_SOURCES CONFIGURE_DEPENDS ${LIB}/config/*.cpp ${LIB}/rules/*.cpp ${LIB}/manifest/*.cpp)
+list(REMOVE_ITEM TIGHTFIT_SOURCES ${READER_SOURCES})
+add_library(tightfit_readers OBJECT ${READER_SOURCES})
+tightfit_flags(tightfit_readers)
+tightfit_precompile(tightfit_readers)
+tightfit_small(tightfit_readers)
+target_include_directories(tightfit_readers PRIVATE ${LIB})
+
+add_library(tightfit ${TIGHTFIT_SOURCES} $<TARGET_OBJECTS:tightfit_readers>)
 add_library(tightfit::tightfit ALIAS tightfit)
 tightfit_flags(tightfit)
 tightfit_precompile(tightfit)
+# tightfit.hpp needs C++17. CMake refuses a feature of a language that the user has not enabled.
+target_compile_features(tightfit INTERFACE $<$<BOOL:$<CXX_COMPILER_ID>>:cxx_std_17>)
 
 target_include_directories(tightfit
   PUBLIC $<BUILD_INTERFACE:${TIGHTFIT_PUBLIC_HEADERS}> $<INSTALL_INTERFACE:include>

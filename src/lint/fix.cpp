@@ -6,9 +6,9 @@
 #include <vector>
 
 #include "base/text.hpp"
-#include "lint/edits.hpp"
 #include "lint/migrate.hpp"
-#include "lint/problems.hpp"
+#include "rules/edits.hpp"
+#include "rules/problems.hpp"
 
 namespace tightfit {
 

@@ -7,7 +7,8 @@
 
 #include "base/text.hpp"
 #include "config/fit_args.hpp"
-#include "lint/rules.hpp"
+#include "lint/lint.hpp"
+#include "rules/rules.hpp"
 
 namespace tightfit {
 namespace {

@@ -12,21 +12,14 @@
 #include "core/semantics.hpp"
 #include "kube/devices/device_counts.hpp"
 #include "lint/deployment_rules.hpp"
-#include "lint/rules.hpp"
+#include "rules/rules.hpp"
 
 namespace tightfit {
 
 namespace {
 
-void lint_all(const RuleInput& input) {
-  lint_startup(input);
-  lint_plugin_names(input);
-  lint_disabled_plugins(input);
-  lint_scored_twice(input);
-  lint_bind_order(input);
-  lint_plugin_args(input);
+void advise(const RuleInput& input, const EmbeddedConfig* embedded, std::string_view file) {
   lint_weights(input);
-  lint_resources(input);
   lint_extended_resources(input);
   lint_balance(input);
   lint_ignored_resources(input);
@@ -36,87 +29,18 @@ void lint_all(const RuleInput& input) {
   lint_shapes(input);
   lint_tightfit_args(input);
   lint_crowding(input);
-  if (input.options.target.kind == TargetKind::kEks) {
-    lint_eks(input);
-  } else {
+  if (input.options.target.kind != TargetKind::kEks) {
     // Both advise settings that EKS does not have.
     lint_packing(input);
     lint_sampling(input);
   }
-  if (input.options.target.kind == TargetKind::kAks) lint_aks(input);
-}
-
-void sort_problems(std::vector<Finding>& problems) {
-  std::stable_sort(problems.begin(), problems.end(),
-                   [](const Finding& a, const Finding& b) { return a.offset < b.offset; });
-}
-
-}  // namespace
-
-bool LintReport::refused() const { return count(Severity::kError) > 0; }
-
-std::size_t LintReport::count(Severity severity) const {
-  return static_cast<std::size_t>(
-      std::count_if(problems.begin(), problems.end(),
-                    [severity](const Finding& p) { return p.rule->severity == severity; }));
-}
-
-namespace {
-
-LintReport lint_text(std::string_view file, const EmbeddedConfig* embedded,
-                     const LintOptions& options) {
-  const std::string_view text = embedded != nullptr ? std::string_view(embedded->text) : file;
-  CheckedConfig config = check_scheduler_config(text, options.target.semantics, true);
-  Problems problems(text);
-  const RuleInput input{text, config, options, problems};
-  lint_verdict(input, config.findings.take());
-  // For load_scheduler_config an empty text means no configuration, but kube-scheduler refuses an
-  // empty file.
-  if (text.empty()) problems.add(rules::kObjectKind, 0, "kind", "the file is empty");
-  if (config.decoded) lint_all(input);
-  if (!problems.has_error()) lint_deployment(input, embedded, file);
-  lint_later_documents(input);
-  LintReport report;
-  report.problems = problems.take();
-  report.silenced = apply_ignores(input, report.problems);
-  std::vector<Finding> about_comments = problems.take();
-  std::move(about_comments.begin(), about_comments.end(), std::back_inserter(report.problems));
-  sort_problems(report.problems);
-  return report;
-}
-
-// Adds what was found in a configuration within `file`, at its place there.
-void add_embedded(const EmbeddedConfig& config, LintReport found, const TextLines& file,
-                  LintReport& report) {
-  for (Finding& problem : found.problems) {
-    problem.offset = config.offsets[std::min(problem.offset, config.text.size())];
-    file.locate(problem);
-    constexpr std::string_view kArgs = "profiles[0].pluginConfig[0].args";
-    if (config.origin == EmbeddedConfig::Origin::kEks && problem.field.starts_with(kArgs)) {
-      problem.field.replace(0, kArgs.size(), "nodeResourcesFit");
-    }
-    problem.field =
-        config.field + (config.field.empty() || problem.field.empty() ? "" : ".") + problem.field;
-    problem.fix.clear();  // its edits are for the text alone
-    report.problems.push_back(std::move(problem));
-  }
-  report.silenced += found.silenced;
+  if (!input.problems.has_error()) lint_deployment(input, embedded, file);
 }
 
 }  // namespace
 
 LintReport lint_configuration(std::string_view text, const LintOptions& options) {
-  const std::vector<EmbeddedConfig> embedded = find_embedded_configs(text);
-  if (embedded.empty()) return lint_text(text, nullptr, options);
-  LintReport report;
-  const TextLines lines(text);
-  for (const EmbeddedConfig& config : embedded) {
-    LintOptions own = options;
-    if (config.origin == EmbeddedConfig::Origin::kEks) own.target.kind = TargetKind::kEks;
-    add_embedded(config, lint_text(text, &config, own), lines, report);
-  }
-  sort_problems(report.problems);
-  return report;
+  return judge_configuration(text, options, advise);
 }
 
 namespace {
@@ -212,13 +136,23 @@ ClusterFacts collect_facts(const Snapshot& snapshot) {
   for (const NodeDeviceCount& count : count_devices(snapshot)) {
     facts.devices[count.device_class] = std::max(facts.devices[count.device_class], count.total);
   }
-  for (const SnapshotPod& pod : snapshot.pods) {
-    if (pod.state == PodState::kTerminal) continue;
-    ++facts.pods[pod.scheduler_name];
-    if (!pod.node_name.empty()) facts.served.insert(pod.scheduler_name);
-    auto& requesting = facts.pods_requesting[pod.scheduler_name];
-    for (const auto& [name, amount] : pod_requests(pod.pod, {})) {
-      if (amount.sign() > 0) ++requesting[name];
+  // A workload's template counts only if no pod requests the same resources from its scheduler.
+  std::set<std::pair<std::string_view, std::vector<std::string>>> of_pods;
+  for (const bool is_template : {false, true}) {
+    for (const SnapshotPod& pod : snapshot.pods) {
+      if (pod.state == PodState::kTerminal || is_template != (pod.state == PodState::kTemplate)) {
+        continue;
+      }
+      std::vector<std::string> names;
+      for (const auto& [name, amount] : pod_requests(pod.pod, {})) {
+        if (amount.sign() > 0) names.push_back(name);
+      }
+      if (!pod.node_name.empty()) facts.served.insert(pod.scheduler_name);
+      if (is_template && of_pods.contains({pod.scheduler_name, names})) continue;
+      if (!is_template) of_pods.emplace(pod.scheduler_name, names);
+      ++facts.pods[pod.scheduler_name];
+      auto& requesting = facts.pods_requesting[pod.scheduler_name];
+      for (const std::string& name : names) ++requesting[name];
     }
   }
   return facts;

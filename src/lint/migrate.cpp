@@ -13,9 +13,10 @@
 #include "config/profile_reader.hpp"
 #include "config/scheduler_config.hpp"
 #include "document/document.hpp"
-#include "lint/edits.hpp"
-#include "lint/problems.hpp"
-#include "lint/rules.hpp"
+#include "lint/lint.hpp"
+#include "rules/edits.hpp"
+#include "rules/problems.hpp"
+#include "rules/rules.hpp"
 
 namespace tightfit {
 

@@ -7,8 +7,9 @@
 #include <string>
 #include <utility>
 
-#include "lint/problems.hpp"
-#include "lint/rules.hpp"
+#include "lint/lint.hpp"
+#include "rules/problems.hpp"
+#include "rules/rules.hpp"
 
 namespace tightfit {
 

@@ -7,7 +7,8 @@
 #include <vector>
 
 #include "base/names.hpp"
-#include "lint/rules.hpp"
+#include "lint/lint.hpp"
+#include "rules/rules.hpp"
 
 namespace tightfit {
 

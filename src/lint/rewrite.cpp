@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "base/text.hpp"
-#include "lint/edits.hpp"
+#include "rules/edits.hpp"
 
 namespace tightfit {
 namespace {

@@ -9,9 +9,9 @@
 #include "config/fit_args.hpp"
 #include "core/policy.hpp"
 #include "document/findings.hpp"
-#include "lint/edits.hpp"
 #include "lint/lint.hpp"
-#include "lint/rules.hpp"
+#include "rules/edits.hpp"
+#include "rules/rules.hpp"
 
 namespace tightfit {
 
@@ -263,19 +263,6 @@ void lint_shapes(const RuleInput& input) {
 }
 
 // Packing strategies that other plugins outvote.
-
-DefaultSpreading default_spreading(const DecodedProfile& profile, const Findings& findings) {
-  using enum DefaultSpreading;
-  const PluginArgs* args = profile.args_of(kSpread);
-  const Value* value = args == nullptr || !args->readable ? nullptr : args->args;
-  if (string_field(value, "defaultingType", "System", findings) == "System") return kOverNodes;
-  const auto& constraints = list_field(value, "defaultConstraints", findings);
-  for (const Value* each : constraints) {
-    const std::string_view key = string_field(each, "topologyKey", "", findings).value_or("");
-    if (!key.starts_with("topology.kubernetes.io/")) return kOverNodes;
-  }
-  return constraints.empty() ? kNone : kOverZones;
-}
 
 namespace {
 

@@ -13,7 +13,7 @@
 #include "core/node_score.hpp"
 #include "document/findings.hpp"
 #include "lint/lint.hpp"
-#include "lint/rules.hpp"
+#include "rules/rules.hpp"
 
 // Settings of TightFitArgs that usually work badly.
 

@@ -64,6 +64,8 @@ struct Outputs {
   tightfit_nodes* nodes;
   std::int64_t amount;
   tightfit_finding findings[8];
+  tightfit_problem problems[8];
+  tightfit_ranked_row ranked[2];
   tightfit_insufficient_resource insufficient[4];
   tightfit_explanation explanation;
   tightfit_resource_score resources[4];
@@ -429,6 +431,67 @@ TEST(AllocationFailure, TheScoringPathDoesNotAllocate) {
   }));
 }
 
+TEST(AllocationFailure, Verdict) {
+  fail_each_allocation([](Outputs& outputs, tightfit_error* error) {
+    return tightfit_config_validate(0, kWrong.data(), kWrong.size(), "Own", 3, outputs.problems, 8,
+                                    &outputs.count, error);
+  });
+  fail_each_allocation([](Outputs& outputs, tightfit_error* error) {
+    return tightfit_scorer_load(0, kJson.data(), kJson.size(), nullptr, 0, "Own", 3, 1,
+                                &outputs.scorer, error);
+  });
+}
+
+TEST(AllocationFailure, Manifests) {
+  static constexpr std::string_view kText =
+      "kind: Node\nmetadata: {name: a}\n---\n"
+      "kind: Pod\nspec: {nodeName: a, containers: [{resources: {limits: {cpu: 1}}}]}\n";
+  for (const bool is_pod : {false, true}) {
+    fail_each_allocation([&](Outputs& outputs, tightfit_error* error) {
+      tightfit_manifests* read = nullptr;
+      tightfit_status status =
+          tightfit_manifests_new(0, kText.data(), kText.size(), 0, &read, nullptr, error);
+      if (status != TIGHTFIT_OK) return status;
+      EXPECT_STREQ(tightfit_manifests_node_name(read, 0), "a");
+      EXPECT_EQ(tightfit_manifests_pod_name(read, 1, nullptr, nullptr), nullptr);
+      status = is_pod ? tightfit_manifests_pod(read, 0, &outputs.pod, error)
+                      : tightfit_manifests_node(read, 0, &outputs.node, error);
+      tightfit_manifests_free(read);
+      return status;
+    });
+  }
+}
+
+TEST(AllocationFailure, RankingAllocatesNothingForEachNode) {
+  const ByName made;
+  tightfit_pod* small = nullptr;
+  ASSERT_EQ(tightfit_pod_new(nullptr, 0, &small, nullptr), TIGHTFIT_OK);
+  const auto fitting = [&] {
+    tightfit_ranked_row rows[200];
+    std::size_t count = 0;
+    EXPECT_EQ(tightfit_nodes_rank(made.nodes, small, rows, 200, &count, nullptr), TIGHTFIT_OK);
+    return static_cast<std::int64_t>(count);
+  };
+  for (std::size_t row = 1; row < 200; ++row) {
+    fail_each_allocation_of_change(
+        [&] {
+          return tightfit_nodes_set_named(made.nodes, row, made.node, kLongName, 20, nullptr);
+        },
+        fitting);
+  }
+  EXPECT_EQ(fitting(), 200);
+  fail_each_allocation([&](Outputs& outputs, tightfit_error* error) {
+    return tightfit_nodes_rank(made.nodes, small, outputs.ranked, 2, &outputs.count, error);
+  });
+  tightfit_ranked_row best;
+  std::size_t count = 0;
+  allocations.fail(2, true);  // The first allocation holds the pod's requests.
+  const tightfit_status status = tightfit_nodes_rank(made.nodes, small, &best, 1, &count, nullptr);
+  allocations.countdown = 0;
+  EXPECT_EQ(status, TIGHTFIT_OK);
+  tightfit_pod_free(small);
+}
+
 TEST(AllocationFailure, CopiesForACluster) {
   const ByName made;
   const auto policy = new_policy(kJson);
@@ -444,6 +507,7 @@ TEST(AllocationFailure, CopiesForACluster) {
 TEST(AllocationFailure, ReplicaLimitsDoNotAllocate) {
   const ByName made;
   EXPECT_FALSE(allocates([&](Outputs&) {
+    EXPECT_EQ(tightfit_scorer_needs_cluster(made.scorer), 0);
     std::int32_t percent = 50;
     EXPECT_EQ(tightfit_scorer_replica_limit(made.scorer, 0, &percent), nullptr);
     const std::int32_t counts[] = {1, 0};

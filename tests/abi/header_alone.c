@@ -36,6 +36,8 @@ PIN(resource_strategy, offsetof(tightfit_resource, strategy) == 16);
 PIN(resource_name_length, offsetof(tightfit_resource, name_length) == 20);
 PIN(resource_point_count, offsetof(tightfit_resource, point_count) == 24);
 PIN(name_size, TIGHTFIT_NAME_SIZE == 320);
+PIN(problem_size, sizeof(tightfit_problem) == 896);
+PIN(ranked_row_size, sizeof(tightfit_ranked_row) == 8);
 PIN(finding_size, sizeof(tightfit_finding) == 828);
 PIN(finding_message, offsetof(tightfit_finding, message) == 328);
 PIN(amount_quantity, offsetof(tightfit_amount, quantity) == sizeof(char*));

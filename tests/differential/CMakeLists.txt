@@ -1,8 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
-# Answers the quantities of plugins/test/differential, which expects it beside the library; of the
-# desk library it needs only these, and none of the tests' packages.
-add_executable(quantity_reader EXCLUDE_FROM_ALL quantity_reader.cpp
-  ${PROJECT_SOURCE_DIR}/src/lib/api/quantity.cpp)
+# Answers the quantities of plugins/test/differential, which expects it beside the library.
+add_executable(quantity_reader EXCLUDE_FROM_ALL quantity_reader.cpp)
+target_link_libraries(quantity_reader PRIVATE tightfit)
 tightfit_flags(quantity_reader)
 target_include_directories(quantity_reader PRIVATE ${TIGHTFIT_INCLUDE_ROOTS}
   ${PROJECT_SOURCE_DIR}/tests)

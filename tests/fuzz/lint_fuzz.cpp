@@ -12,8 +12,8 @@
 #include "fuzz/check_message.hpp"
 #include "lint/lint.hpp"
 #include "lint/migrate.hpp"
-#include "lint/problems.hpp"
 #include "report/lint_report.hpp"
+#include "rules/problems.hpp"
 
 namespace {
 

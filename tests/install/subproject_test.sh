@@ -36,11 +36,26 @@ if grep 'warning:' build.log; then
   exit 1
 fi
 parent/mine
+cmake --install parent --prefix "$work/unasked"
+if [[ -e "$work/unasked" ]]; then
+  echo "error: the parent installs files of tightfit" >&2
+  exit 1
+fi
+# Only a processor with AVX-512 would show the crash under a parent's address sanitizer.
+if [[ "$(uname -m)" == x86_64 && "$("${CXX:-c++}" --version)" != *clang* ]]; then
+  grep -q '"command".*asan-stack=0.*avx512\.cpp' parent/compile_commands.json
+fi
+cat >own_json.cmake <<'TEXT'
+add_library(nlohmann_json::nlohmann_json INTERFACE IMPORTED)
+set(CMAKE_DISABLE_FIND_PACKAGE_nlohmann_json ON)
+TEXT
+cmake -S "$root/tests/install/subproject" -B own_json -DTIGHTFIT_URL="file://$work/origin" \
+  -DCMAKE_PROJECT_TOP_LEVEL_INCLUDES="$work/own_json.cmake"
 echo "the subproject works"
 
-# example FOLDER CMAKE_ARGUMENT
+# example FOLDER CMAKE_ARGUMENT...
 example() {
-  cmake -S example -B "$1" "$2"
+  cmake -S example -B "$1" "${@:2}"
   cmake --build "$1" --parallel "${TIGHTFIT_JOBS:-2}"
   scores="$(cd example && "../$1/score_two_nodes" | paste -s -d ' ')"
   if [[ "$scores" != "60 69" ]]; then
@@ -49,9 +64,14 @@ example() {
   fi
 }
 cp -R "$root/configs/examples/library" example
-example fetched -DTIGHTFIT_URL="file://$work/origin"
-cmake --install fetched --prefix "$work/installed"
-example found -DCMAKE_PREFIX_PATH="$work/installed"
+# This parent has an older standard, no exceptions and an absolute folder for libraries.
+example fetched -DTIGHTFIT_URL="file://$work/origin" -DTIGHTFIT_INSTALL=ON -DCMAKE_CXX_STANDARD=14 \
+  -DCMAKE_BUILD_TYPE=Debug -DCMAKE_CXX_FLAGS_DEBUG=-fno-exceptions -DCMAKE_UNITY_BUILD=ON \
+  -DCMAKE_INSTALL_PREFIX="$work/installed" -DCMAKE_INSTALL_LIBDIR="$work/installed/lib"
+cmake --install fetched
+export PKG_CONFIG_PATH="$work/installed/lib/pkgconfig"
+ls "$(pkg-config --variable=includedir tightfit)/tightfit/tightfit.h" "$(pkg-config --variable=libdir tightfit)/libtightfit.a"
+example found -DCMAKE_PREFIX_PATH="$work/installed" -DCMAKE_CXX_STANDARD=14
 echo "the example in C++ works by FetchContent and by find_package"
 
 mkdir -p copy/src

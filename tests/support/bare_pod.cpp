@@ -17,7 +17,7 @@ Pod read_pod(const Document& document, Semantics semantics, std::vector<Finding>
   const auto [spec, status] =
       fields.members<2>(ValueNode(document.root, document.json), root, {"spec", "status"});
   schema.read_spec(spec, root.child("spec"), pod, admission);
-  schema.read_status(status, root.child("status"), pod.pod);
+  RequestSchema(fields).read_status(status, root.child("status"), pod.pod);
   return std::move(pod.pod);
 }
 

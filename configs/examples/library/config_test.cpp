@@ -4,7 +4,9 @@
 #include <tightfit/tightfit.hpp>
 
 TEST(OurScheduler, PrefersTheNodeWhoseDevicesAreInUse) {
-  const auto scorer = tightfit::Scorer::from_file("bin-packing.yaml");  // throws if it is invalid
+  tightfit::ConfigOptions options;
+  options.strict = true;
+  const auto scorer = tightfit::Scorer::from_file("bin-packing.yaml", options);
   const tightfit::Allocatable machine{{"cpu", "8"}, {"memory", "32Gi"}, {"intel.com/foo", "4"}};
   const tightfit::Node devices_in_use(machine, tightfit::Requested{{"intel.com/foo", "2"}});
   const tightfit::Node cpu_in_use(machine, tightfit::Requested{{"cpu", "4"}});

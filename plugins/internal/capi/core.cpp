@@ -7,6 +7,7 @@
 
 // The scorer in one piece: the sources of src/ that it needs, and nothing of anybody else's. One
 // that is missing here is an undefined symbol when an executable is linked.
+#include "api/profile.cpp"
 #include "base/names.cpp"
 #include "base/text.cpp"
 #include "capi/cluster_capi.cpp"
@@ -15,6 +16,8 @@
 #include "capi/library_capi.cpp"
 #include "capi/policy_capi.cpp"
 #include "capi/score_capi.cpp"
+#include "choice/fit_columns.cpp"
+#include "choice/ranking.cpp"
 #include "core/node_score.cpp"
 #include "core/policy.cpp"
 #include "core/replica_limits.cpp"

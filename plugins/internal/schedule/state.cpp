@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/profile.cpp"
 #include "schedule/state/cluster.cpp"
 #include "schedule/state/cluster_preemption.cpp"
 #include "schedule/state/objects.cpp"

@@ -5,7 +5,7 @@
 //	go run ./plugins/test/apifields
 //
 // It reads the Go types of every minor that has a module file. They cannot be linked into one program, so it
-// parses their source, which it gets from the module proxy. src/kube/schema/api_types.cpp describes the format.
+// parses their source, which it gets from the module proxy. src/lib/manifest/api_types.cpp describes the format.
 package main
 
 import (
@@ -23,7 +23,7 @@ import (
 	"strings"
 )
 
-const tableFolder = "src/kube/schema/"
+const tableFolder = "src/lib/manifest/"
 
 // The custom resources, in the releases whose rules the command line follows.
 var otherModules = []string{"sigs.k8s.io/karpenter@v1.15.2", "github.com/kedacore/keda/v2@v2.21.0", "github.com/argoproj/argo-rollouts@v1.10.2"}

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "document/findings.hpp"
+#include "manifest/field_check.hpp"
 
 namespace tightfit {
 
@@ -21,26 +22,9 @@ struct InputGap {
   std::string remedy;   // how to get it; may be empty
 };
 
-// Something in a manifest that is misspelt, or that the API server would refuse.
-struct ManifestError {
-  Finding finding;          // its `object` is a title: "Deployment shop/web"
-  bool misread = false;     // the answer may be about something else than its author meant
-  bool may_be_new = false;  // a later release of Kubernetes may accept it
-  std::string meant{};      // the known name that is nearest to an unknown one; may be ""
-  // A later release of its custom resource may accept it, which no input tells.
-  bool may_be_new_custom = false;
-};
-
 // Puts the object in front of the field, where to_string() shows it.
 inline Finding with_object(Finding finding) {
   finding.field.insert(0, finding.field.empty() ? finding.object : finding.object + ": ");
-  return finding;
-}
-
-// Returns its finding, with the name that was probably meant.
-inline Finding with_hint(const ManifestError& error) {
-  Finding finding = error.finding;
-  if (!error.meant.empty()) finding.message += "; did you mean " + error.meant + "?";
   return finding;
 }
 

@@ -10,8 +10,8 @@
 
 #include "base/names.hpp"
 #include "base/text.hpp"
-#include "kube/schema/api_types.hpp"
 #include "kube/schema/manifest_check.hpp"
+#include "manifest/api_types.hpp"
 
 namespace tightfit::validation {
 namespace {

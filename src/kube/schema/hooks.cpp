@@ -9,7 +9,7 @@
 
 #include "base/names.hpp"
 #include "base/text.hpp"
-#include "kube/schema/api_types.hpp"
+#include "manifest/api_types.hpp"
 
 namespace tightfit {
 namespace {

@@ -15,11 +15,11 @@
 #include "base/names.hpp"
 #include "base/text.hpp"
 #include "kube/objects/pod_security.hpp"
-#include "kube/schema/api_types.hpp"
 #include "kube/schema/field_rules.hpp"
 #include "kube/schema/hooks.hpp"
 #include "kube/schema/manifest_check.hpp"
 #include "kube/schema/object_document.hpp"
+#include "manifest/api_types.hpp"
 
 namespace tightfit::validation {
 

@@ -214,14 +214,10 @@ class ObjectSchema {
         disruption_.word(disruption_.member(info, status_path.child("nodeInfo"), "kubeletVersion"));
     disruption_.read_ready(conditions, status_path.child("conditions"), node);
     disruption_.read_capacity(capacity, status_path.child("capacity"), node);
-    // Without allocatable amounts the API server uses the capacity.
-    auto amounts = fields_.amounts(allocatable, status_path.child("allocatable"));
-    if (!amounts) amounts = fields_.amounts(capacity, status_path.child("capacity"));
-    if (amounts) {
-      node.allocatable = to_resources(*amounts);
-      const Quantity* const pods = amounts->find(kPods);
-      node.allowed_pods = pods != nullptr ? pods->value() : 0;
-    }
+    const ResourceList amounts =
+        RequestSchema(fields_).allocatable(allocatable, capacity, status_path);
+    node.allocatable = to_resources(amounts);
+    if (const Quantity* const pods = amounts.find(kPods)) node.allowed_pods = pods->value();
     fields_.items(images, status_path.child("images"), [&](const Node& item, const FieldPath& at) {
       const auto [names, size] = fields_.template members<2>(item, at, {"names", "sizeBytes"});
       node.images.push_back(
@@ -250,15 +246,7 @@ class ObjectSchema {
     pod.labels = fields_.labels(labels, path.child("labels"));
     pod.terminating = deletion.kind() == ValueKind::kString;
     object.created = uid.kind() == ValueKind::kString || creation.kind() == ValueKind::kString;
-    fields_.items(
-        owners, path.child("ownerReferences"), [&](const Node& item, const FieldPath& at) {
-          const auto [controller, version, kind, owner] =
-              fields_.template members<4>(item, at, {"controller", "apiVersion", "kind", "name"});
-          if (!fields_.flag(controller, at.child("controller")) || object.owner) return;
-          object.owner = {std::string(fields_.text(version, at.child("apiVersion"))),
-                          std::string(fields_.text(kind, at.child("kind"))),
-                          std::string(fields_.text(owner, at.child("name")))};
-        });
+    object.owner = RequestSchema(fields_).controller(owners, path.child("ownerReferences"));
     const FieldPath notes = path.child("annotations");
     if (object.kind == ObjectKind::kPod) {
       read_pod_annotations(annotations, notes, pod);
@@ -304,15 +292,15 @@ class ObjectSchema {
     pods_.read_spec(spec, spec_path, pod, object.admission);
     CreationSchema(fields_).read_spec(spec, pod);
     if (pod.controller && pod.controller->kind == "Node") pod.controller->name = pod.node_name;
-    const auto [nominated, start] = pods_.read_status(status, status_path, pod.pod);
+    const auto [nominated, start] =
+        RequestSchema(fields_).read_status(status, status_path, pod.pod);
     pods_.read_claim_statuses(status, status_path, pod);
     for (const PodCondition& condition : pod.pod.status.conditions) {
       pod.preempted = pod.preempted || condition.type == kDisruptionTarget;
     }
     pod.nominated_node_name = fields_.name(nominated, status_path.child("nominatedNodeName"));
     pod.start_time = fields_.time(start, status_path.child("startTime")).value_or(0) / 1000;
-    const PodPhase phase = pod.pod.status.phase;
-    if (phase == PodPhase::kSucceeded || phase == PodPhase::kFailed) {
+    if (has_finished(pod.pod.status.phase)) {
       pod.state = PodState::kTerminal;
     } else {
       pod.state = pod.node_name.empty() ? PodState::kPending : PodState::kBound;

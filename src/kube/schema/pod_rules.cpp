@@ -12,8 +12,8 @@
 
 #include "api/quantity.hpp"
 #include "base/text.hpp"
-#include "kube/schema/api_types.hpp"
 #include "kube/schema/field_rules.hpp"
+#include "manifest/api_types.hpp"
 
 namespace tightfit::validation {
 namespace {

@@ -13,6 +13,7 @@
 #include "api/model.hpp"
 #include "api/object_fields.hpp"
 #include "api/pod.hpp"
+#include "api/request_schema.hpp"
 #include "api/scheduling_schema.hpp"
 #include "kube/objects/admission.hpp"
 #include "kube/objects/claim_templates.hpp"
@@ -66,11 +67,7 @@ class PodSchema {
     read_containers(init_containers, path.child("initContainers"), on_host, true,
                     pod.pod.init_containers, pod);
     read_containers(containers, path.child("containers"), on_host, false, pod.pod.containers, pod);
-    pod.pod.overhead = amounts(overhead, path.child("overhead"));
-    const FieldPath whole = path.child("resources");
-    const auto [requests, limits] = read_resources(resources, whole);
-    pod.pod.requests = amounts(requests, whole.child("requests"));
-    pod.pod.limits = amounts(limits, whole.child("limits"));
+    RequestSchema(fields_).read_whole(overhead, resources, path, pod.pod);
 
     pod.node_name = fields_.name(node_name, path.child("nodeName"));
     pod.scheduler_name = fields_.text(scheduler, path.child("schedulerName"));
@@ -124,45 +121,6 @@ class PodSchema {
     pod.pod.refused_fields = fields_.take_refused();
   }
 
-  // Returns the nodes of nominatedNodeName and startTime for the caller to read. Call it after
-  // read_spec().
-  std::array<Node, 2> read_status(const Node& node, const FieldPath& path, Pod& pod) {
-    PodStatus& status = pod.status;
-    const auto [phase, nominated, start, containers, init_containers, conditions, allocated,
-                resources, extra] =
-        fields_.template members<9>(node, path,
-                                    {"phase", "nominatedNodeName", "startTime", "containerStatuses",
-                                     "initContainerStatuses", "conditions", "allocatedResources",
-                                     "resources", "extraNodeAllocatableResources"});
-    status.phase = phase_of(fields_.text(phase, path.child("phase")));
-    status.containers = read_statuses(containers, path.child("containerStatuses"), pod.containers);
-    status.init_containers =
-        read_statuses(init_containers, path.child("initContainerStatuses"), pod.init_containers);
-    fields_.items(conditions, path.child("conditions"), [&](const Node& item, const FieldPath& at) {
-      const auto [type, value, since, reason, message] = fields_.template members<5>(
-          item, at, {"type", "status", "lastTransitionTime", "reason", "message"});
-      const std::string_view type_text = fields_.text(type, at.child("type"));
-      // Controllers use the first one.
-      if (type_text == "Ready" && status.ready == ReadyStatus::kAbsent) {
-        status.ready = ready_of(fields_.text(value, at.child("status")));
-        status.ready_since = fields_.time(since, at.child("lastTransitionTime"));
-      }
-      const std::string_view reason_text = fields_.text(reason, at.child("reason"));
-      const std::string_view message_text = fields_.text(message, at.child("message"));
-      const bool matters =
-          type_text == kResizePending || (type_text == kPodScheduled && !message_text.empty()) ||
-          (type_text == kDisruptionTarget && reason_text == "PreemptionByScheduler" &&
-           fields_.text(value, at.child("status")) == "True");
-      if (!matters) return;
-      status.conditions.push_back(
-          {std::string(type_text), std::string(reason_text), std::string(message_text)});
-    });
-    status.allocated_resources = fields_.amounts(allocated, path.child("allocatedResources"));
-    status.resources = read_resource_status(resources, path.child("resources"));
-    status.extra = read_extra_resources(extra, path.child("extraNodeAllocatableResources"));
-    return {nominated, start};
-  }
-
   // Call it after read_spec().
   void read_claim_statuses(const Node& status, const FieldPath& path, SnapshotPod& pod) {
     if (status.kind() != ValueKind::kMap) return;
@@ -184,22 +142,6 @@ class PodSchema {
   }
 
  private:
-  static PodPhase phase_of(std::string_view text) {
-    if (text == "Pending") return PodPhase::kPending;
-    if (text == "Running") return PodPhase::kRunning;
-    if (text == "Succeeded") return PodPhase::kSucceeded;
-    return text == "Failed" ? PodPhase::kFailed : PodPhase::kUnknown;
-  }
-
-  static ReadyStatus ready_of(std::string_view text) {
-    if (text == "True") return ReadyStatus::kTrue;
-    return text == "False" ? ReadyStatus::kFalse : ReadyStatus::kUnknown;
-  }
-
-  ResourceList amounts(const Node& node, const FieldPath& path) {
-    return fields_.amounts(node, path).value_or(ResourceList());
-  }
-
   static void require(schedule::Pod& pod, std::string_view feature) {
     auto& features = pod.required_features;
     if (std::find(features.begin(), features.end(), feature) == features.end()) {
@@ -213,11 +155,6 @@ class PodSchema {
     if (!name.empty()) pod.unmodelled.back().what.append(" ").append(name);
   }
 
-  // Returns the nodes of the requests and the limits.
-  std::array<Node, 2> read_resources(const Node& node, const FieldPath& path) {
-    return fields_.template members<2>(node, path, {"requests", "limits"});
-  }
-
   void read_containers(const Node& list, const FieldPath& path, bool host_network, bool init,
                        std::vector<Container>& containers, SnapshotPod& pod) {
     fields_.items(list, path, [&](const Node& item, const FieldPath& at) {
@@ -226,13 +163,8 @@ class PodSchema {
               item, at,
               {"name", "restartPolicy", "resources", "image", "ports", "restartPolicyRules",
                "volumeMounts", "securityContext", "hostCgroupNamespace"});
-      const FieldPath within = at.child("resources");
       Container& container = containers.emplace_back();
-      const auto [requests, limits] = read_resources(resources, within);
-      container.name = fields_.name(name, at.child("name"));
-      container.restartable = fields_.text(restart, at.child("restartPolicy")) == "Always";
-      container.requests = amounts(requests, within.child("requests"));
-      container.limits = amounts(limits, within.child("limits"));
+      RequestSchema(fields_).read_container(name, restart, resources, at, container);
       pod.images.emplace_back(fields_.text(image, at.child("image")));
       if (!init) disruption_.read_autoscaler(item, at, container.name, pod.images.back(), pod);
       // An init container that ends frees its ports.
@@ -372,54 +304,6 @@ class PodSchema {
       }
       if (!other.empty()) add_unmodelled(pod, volume_plugin(other), other, own_name);
     });
-  }
-
-  std::optional<ResourceStatus> read_resource_status(const Node& node, const FieldPath& path) {
-    const auto [requests, limits] = fields_.template members<2>(node, path, {"requests", "limits"});
-    if (node.kind() != ValueKind::kMap) return std::nullopt;
-    return ResourceStatus{fields_.amounts(requests, path.child("requests")),
-                          fields_.amounts(limits, path.child("limits"))};
-  }
-
-  std::vector<ExtraResources> read_extra_resources(const Node& list, const FieldPath& path) {
-    std::vector<ExtraResources> entries;
-    fields_.items(list, path, [&](const Node& item, const FieldPath& at) {
-      const auto [name, requests, limits] =
-          fields_.template members<3>(item, at, {"containerName", "requests", "limits"});
-      entries.push_back({std::string(fields_.name(name, at.child("containerName"))),
-                         amounts(requests, at.child("requests")),
-                         amounts(limits, at.child("limits"))});
-    });
-    return entries;
-  }
-
-  std::vector<ContainerStatus> read_statuses(const Node& list, const FieldPath& path,
-                                             const std::vector<Container>& containers) {
-    std::vector<ContainerStatus> statuses;
-    std::vector<std::string_view> names;  // sorted; filled when a status is not in its own place
-    const auto is_in_spec = [&](std::size_t place, std::string_view name) {
-      if (place < containers.size() && containers[place].name == name) return true;
-      if (names.empty()) {
-        names.reserve(containers.size());
-        for (const Container& container : containers) names.emplace_back(container.name);
-        std::sort(names.begin(), names.end());
-      }
-      return std::binary_search(names.begin(), names.end(), name);
-    };
-    fields_.items(list, path, [&](const Node& item, const FieldPath& at) {
-      const auto [name, allocated, resources, restarts, state] = fields_.template members<5>(
-          item, at, {"name", "allocatedResources", "resources", "restartCount", "state"});
-      statuses.push_back({std::string(fields_.name(name, at.child("name"))),
-                          fields_.amounts(allocated, at.child("allocatedResources")),
-                          read_resource_status(resources, at.child("resources"))});
-      if (restarts.kind() == ValueKind::kNumber) {
-        statuses.back().restarts = static_cast<std::int32_t>(restarts.integer().value_or(0));
-      }
-      statuses.back().removed =
-          !is_in_spec(statuses.size() - 1, statuses.back().name) &&
-          disruption_.member(state, at.child("state"), "running").kind() == ValueKind::kMap;
-    });
-    return statuses;
   }
 
   Fields& fields_;

@@ -17,10 +17,10 @@
 #include "base/names.hpp"
 #include "base/text.hpp"
 #include "kube/objects/cluster_release.hpp"
-#include "kube/schema/api_types.hpp"
 #include "kube/schema/hooks.hpp"
 #include "kube/schema/manifest_check.hpp"
 #include "kube/source/object_reader.hpp"
+#include "manifest/api_types.hpp"
 
 namespace tightfit {
 namespace {

@@ -4,10 +4,10 @@
 
 #include "api/object_fields.hpp"
 #include "kube/redact/redaction.hpp"
-#include "kube/schema/api_types.hpp"
 #include "kube/schema/object_schema.hpp"
 #include "kube/source/object_reader.hpp"
 #include "kube/source/stored_record.hpp"
+#include "manifest/api_types.hpp"
 
 namespace tightfit {
 namespace {

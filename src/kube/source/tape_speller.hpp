@@ -4,8 +4,8 @@
 #include <string_view>
 #include <vector>
 
-#include "kube/schema/api_types.hpp"
 #include "kube/source/json_tape.hpp"
+#include "manifest/api_types.hpp"
 
 namespace tightfit {
 

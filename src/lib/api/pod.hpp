@@ -55,6 +55,11 @@ struct PodCondition {
 
 enum class PodPhase : std::uint8_t { kPending, kRunning, kSucceeded, kFailed, kUnknown };
 
+// A scheduler does not see such a pod, so it takes nothing of its node.
+constexpr bool has_finished(PodPhase phase) {
+  return phase == PodPhase::kSucceeded || phase == PodPhase::kFailed;
+}
+
 // The status of a pod's Ready condition; kAbsent where the pod has none.
 enum class ReadyStatus : std::uint8_t { kAbsent, kTrue, kFalse, kUnknown };
 

@@ -6,32 +6,11 @@
 #include <utility>
 
 #include "api/pod_request.hpp"
+#include "base/text.hpp"
 
 namespace tightfit {
 
 namespace {
-
-// Calls visit(name, amount) for each amount above 0: cpu, memory, ephemeral-storage, then the
-// scalar resources, which to_resources() has sorted by name.
-template <typename Visit>
-void for_each_amount(const schedule::Resources& resources, const Visit& visit) {
-  const auto positive = [&](std::string_view name, std::int64_t amount) {
-    if (amount > 0) visit(name, amount);
-  };
-  positive(kCpu, resources.milli_cpu);
-  positive(kMemory, resources.memory);
-  positive(kEphemeralStorage, resources.ephemeral_storage);
-  for (const schedule::ScalarAmount& scalar : resources.scalars) {
-    positive(scalar.name, scalar.amount);
-  }
-}
-
-// The same for what the pod takes of a node, beginning with its place among the node's pods.
-template <typename Visit>
-void for_each_need(const SinglePod& pod, const Visit& visit) {
-  visit(kPods, 1);
-  for_each_amount(pod.requests(), visit);
-}
 
 std::int64_t amount_named(const schedule::Resources& resources, std::string_view wanted) noexcept {
   std::int64_t found = 0;
@@ -48,15 +27,29 @@ bool can_be_requested(std::string_view name) {
   return is_scalar_resource_name(name) && qualified_name_problem(name).empty();
 }
 
+std::string unknown_resource(std::string_view name, bool is_of_node) {
+  return "expected cpu, memory, ephemeral-storage, " + std::string(is_of_node ? "pods, " : "") +
+         "hugepages-SIZE or a name with a domain, such as nvidia.com/gpu, got the resource " +
+         quoted(name);
+}
+
+SinglePod::SinglePod(Pod spec, schedule::Pod identity, Semantics release) : release_(release) {
+  releases_.push_back(std::move(identity));
+  set_spec(std::move(spec));
+}
+
 SinglePod::SinglePod(Pod spec) : releases_(1) {
   releases_.front().namespace_name = "default";
   set_spec(std::move(spec));
 }
 
 void SinglePod::set_spec(Pod spec) {
-  // Without a status, releases differ only in what they do with pod-level requests.
-  std::vector<schedule::Pod> releases(spec.requests.empty() ? 1 : kSemanticsNames.size(),
-                                      releases_.front());
+  // Releases differ only in what they do with pod-level requests and with the status.
+  const PodStatus& status = spec.status;
+  const bool is_plain = spec.requests.empty() && status.containers.empty() &&
+                        status.init_containers.empty() && status.conditions.empty() &&
+                        status.extra.empty() && !status.resources && !status.allocated_resources;
+  std::vector<schedule::Pod> releases(is_plain ? 1 : kSemanticsNames.size(), releases_.front());
   for (std::size_t i = 0; i < releases.size(); ++i) {
     set_requests(spec, static_cast<Semantics>(i), releases[i]);
   }
@@ -107,7 +100,7 @@ SingleNode::Sums SingleNode::sums(std::string_view name) const noexcept {
 }
 
 void SingleNode::count(const SinglePod& pod, int sign) noexcept {
-  for_each_need(pod, [&](std::string_view name, std::int64_t amount) {
+  for_each_need(pod.on_node(), [&](std::string_view name, std::int64_t amount) {
     Int128& sum = resources_.find(name)->second.requested;
     sum = std::max(sum + Int128{amount} * sign, Int128{0});
   });
@@ -119,15 +112,17 @@ void SingleNode::count(const SinglePod& pod, int sign) noexcept {
 }
 
 void SingleNode::add(const SinglePod& pod) {
-  for_each_need(pod, [&](std::string_view name, std::int64_t /*amount*/) {
+  if (has_finished(pod.spec().status.phase)) return;
+  for_each_need(pod.on_node(), [&](std::string_view name, std::int64_t /*amount*/) {
     if (!resources_.contains(name)) resources_.emplace(name, Sums{});
   });
   count(pod, 1);
 }
 
 bool SingleNode::remove(const SinglePod& pod) noexcept {
+  if (has_finished(pod.spec().status.phase)) return true;
   bool is_covered = true;
-  for_each_amount(pod.requests(), [&](std::string_view name, std::int64_t amount) {
+  for_each_amount(pod.on_node(), [&](std::string_view name, std::int64_t amount) {
     is_covered = is_covered && sums(name).requested >= amount;
   });
   for (std::size_t i = 0; i < with_defaults_.size(); ++i) {
@@ -156,8 +151,9 @@ SingleNode::Column SingleNode::column(const Policy& policy, std::size_t i,
     }
     return sum;
   }
-  // kube-scheduler accepts "pods" in a scoring strategy, but finds no amounts under that name.
-  if (spec.name == kPods) return {};
+  // kube-scheduler accepts "pods" or "storage" in a scoring strategy, but finds no amounts of them.
+  if (!spec.scalar && spec.name != kCpu && spec.name != kMemory && spec.name != kEphemeralStorage)
+    return {};
   Column found = amounts(spec.name);
   const WithDefaults& scored = with_defaults_[static_cast<std::size_t>(semantics)];
   if (spec.name == kCpu) found.requested = saturated(scored.milli_cpu);
@@ -168,7 +164,7 @@ SingleNode::Column SingleNode::column(const Policy& policy, std::size_t i,
 std::vector<schedule::Shortage> SingleNode::shortages(const Policy& policy,
                                                       const SinglePod& pod) const {
   std::vector<schedule::Shortage> found;
-  for_each_need(pod, [&](std::string_view name, std::int64_t amount) {
+  for_each_need(pod.requests(), [&](std::string_view name, std::int64_t amount) {
     const auto [allocatable, used] = sums(name);
     if (schedule::is_enough(allocatable, used, amount)) return;
     if (!schedule::is_checked(policy, name, amount)) return;

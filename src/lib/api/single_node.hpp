@@ -25,11 +25,38 @@ namespace tightfit {
 // Whether the API server accepts this name in a container's requests.
 bool can_be_requested(std::string_view name);
 
-// A pod without a status. It holds its requests for every release, because a caller makes a pod
-// before it is known which scorer will get it.
+// The message for a name that the API server would refuse.
+std::string unknown_resource(std::string_view name, bool is_of_node = false);
+
+// Calls visit(name, amount) for each amount above 0: cpu, memory, ephemeral-storage, then the
+// scalar resources, which to_resources() has sorted by name.
+template <typename Visit>
+void for_each_amount(const schedule::Resources& resources, const Visit& visit) {
+  const auto positive = [&](std::string_view name, std::int64_t amount) {
+    if (amount > 0) visit(name, amount);
+  };
+  positive(kCpu, resources.milli_cpu);
+  positive(kMemory, resources.memory);
+  positive(kEphemeralStorage, resources.ephemeral_storage);
+  for (const schedule::ScalarAmount& scalar : resources.scalars) {
+    positive(scalar.name, scalar.amount);
+  }
+}
+
+// The same for what a pod takes of a node, beginning with its place among the node's pods.
+template <typename Visit>
+void for_each_need(const schedule::Resources& requests, const Visit& visit) {
+  visit(kPods, 1);
+  for_each_amount(requests, visit);
+}
+
+// A pod holds the amounts of scoring for every release, because a caller makes it before it is
+// known which scorer will get it.
 class SinglePod {
  public:
   explicit SinglePod(Pod spec);
+  // `identity` has the pod's metadata and its node. `release` decides on_node().
+  SinglePod(Pod spec, schedule::Pod identity, Semantics release);
 
   const Pod& spec() const noexcept { return spec_; }
   void set_spec(Pod spec);
@@ -47,6 +74,8 @@ class SinglePod {
   }
   // What the pod needs on a node, without defaults. That is the same in all releases.
   const schedule::Resources& requests() const noexcept { return releases_.front().filter_request; }
+  // What the pod takes of the node that it runs on. During a resize its status counts too.
+  const schedule::Resources& on_node() const noexcept { return in(release_).node_request; }
   std::int64_t request(std::string_view name) const noexcept;
   // The pod's request, with defaults, in the column of the policy's i-th resource.
   std::int64_t column(const Policy& policy, std::size_t i, Semantics semantics) const;
@@ -59,6 +88,7 @@ class SinglePod {
   }
 
   Pod spec_;
+  Semantics release_ = kDefaultSemantics;
   std::vector<schedule::Pod> releases_;  // by Semantics; only one if the releases agree
 };
 
@@ -68,6 +98,7 @@ class SingleNode {
   // resource "pods", their number is not limited.
   SingleNode(const ResourceList& allocatable, const ResourceList& requested);
 
+  // A pod that has finished counts for nothing, here and in remove().
   void add(const SinglePod& pod);
   // Returns false, and changes nothing, if a sum of requests would become negative. The number of
   // pods stops at 0, because the constructor may have got the sums without it.
@@ -84,6 +115,15 @@ class SingleNode {
 
   // NodeResourcesFit's filter, in the order of schedule::FitRequest. Empty if the pod fits.
   std::vector<schedule::Shortage> shortages(const Policy& policy, const SinglePod& pod) const;
+
+  // Calls visit(name, amount) for each resource of which something is free.
+  template <typename Visit>
+  void for_each_free(const Visit& visit) const {
+    for (const auto& [name, each] : resources_) {
+      if (each.requested < each.allocatable)
+        visit(name, saturated(each.allocatable - each.requested));
+    }
+  }
 
  private:
   // Sums are wide, so that removing a pod undoes adding it even beyond the range of int64.

@@ -32,9 +32,11 @@ Result<Quantity, std::string> read_quantity(std::string_view text) {
 std::string resource_name_problem(std::string_view name, Owner owner) {
   const bool is_of_node = owner == Owner::kNode;
   if (can_be_requested(name) || (is_of_node && name == kPods)) return "";
-  return "expected cpu, memory, ephemeral-storage, " + std::string(is_of_node ? "pods, " : "") +
-         "hugepages-SIZE or a name with a domain, such as nvidia.com/gpu, got the resource " +
-         quoted(name);
+  // The API server does not check the names of a node's resources, so "storage" can occur.
+  const bool may_be_reported =
+      is_of_node && qualified_name_problem(name).empty() &&
+      nearest_name(name, {kCpu, kMemory, kEphemeralStorage, kPods, "mem"}).empty();
+  return may_be_reported ? "" : unknown_resource(name, is_of_node);
 }
 
 Result<ResourceList, std::string> read_amounts(const tightfit_amount* amounts, size_t count,

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include <algorithm>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -10,6 +11,7 @@
 #include "capi/handles.hpp"
 #include "capi/named_handles.hpp"
 #include "config/scheduler_config.hpp"
+#include "rules/verdict.hpp"
 
 using tightfit::Result;
 using tightfit::Status;
@@ -63,7 +65,57 @@ Result<tightfit::SchedulerConfig> load(tightfit_semantics semantics, const char*
   if (!tightfit::capi::text_given(text, text_length)) {
     return Status{StatusCode::kInvalidArgument, 0, 0, "text is NULL"};
   }
-  return tightfit::load_scheduler_config(std::string_view(text, text_length), *release);
+  const std::string_view file(text, text_length);
+  tightfit::SchedulerConfig config = tightfit::load_scheduler_config(file, *release);
+  if (config.findings.empty()) return config;
+  const auto embedded = tightfit::find_embedded_configs(file);
+  if (embedded.empty()) return config;
+  const tightfit::EmbeddedConfig& last = embedded.back();
+  config = tightfit::load_scheduler_config(last.text, *release);
+  if (embedded.size() > 1) {
+    config.findings = {
+        {.message = "expected one configuration, got " + std::to_string(embedded.size())}};
+  }
+  const tightfit::TextLines lines(file);
+  for (tightfit::Finding& finding : config.findings) place_in_file(last, lines, finding);
+  return config;
+}
+
+bool is_error(const tightfit::Finding& finding) {
+  return finding.rule->severity == tightfit::Severity::kError;
+}
+
+Status refusal(const tightfit::Finding& finding) {
+  return {StatusCode::kInvalidConfig, finding.place.line, finding.place.column,
+          tightfit::to_string(finding)};
+}
+
+// The errors and warnings of tightfit_config_validate. Fails for wrong arguments only.
+Result<std::vector<tightfit::Finding>> judge(tightfit_semantics semantics, const char* text,
+                                             size_t text_length, const char* plugins,
+                                             size_t plugins_length) {
+  const auto release = tightfit::capi::to_semantics(semantics);
+  if (!release) {
+    return Status{StatusCode::kInvalidArgument, 0, 0, "semantics is not a known release"};
+  }
+  if (!tightfit::capi::text_given(text, text_length) ||
+      !tightfit::capi::text_given(plugins, plugins_length)) {
+    return Status{StatusCode::kInvalidArgument, 0, 0, "text or plugins is NULL"};
+  }
+  if (text_length == 0) return std::vector<tightfit::Finding>();
+  tightfit::LintOptions options;
+  options.target.semantics = *release;
+  options.how_to_name_plugins = "pass its name as one of your own plugins";
+  for (std::string_view rest(plugins, plugins_length); !rest.empty();) {
+    const std::string_view name = rest.substr(0, rest.find('\n'));
+    options.plugins.emplace_back(name);
+    rest.remove_prefix(std::min(rest.size(), name.size() + 1));
+  }
+  auto findings = judge_configuration(std::string_view(text, text_length), options).problems;
+  std::erase_if(findings, [](const tightfit::Finding& finding) {
+    return finding.rule->severity == tightfit::Severity::kNote;
+  });
+  return findings;
 }
 
 // The named profile of a valid configuration, if the library can score with it.
@@ -76,11 +128,7 @@ Result<tightfit::schedule::Profile> read_scoring_profile(tightfit_semantics sema
   if (!tightfit::capi::text_given(profile, profile_length)) {
     return Status{StatusCode::kInvalidArgument, 0, 0, "profile is NULL"};
   }
-  if (!loaded.value().findings.empty()) {
-    const tightfit::Finding& first = loaded.value().findings.front();
-    return Status{StatusCode::kInvalidConfig, first.place.line, first.place.column,
-                  tightfit::to_string(first)};
-  }
+  if (!loaded.value().findings.empty()) return refusal(loaded.value().findings.front());
   const Result<const tightfit::schedule::Profile*> chosen =
       choose(loaded.value(), std::string_view(profile, profile_length));
   if (!chosen.ok()) return chosen.status();
@@ -124,11 +172,30 @@ extern "C" {
 tightfit_status tightfit_scorer_new(tightfit_semantics semantics, const char* text,
                                     size_t text_length, const char* profile, size_t profile_length,
                                     tightfit_scorer** out_scorer, tightfit_error* error) noexcept {
+  return tightfit_scorer_load(semantics, text, text_length, profile, profile_length, nullptr, 0, 0,
+                              out_scorer, error);
+}
+
+tightfit_status tightfit_scorer_load(tightfit_semantics semantics, const char* text,
+                                     size_t text_length, const char* profile, size_t profile_length,
+                                     const char* plugins, size_t plugins_length, int32_t strict,
+                                     tightfit_scorer** out_scorer, tightfit_error* error) noexcept {
   return guarded(error, [&]() -> tightfit_status {
     if (out_scorer == nullptr) return invalid_argument(error, "out_scorer is NULL");
     auto found = read_scoring_profile(semantics, text, text_length, profile, profile_length);
     if (!found.ok()) return fail(error, found.status());
-    *out_scorer = tightfit::capi::new_scorer(std::move(found.value()));
+    const auto findings = judge(semantics, text, text_length, plugins, plugins_length);
+    if (!findings.ok()) return fail(error, findings.status());
+    std::vector<std::string> warnings;
+    for (const tightfit::Finding& finding : findings.value()) {
+      if (strict != 0) return fail(error, refusal(finding));
+      // Every scorer warns of such a resource, also one that is made without a text.
+      if (finding.rule == &tightfit::rules::kUnmatchableResource) continue;
+      warnings.push_back((is_error(finding) ? "A scheduler does not start, because of line "
+                                            : "There is probably a mistake in line ") +
+                         std::to_string(finding.place.line) + ": " + field_and_message(finding));
+    }
+    *out_scorer = tightfit::capi::new_scorer(std::move(found.value()), std::move(warnings));
     return TIGHTFIT_OK;
   });
 }
@@ -245,14 +312,41 @@ tightfit_status tightfit_config_findings(tightfit_semantics semantics, const cha
     *out_count = findings.size();
     if (findings.size() > capacity) return TIGHTFIT_OK;
     for (const tightfit::Finding& finding : findings) {
-      tightfit_finding& out = *out_findings++;
-      out.line = finding.place.line;
-      out.column = finding.place.column;
-      tightfit::capi::write_field(finding.field, out.field);
-      tightfit::capi::write_field(finding.message, out.message);
+      tightfit::capi::write_finding(finding, *out_findings++);
+    }
+    return TIGHTFIT_OK;
+  });
+}
+
+tightfit_status tightfit_config_validate(tightfit_semantics semantics, const char* text,
+                                         size_t text_length, const char* plugins,
+                                         size_t plugins_length, tightfit_problem* out_problems,
+                                         size_t capacity, size_t* out_count,
+                                         tightfit_error* error) noexcept {
+  return guarded(error, [&]() -> tightfit_status {
+    const tightfit_status status =
+        tightfit::capi::check_array(out_problems, capacity, out_count, error);
+    if (status != TIGHTFIT_OK) return status;
+    const auto findings = judge(semantics, text, text_length, plugins, plugins_length);
+    if (!findings.ok()) return fail(error, findings.status());
+    *out_count = findings.value().size();
+    if (*out_count > capacity) return TIGHTFIT_OK;
+    for (const tightfit::Finding& finding : findings.value()) {
+      tightfit_problem& out = *out_problems++;
+      tightfit::capi::write_finding(finding, out.finding);
+      out.is_error = is_error(finding) ? 1 : 0;
+      tightfit::capi::write_field(finding.rule->name, out.rule);
+      tightfit::capi::write_field(is_error(finding) ? stage_name(finding.stage) : "", out.stage);
     }
     return TIGHTFIT_OK;
   });
 }
 
 }  // extern "C"
+
+void tightfit::capi::write_finding(const Finding& finding, tightfit_finding& out) noexcept {
+  out.line = finding.place.line;
+  out.column = finding.place.column;
+  write_field(finding.field, out.field);
+  write_field(finding.message, out.message);
+}

@@ -35,6 +35,7 @@ enum class HandleKind : std::uint64_t {
   kNode = 0x74696768744e6f64,
   kScorer = 0x746967687453636f,
   kNodes = 0x74696768744e6473,
+  kManifests = 0x74696768744d616e,
   kHpaFleet = 0x7469676874487061,
 };
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// The handles of the calls that take amounts by name. They stand apart from handles.hpp, because a
-// scheduler links none of them.
+// The handles of the calls that take amounts by name. They stand apart from handles.hpp, because
+// the plugin needs none of them.
 #pragma once
 
 #include <cstddef>
@@ -11,6 +11,8 @@
 #include "api/profile.hpp"
 #include "api/single_node.hpp"
 #include "capi/handles.hpp"
+#include "choice/fit_columns.hpp"
+#include "document/findings.hpp"
 #include "table/node_table.hpp"
 
 struct tightfit_pod {
@@ -29,6 +31,7 @@ struct tightfit_scorer {
   tightfit::capi::HandleMark mark{tightfit::capi::HandleKind::kScorer};
   std::shared_ptr<const tightfit::schedule::Profile> profile;
   std::vector<std::string> warnings;
+  std::vector<std::string> warnings_of_source;  // those that no cluster changes
   // In a scorer for a cluster: the profile as it was read, from which to start for another cluster.
   std::shared_ptr<const tightfit::schedule::Profile> as_read{};
   tightfit::capi::LiveHandle<tightfit::capi::ScoringLibrary> live{};
@@ -38,16 +41,18 @@ struct tightfit_nodes {
   tightfit::capi::HandleMark mark{tightfit::capi::HandleKind::kNodes};
   std::shared_ptr<const tightfit::schedule::Profile> profile;
   // Each policy has columns of its own: one table for each rule, then one for all other pods.
-  std::vector<tightfit::NodeTable> tables;
   // The tables never shrink, so that removing a row cannot fail. Their further rows are not scored.
-  std::size_t row_count = 0;
+  std::vector<tightfit::NodeTable> tables;
+  tightfit::FitColumns fit{};
   tightfit::capi::LiveHandle<tightfit::capi::ScoringLibrary> live{};
 };
 
 namespace tightfit::capi {
 
 // REQUIRES: no policy of the profile has more than kMaxResources. Throws only std::bad_alloc.
-tightfit_scorer* new_scorer(schedule::Profile profile);
+tightfit_scorer* new_scorer(schedule::Profile profile, std::vector<std::string> of_source);
+
+void write_finding(const Finding& finding, tightfit_finding& out) noexcept;
 
 inline bool is_pod(const tightfit_pod* handle) noexcept {
   return handle != nullptr && handle->mark.is(HandleKind::kPod);

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Filters and scores pods and nodes that were given by name, one node or many at a time.
+// Filters and scores pods and nodes that were given by name, one node at a time.
 #include <algorithm>
-#include <array>
 #include <memory>
 #include <set>
 #include <string>
@@ -11,51 +10,12 @@
 #include "base/text.hpp"
 #include "capi/guard.hpp"
 #include "capi/named_handles.hpp"
+#include "capi/policy_rows.hpp"
 #include "core/node_score.hpp"
-#include "kernels/kernel.hpp"
 
 namespace tightfit::capi {
 
-using schedule::Profile;
-
 namespace {
-
-// The amounts of one pod or node, by the columns of a policy. It lives on the stack, so that
-// scoring needs no allocation. Only the policy's columns are filled in.
-using Row = std::array<std::int64_t, kMaxResources>;
-
-// A profile's policies are numbered: first those of its rules, then that of all other pods.
-std::size_t policy_number(const Profile& profile, const SinglePod& pod) noexcept {
-  const schedule::FitRule* const rule = fit_rule(profile, pod.in(profile.semantics));
-  return rule == nullptr ? profile.fit_rules.size()
-                         : static_cast<std::size_t>(rule - profile.fit_rules.data());
-}
-
-struct PodRow {
-  PodRow(const Profile& profile, const SinglePod& pod)
-      : number(policy_number(profile, pod)), policy(numbered_policy(profile, number)) {
-    for (std::size_t i = 0; i < policy.resources.size(); ++i) {
-      request[i] = pod.column(policy, i, profile.semantics);
-    }
-  }
-
-  std::size_t number;
-  const Policy& policy;
-  Row request;
-};
-
-struct NodeRow {
-  NodeRow(const Profile& profile, const Policy& policy, const SingleNode& node) {
-    for (std::size_t i = 0; i < policy.resources.size(); ++i) {
-      const SingleNode::Column column = node.column(policy, i, profile.semantics);
-      allocatable[i] = column.allocatable;
-      requested[i] = column.requested;
-    }
-  }
-
-  Row allocatable;
-  Row requested;
-};
 
 tightfit_status check_handles(const tightfit_scorer* scorer, const tightfit_pod* pod,
                               const tightfit_node* node, tightfit_error* error) {
@@ -78,18 +38,22 @@ void write_resource_score(const ResourceExplanation& from, tightfit_resource_sco
   write_field(left_out_text(from.result.left_out), to.left_out);
 }
 
-std::vector<std::string> warnings_of(const Profile& profile, bool knows_cluster) {
-  bool needs_cluster = false;
+bool needs_cluster(const Profile& profile) noexcept {
+  for (std::size_t number = 0; number <= profile.fit_rules.size(); ++number) {
+    if (depends_on_cluster(numbered_policy(profile, number), profile.ignores_absent)) return true;
+  }
+  return false;
+}
+
+std::vector<std::string> warnings_of(const Profile& profile, std::vector<std::string> warnings,
+                                     bool knows_cluster) {
   std::set<std::string> impossible;
   for (std::size_t number = 0; number <= profile.fit_rules.size(); ++number) {
-    needs_cluster |= depends_on_cluster(numbered_policy(profile, number), profile.ignores_absent);
     for (const ResourceSpec& resource : numbered_policy(profile, number).resources) {
       if (resource.pattern || can_be_requested(resource.name)) continue;
       impossible.insert(resource.name);
     }
   }
-  std::vector<std::string> warnings;
-  warnings.reserve(impossible.size());
   for (const std::string& name : impossible) {
     warnings.push_back("The configuration scores " + quoted(name) +
                        ", but no pod can request a resource of that name.");
@@ -99,15 +63,16 @@ std::vector<std::string> warnings_of(const Profile& profile, bool knows_cluster)
         "The scores leave out scarceNodeLabels, which needs the labels and the pods of the whole "
         "cluster. In a scheduler it can lower a node's score by up to half.");
   }
-  if (needs_cluster && !knows_cluster) {
+  if (needs_cluster(profile) && !knows_cluster) {
     warnings.emplace_back(
         "The scores depend on the largest nodes of the cluster, so they can differ from a "
-        "scheduler's. Pass the nodes to Scorer::for_cluster or tightfit_scorer_for_cluster.");
+        "scheduler's. Pass the nodes to Scorer::for_cluster or tightfit_scorer_for_cluster, "
+        "or in Go to ForCluster or NewTable.");
   }
   if (!profile.replica_limits.empty()) {
     warnings.emplace_back(
         "The scores leave out replicaLimits, unless you pass the replicas to NodeTable::best, "
-        "NodeTable::rank or tightfit_limit_replicas.");
+        "NodeTable::rank or tightfit_limit_replicas, or in Go to Table.RankReplica.");
   }
   if (!has_filter(profile, schedule::Plugin::kNodeResourcesFit)) {
     warnings.emplace_back(
@@ -119,10 +84,11 @@ std::vector<std::string> warnings_of(const Profile& profile, bool knows_cluster)
 
 }  // namespace
 
-tightfit_scorer* new_scorer(Profile profile) {
-  std::vector<std::string> warnings = warnings_of(profile, /*knows_cluster=*/false);
+tightfit_scorer* new_scorer(Profile profile, std::vector<std::string> of_source) {
+  std::vector<std::string> warnings = warnings_of(profile, of_source, /*knows_cluster=*/false);
   return new tightfit_scorer{.profile = std::make_shared<const Profile>(std::move(profile)),
-                             .warnings = std::move(warnings)};
+                             .warnings = std::move(warnings),
+                             .warnings_of_source = std::move(of_source)};
 }
 
 extern "C" {
@@ -143,7 +109,14 @@ tightfit_status tightfit_scorer_new_from(const tightfit_policy* policy,
     profile.semantics = policy->semantics;
     profile.filter = {schedule::Plugin::kNodeResourcesFit};
     profile.fit = policy->policy;
-    *out_scorer = new_scorer(std::move(profile));
+    std::vector<std::string> warnings;
+    for (const ResourceSpec& resource : profile.fit.resources) {
+      if (!resource.pattern) continue;
+      warnings.push_back("The name " + quoted(resource.name) +
+                         " stands for several resources, as in TightFitArgs. "
+                         "NodeResourcesFit has no such names, so it gives other scores.");
+    }
+    *out_scorer = new_scorer(std::move(profile), std::move(warnings));
     return TIGHTFIT_OK;
   });
 }
@@ -172,11 +145,17 @@ tightfit_status tightfit_scorer_for_cluster(const tightfit_scorer* scorer,
     };
     adapt(profile->fit);
     for (schedule::FitRule& rule : profile->fit_rules) adapt(rule.policy);
-    *out_scorer = new tightfit_scorer{.profile = profile,
-                                      .warnings = warnings_of(*profile, /*knows_cluster=*/true),
-                                      .as_read = as_read};
+    *out_scorer = new tightfit_scorer{
+        .profile = profile,
+        .warnings = warnings_of(*profile, scorer->warnings_of_source, /*knows_cluster=*/true),
+        .warnings_of_source = scorer->warnings_of_source,
+        .as_read = as_read};
     return TIGHTFIT_OK;
   });
+}
+
+int32_t tightfit_scorer_needs_cluster(const tightfit_scorer* scorer) noexcept {
+  return is_scorer(scorer) && scorer->as_read == nullptr && needs_cluster(*scorer->profile) ? 1 : 0;
 }
 
 const char* tightfit_scorer_replica_limit(const tightfit_scorer* scorer, size_t index,
@@ -260,93 +239,6 @@ tightfit_status tightfit_scorer_explain(const tightfit_scorer* scorer, const tig
     for (const auto& resource : explained.resources) {
       write_resource_score(resource, *out_resources++);
     }
-    return TIGHTFIT_OK;
-  });
-}
-
-tightfit_status tightfit_nodes_new(const tightfit_scorer* scorer, tightfit_nodes** out_nodes,
-                                   tightfit_error* error) noexcept {
-  return guarded(error, [&]() -> tightfit_status {
-    if (!is_scorer(scorer)) return invalid_argument(error, "scorer is not a scorer handle");
-    if (out_nodes == nullptr) return invalid_argument(error, "out_nodes is NULL");
-    std::vector<NodeTable> tables;
-    for (std::size_t number = 0; number <= scorer->profile->fit_rules.size(); ++number) {
-      tables.emplace_back(numbered_policy(*scorer->profile, number).resources.size());
-    }
-    *out_nodes = new tightfit_nodes{.profile = scorer->profile, .tables = std::move(tables)};
-    return TIGHTFIT_OK;
-  });
-}
-
-void tightfit_nodes_free(tightfit_nodes* nodes) noexcept {
-  if (is_nodes(nodes)) delete nodes;
-}
-
-size_t tightfit_nodes_count(const tightfit_nodes* nodes) noexcept {
-  return is_nodes(nodes) ? nodes->row_count : 0;
-}
-
-tightfit_status tightfit_nodes_set(tightfit_nodes* nodes, size_t row, const tightfit_node* node,
-                                   tightfit_error* error) noexcept {
-  return guarded(error, [&]() -> tightfit_status {
-    if (!is_nodes(nodes)) return invalid_argument(error, "nodes is not a handle of nodes");
-    if (!is_node(node)) return invalid_argument(error, "node is not a node handle");
-    if (row > nodes->row_count || row >= kMaxRows) {
-      return invalid_argument(error, "row must be at most the number of rows, and below 2^27");
-    }
-    // Everything that can fail comes before the first row is written.
-    std::vector<std::int64_t> amounts;
-    for (std::size_t number = 0; number < nodes->tables.size(); ++number) {
-      NodeTable& table = nodes->tables[number];
-      const NodeRow has(*nodes->profile, numbered_policy(*nodes->profile, number), node->node);
-      for (const Row* each : {&has.allocatable, &has.requested}) {
-        amounts.insert(amounts.end(), each->data(), each->data() + table.resource_count());
-      }
-      if (row == table.row_count()) table.resize(row + 1);
-    }
-    const auto index = static_cast<std::uint32_t>(row);
-    const std::int64_t* next = amounts.data();
-    for (NodeTable& table : nodes->tables) {
-      table.set(&index, 1, next, next + table.resource_count());
-      next += 2 * table.resource_count();
-    }
-    if (row == nodes->row_count) ++nodes->row_count;
-    return TIGHTFIT_OK;
-  });
-}
-
-tightfit_status tightfit_nodes_remove(tightfit_nodes* nodes, size_t row,
-                                      tightfit_error* error) noexcept {
-  if (!is_nodes(nodes)) return invalid_argument(error, "nodes is not a handle of nodes");
-  if (row >= nodes->row_count) return invalid_argument(error, "row is beyond the number of rows");
-  const std::size_t last = --nodes->row_count;
-  const auto index = static_cast<std::uint32_t>(row);
-  Row allocatable;
-  Row requested;
-  for (NodeTable& table : nodes->tables) {
-    for (std::size_t i = 0; i < table.resource_count(); ++i) {
-      allocatable[i] = table.allocatable(i)[last];
-      requested[i] = table.allocated(i)[last];
-    }
-    table.set(&index, 1, allocatable.data(), requested.data());
-  }
-  return TIGHTFIT_OK;
-}
-
-tightfit_status tightfit_nodes_score(const tightfit_nodes* nodes, const tightfit_pod* pod,
-                                     uint8_t* out_scores, size_t row_count,
-                                     tightfit_error* error) noexcept {
-  return guarded(error, [&]() -> tightfit_status {
-    if (!is_nodes(nodes)) return invalid_argument(error, "nodes is not a handle of nodes");
-    if (!is_pod(pod)) return invalid_argument(error, "pod is not a pod handle");
-    if (row_count != nodes->row_count) {
-      return invalid_argument(error, "row_count must be the number of rows");
-    }
-    if (row_count == 0) return TIGHTFIT_OK;
-    if (out_scores == nullptr) return invalid_argument(error, "out_scores is NULL");
-    const PodRow wants(*nodes->profile, pod->pod);
-    active_kernel().score({&wants.policy, &nodes->tables[wants.number], wants.request.data(),
-                           nullptr, row_count, out_scores});
     return TIGHTFIT_OK;
   });
 }

@@ -22,6 +22,10 @@ function(tightfit_flags target)
   target_compile_options(${target} PRIVATE -Wall -Wextra -Wpedantic ${shadow} -Wconversion
     -Wno-sign-conversion $<$<COMPILE_LANGUAGE:CXX>:-Wnon-virtual-dtor>
     -ffp-contract=off -fno-fast-math -fstack-protector-strong)
+  # The C ABI catches std::bad_alloc, also in a parent project with -fno-exceptions.
+  if(NOT PROJECT_IS_TOP_LEVEL)
+    target_compile_options(${target} PRIVATE -fexceptions)
+  endif()
   # GCC 12's optimizer finds impossible sizes and uninitialized strings in the standard library's
   # inlined code. A parent project can do nothing about that.
   if(NOT PROJECT_IS_TOP_LEVEL)
@@ -36,7 +40,8 @@ function(tightfit_flags target)
   # GCC collects no garbage below 2 GB, which takes a tenth of the time of large files.
   target_compile_options(${target} PRIVATE
     $<$<COMPILE_LANG_AND_ID:CXX,GNU>:--param=ggc-min-heapsize=2000000>)
-  if(TIGHTFIT_WERROR)
+  # The merge checks use GCC 12. A new warning of a later compiler must not stop a user's demo or tests.
+  if(TIGHTFIT_WERROR OR (TIGHTFIT_CHECKED AND "${CMAKE_CXX_COMPILER_ID}${CMAKE_CXX_COMPILER_VERSION}" MATCHES "^GNU12"))
     target_compile_options(${target} PRIVATE -Werror)
   endif()
   if(TIGHTFIT_SANITIZE)
@@ -54,7 +59,7 @@ function(tightfit_flags target)
     target_compile_options(${target} PRIVATE
       $<$<NOT:$<CONFIG:Debug>>:-U_FORTIFY_SOURCE> $<$<NOT:$<CONFIG:Debug>>:-D_FORTIFY_SOURCE=2>)
   endif()
-  if(TIGHTFIT_SANITIZE)
+  if(TIGHTFIT_SANITIZE OR TIGHTFIT_CHECKED)
     target_compile_definitions(${target} PRIVATE _GLIBCXX_ASSERTIONS)
   else()
     target_compile_definitions(${target} PRIVATE $<$<CONFIG:Debug>:_GLIBCXX_ASSERTIONS>)

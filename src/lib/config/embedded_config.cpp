@@ -206,16 +206,6 @@ class Search {
   std::set<const Value*> seen_;
 };
 
-// Where the next document begins: after a line "---".
-std::size_t next_document(std::string_view file, std::size_t begin) {
-  constexpr std::string_view kMark = "\n---";
-  for (std::size_t at = file.find(kMark, begin); at != file.npos; at = file.find(kMark, at + 1)) {
-    const std::size_t end = at + kMark.size();
-    if (end == file.size() || std::string_view(" \t\r\n").find(file[end]) != file.npos) return end;
-  }
-  return file.size();
-}
-
 std::vector<EmbeddedConfig> find_configs(std::string_view file, int depth) {
   if (file.size() > kMaxTextBytes) return {};
   const auto has = [file](std::string_view word) { return file.find(word) != file.npos; };

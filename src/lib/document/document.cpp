@@ -62,6 +62,59 @@ std::string describe(const Value& value) {
   return "";
 }
 
+namespace {
+
+// The length in bytes of the YAML 1.1 line break at the beginning of `text`; 0 if there is none.
+std::size_t break_length(std::string_view text) {
+  constexpr std::string_view kBreaks[] = {"\r", "\n", "\xC2\x85", "\xE2\x80\xA8", "\xE2\x80\xA9"};
+  for (const std::string_view line_break : kBreaks) {
+    if (text.substr(0, line_break.size()) == line_break) return line_break.size();
+  }
+  return 0;
+}
+
+std::size_t blank_length(std::string_view text) {
+  const bool space = !text.empty() && (text.front() == ' ' || text.front() == '\t');
+  return space ? 1 : break_length(text);
+}
+
+}  // namespace
+
+NodeProperties node_properties(std::string_view text) {
+  NodeProperties properties;
+  std::size_t& at = properties.length;
+  const auto skip_until = [&](std::size_t (*length)(std::string_view)) {
+    const std::size_t begin = at;
+    while (at < text.size() && length(text.substr(at)) == 0) ++at;
+    return text.substr(begin, at - begin);
+  };
+  while (at < text.size()) {
+    const std::size_t blank = blank_length(text.substr(at));
+    if (blank > 0) {
+      at += blank;
+    } else if (text[at] == '!') {
+      const std::string_view tag = skip_until(blank_length);
+      if (properties.tag.empty()) properties.tag = tag;  // a second one is the next node's
+    } else if (text[at] == '&') {
+      skip_until(blank_length);
+    } else if (text[at] == '#') {
+      skip_until(break_length);
+    } else {
+      break;
+    }
+  }
+  return properties;
+}
+
+std::size_t next_document(std::string_view file, std::size_t begin) {
+  constexpr std::string_view kMark = "\n---";
+  for (std::size_t at = file.find(kMark, begin); at != file.npos; at = file.find(kMark, at + 1)) {
+    const std::size_t end = at + kMark.size();
+    if (end == file.size() || std::string_view(" \t\r\n").find(file[end]) != file.npos) return end;
+  }
+  return file.size();
+}
+
 Document parse_document(std::string_view text, const DocumentLimits& limits) {
   if (text.size() > limits.text_bytes) {
     Document document;

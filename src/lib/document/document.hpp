@@ -141,6 +141,9 @@ struct Document {
 // "{", as kube-scheduler does. An empty text is null.
 Document parse_document(std::string_view text, const DocumentLimits& limits = {});
 
+// Where the next YAML document begins: after a line "---", or at the end of the file.
+std::size_t next_document(std::string_view file, std::size_t begin);
+
 Document read_json(std::string_view text, const DocumentLimits& limits = {});
 
 // The part of a YAML text before a value: a tag, an anchor, and spaces and comments around them.

@@ -52,6 +52,25 @@ bool DocumentBuilder::fail_at_limit(std::size_t offset, std::string message) {
   return fail(offset, std::move(message));
 }
 
+bool DocumentBuilder::check_yaml_text(std::string_view text) {
+  const std::size_t mark = text.find(kByteOrderMark, 1);
+  if (mark != std::string_view::npos) {
+    return fail(mark, "not YAML: a byte order mark that is not at the beginning");
+  }
+  // libyaml accepts UTF-16 too, but then its marks cannot be turned into bytes.
+  if (text.starts_with("\xFF\xFE") || text.starts_with("\xFE\xFF")) {
+    return fail(0, "must be UTF-8, got UTF-16 or UTF-32");
+  }
+  // libyaml compares each directive with all before it, and each tag with all of them.
+  constexpr std::size_t kMaxTagDirectives = 100;
+  std::size_t count = 0;
+  for (std::size_t i = text.find("%TAG"); i != std::string_view::npos;
+       i = text.find("%TAG", i + 1)) {
+    if (++count > kMaxTagDirectives) return fail(i, "more than 100 %TAG directives");
+  }
+  return true;
+}
+
 Value* DocumentBuilder::add(Value value, const std::string& anchor) {
   Value* stored = &document_.values.emplace_back(std::move(value));
   if (!anchor.empty()) anchors_[anchor] = stored;

@@ -18,6 +18,9 @@ class DocumentBuilder {
   DocumentBuilder(Document& document, const DocumentLimits& limits)
       : document_(document), max_values_(limits.values) {}
 
+  // Refuses the texts that no YAML parser should get.
+  bool check_yaml_text(std::string_view text);
+
   // `tag` is the long form ("tag:yaml.org,2002:int"), "!" or empty. `plain`: untagged and not
   // quoted, or tagged with "!". An empty anchor means that there is none.
   bool yaml_scalar(std::size_t offset, std::string_view tag, const std::string& anchor,

@@ -16,53 +16,6 @@ namespace tightfit {
 
 namespace {
 
-// The length in bytes of the YAML 1.1 line break at the beginning of `text`; 0 if there is none.
-std::size_t break_length(std::string_view text) {
-  constexpr std::string_view kBreaks[] = {"\r", "\n", "\xC2\x85", "\xE2\x80\xA8", "\xE2\x80\xA9"};
-  for (const std::string_view line_break : kBreaks) {
-    if (text.substr(0, line_break.size()) == line_break) return line_break.size();
-  }
-  return 0;
-}
-
-std::size_t blank_length(std::string_view text) {
-  const bool space = !text.empty() && (text.front() == ' ' || text.front() == '\t');
-  return space ? 1 : break_length(text);
-}
-
-}  // namespace
-
-NodeProperties node_properties(std::string_view text) {
-  NodeProperties properties;
-  std::size_t& at = properties.length;
-  const auto skip_until = [&](std::size_t (*length)(std::string_view)) {
-    const std::size_t begin = at;
-    while (at < text.size() && length(text.substr(at)) == 0) ++at;
-    return text.substr(begin, at - begin);
-  };
-  while (at < text.size()) {
-    const std::size_t blank = blank_length(text.substr(at));
-    if (blank > 0) {
-      at += blank;
-    } else if (text[at] == '!') {
-      const std::string_view tag = skip_until(blank_length);
-      if (properties.tag.empty()) properties.tag = tag;  // a second one is the next node's
-    } else if (text[at] == '&') {
-      skip_until(blank_length);
-    } else if (text[at] == '#') {
-      skip_until(break_length);
-    } else {
-      break;
-    }
-  }
-  return properties;
-}
-
-namespace {
-
-// libyaml compares each directive with all before it, and each tag with all of them.
-constexpr std::size_t kMaxTagDirectives = 100;
-
 std::string_view view(const yaml_char_t* text) {
   return text == nullptr ? std::string_view() : reinterpret_cast<const char*>(text);
 }
@@ -115,18 +68,7 @@ class Reader {
 
   // Reads to the end of the first document.
   void read() {
-    const std::size_t mark = text_.find(kByteOrderMark, 1);
-    if (mark != std::string_view::npos) {
-      builder_.fail(mark, "not YAML: a byte order mark that is not at the beginning");
-      return;
-    }
-    // libyaml accepts UTF-16 too, but then its marks cannot be turned into bytes.
-    const std::string_view begin = text_.substr(0, 2);
-    if (begin == "\xFF\xFE" || begin == "\xFE\xFF") {
-      builder_.fail(0, "must be UTF-8, got UTF-16 or UTF-32");
-      return;
-    }
-    bool more = check_tag_directives();
+    bool more = builder_.check_yaml_text(text_);
     while (more) {
       Event event;
       if (yaml_parser_parse(parser_.get(), event.get()) == 0) return report();
@@ -209,16 +151,6 @@ class Reader {
       default:
         return true;
     }
-  }
-
-  bool check_tag_directives() {
-    constexpr std::string_view kDirective = "%TAG";
-    std::size_t count = 0;
-    for (std::size_t i = text_.find(kDirective); i != std::string_view::npos;
-         i = text_.find(kDirective, i + 1)) {
-      if (++count > kMaxTagDirectives) return builder_.fail(i, "more than 100 %TAG directives");
-    }
-    return true;
   }
 
   // The next two functions refuse what libyaml accepts from YAML 1.2 but kube-scheduler's YAML

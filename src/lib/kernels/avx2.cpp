@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <immintrin.h>
 
+#include "kernels/block_choice.hpp"
 #include "kernels/block_score.hpp"
 #include "kernels/score_plan.hpp"
 
@@ -117,6 +118,22 @@ struct Avx2 {
   static Half multiply(Half a, Half b) { return _mm256_mullo_epi16(a, b); }
   static Half add(Half a, Half b) { return _mm256_add_epi16(a, b); }
 
+  static Half load_half(const std::uint16_t* from) {
+    return _mm256_loadu_si256(reinterpret_cast<const __m256i*>(from));
+  }
+  static Half load_bytes(const std::uint8_t* from) { return _mm256_cvtepu8_epi16(load128(from)); }
+  static void store_half(std::uint16_t* to, Half a) {
+    _mm256_storeu_si256(reinterpret_cast<__m256i*>(to), a);
+  }
+  static Mask above(Half a, Half b) { return _mm256_cmpgt_epi16(a, b); }
+  static Half greater(Half a, Half b) { return _mm256_max_epu16(a, b); }
+  static bool is_zero(Half a) { return _mm256_testz_si256(a, a) != 0; }
+  // The processor finds only the least lane, so the bits are inverted.
+  static std::uint16_t greatest(Half a) {
+    const __m128i eight = _mm_max_epu16(_mm256_castsi256_si128(a), _mm256_extracti128_si256(a, 1));
+    return static_cast<std::uint16_t>(~_mm_cvtsi128_si32(_mm_minpos_epu16(~eight)));
+  }
+
   static void widen32(Half half, Quarter quarters[2]) {
     quarters[0] = _mm256_unpacklo_epi16(half, zero());
     quarters[1] = _mm256_unpackhi_epi16(half, zero());
@@ -151,6 +168,11 @@ struct Avx2 {
 void score_avx2(const ScorePlan& plan, const std::uint32_t* rows, std::size_t count,
                 std::uint8_t* scores) noexcept {
   score_plan<Avx2>(plan, rows, count, scores);
+}
+
+void choose_avx2(const ChoicePlan& plan, std::size_t first, std::size_t count, RowKey* keys,
+                 RowKey* leaders) noexcept {
+  choose_plan<Avx2>(plan, first, count, keys, leaders);
 }
 
 }  // namespace tightfit

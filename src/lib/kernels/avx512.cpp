@@ -36,4 +36,9 @@ void score_avx512(const ScorePlan& plan, const std::uint32_t* rows, std::size_t 
   score_plan<Avx512Bw>(plan, rows, count, scores);
 }
 
+void choose_avx512(const ChoicePlan& plan, std::size_t first, std::size_t count, RowKey* keys,
+                   RowKey* leaders) noexcept {
+  choose_plan<Avx512Bw>(plan, first, count, keys, leaders);
+}
+
 }  // namespace tightfit

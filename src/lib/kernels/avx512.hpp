@@ -5,6 +5,7 @@
 
 #include <immintrin.h>
 
+#include "kernels/block_choice.hpp"
 #include "kernels/block_score.hpp"
 
 namespace tightfit {
@@ -103,6 +104,23 @@ struct Avx512 {
   static Half keep(Mask mask, Half value) { return _mm512_maskz_mov_epi16(mask, value); }
   static Half multiply(Half a, Half b) { return _mm512_mullo_epi16(a, b); }
   static Half add(Half a, Half b) { return _mm512_add_epi16(a, b); }
+
+  static Half load_half(const std::uint16_t* from) { return _mm512_loadu_si512(from); }
+  static Half load_bytes(const std::uint8_t* from) {
+    return _mm512_cvtepu8_epi16(_mm256_loadu_si256(reinterpret_cast<const __m256i*>(from)));
+  }
+  static void store_half(std::uint16_t* to, Half a) { _mm512_storeu_si512(to, a); }
+  static Mask above(Half a, Half b) { return _mm512_cmpgt_epi16_mask(a, b); }
+  static Half greater(Half a, Half b) { return _mm512_max_epu16(a, b); }
+  static bool is_zero(Half a) { return above_zero(a) == 0; }
+  // The processor finds only the least lane, so the bits are inverted.
+  static std::uint16_t greatest(Half a) {
+    const __m256i half =
+        _mm256_max_epu16(_mm512_castsi512_si256(a), _mm512_extracti64x4_epi64(a, 1));
+    const __m128i eight =
+        _mm_max_epu16(_mm256_castsi256_si128(half), _mm256_extracti128_si256(half, 1));
+    return static_cast<std::uint16_t>(~_mm_cvtsi128_si32(_mm_minpos_epu16(~eight)));
+  }
 
   static void widen32(Half half, Quarter quarters[2]) {
     quarters[0] = _mm512_unpacklo_epi16(half, zero());

@@ -22,4 +22,9 @@ void score_avx512_vbmi(const ScorePlan& plan, const std::uint32_t* rows, std::si
   score_plan<Avx512Vbmi>(plan, rows, count, scores);
 }
 
+void choose_avx512_vbmi(const ChoicePlan& plan, std::size_t first, std::size_t count, RowKey* keys,
+                        RowKey* leaders) noexcept {
+  choose_plan<Avx512Vbmi>(plan, first, count, keys, leaders);
+}
+
 }  // namespace tightfit

@@ -66,9 +66,8 @@ ScoreTerm make_term(const NodeTable& table, std::size_t resource, const Resource
           .kind = kind_of(spec.strategy)};
 }
 
-// Fills `plan` and returns true. Returns false if the pod or the policy has amounts that doubles
-// cannot score exactly: then the batch must be scored in integers. A plan without terms scores
-// every row 0.
+}  // namespace
+
 bool make_plan(const ScoreBatch& batch, ScorePlan& plan) noexcept {
   const auto& resources = batch.policy->resources;
   plan.term_count = 0;
@@ -119,6 +118,8 @@ bool make_plan(const ScoreBatch& batch, ScorePlan& plan) noexcept {
   return true;
 }
 
+namespace {
+
 // From longer tables rows are gathered, because the scores of all rows must fit on the stack.
 constexpr std::size_t kMaxPickedTable = 32768;
 
@@ -163,16 +164,16 @@ bool has_avx512_vbmi() noexcept {
 
 constexpr Kernel kKernels[] = {
 #if defined(__x86_64__)
-    {"avx512vbmi", has_avx512_vbmi, score_avx512_vbmi, 20},
-    {"avx512", has_avx512, score_avx512, 20},
-    {"avx2", has_avx2, score_avx2, 20},
+    {"avx512vbmi", has_avx512_vbmi, score_avx512_vbmi, 20, choose_avx512_vbmi},
+    {"avx512", has_avx512, score_avx512, 20, choose_avx512},
+    {"avx2", has_avx2, score_avx2, 20, choose_avx2},
 #elif defined(__aarch64__)
-    {"neon", runs_everywhere, score_neon, 20},
+    {"neon", runs_everywhere, score_neon, 20, choose_neon},
 #endif
 #ifdef __clang__  // its blocks are longer: see portable.cpp
-    {"portable", runs_everywhere, score_portable, 70},
+    {"portable", runs_everywhere, score_portable, 70, choose_portable},
 #else
-    {"portable", runs_everywhere, score_portable, 100},
+    {"portable", runs_everywhere, score_portable, 100, choose_portable},
 #endif
     kScalarKernel,
 };

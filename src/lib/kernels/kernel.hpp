@@ -7,6 +7,7 @@
 #include <string_view>
 
 #include "core/policy.hpp"
+#include "kernels/choice_plan.hpp"
 #include "kernels/score_plan.hpp"
 #include "table/node_table.hpp"
 
@@ -30,6 +31,7 @@ struct Kernel {
   // If a batch has at least this percentage of the table's rows, scoring all rows and picking those
   // listed is faster than gathering them. Measured with bench/ at 5,000 rows.
   std::size_t pick_percent;
+  ChooseVectors* choose = choose_portable;
 
   // Scores with `vectors`, and in integers the rows that doubles cannot score exactly.
   void score(const ScoreBatch& batch) const noexcept;
@@ -52,6 +54,11 @@ bool runs_everywhere() noexcept;  // true: it needs no special instructions
 
 // Integer arithmetic, node by node: the reference for all other kernels, on every machine.
 inline constexpr Kernel kScalarKernel = {"scalar", runs_everywhere, nullptr, 0};
+
+// Fills `plan` and returns true. Returns false if the pod or the policy has amounts that doubles
+// cannot score exactly: then the batch must be scored in integers. A plan without terms scores
+// every row 0.
+bool make_plan(const ScoreBatch& batch, ScorePlan& plan) noexcept;
 
 // The score of one row of the batch's table.
 std::uint8_t score_row(const ScoreBatch& batch, std::size_t row) noexcept;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <arm_neon.h>
 
+#include "kernels/block_choice.hpp"
 #include "kernels/block_score.hpp"
 #include "kernels/score_plan.hpp"
 
@@ -99,6 +100,14 @@ struct Neon {
   static Half multiply(Half a, Half b) { return vmulq_u16(a, b); }
   static Half add(Half a, Half b) { return vaddq_u16(a, b); }
 
+  static Half load_half(const std::uint16_t* from) { return vld1q_u16(from); }
+  static Half load_bytes(const std::uint8_t* from) { return vmovl_u8(vld1_u8(from)); }
+  static void store_half(std::uint16_t* to, Half a) { vst1q_u16(to, a); }
+  static Mask above(Half a, Half b) { return vcgtq_u16(a, b); }
+  static Half greater(Half a, Half b) { return vmaxq_u16(a, b); }
+  static bool is_zero(Half a) { return greatest(a) == 0; }
+  static std::uint16_t greatest(Half a) { return vmaxvq_u16(a); }
+
   static void widen32(Half half, Quarter quarters[2]) {
     quarters[0] = vreinterpretq_s32_u32(vmovl_u16(vget_low_u16(half)));
     quarters[1] = vreinterpretq_s32_u32(vmovl_high_u16(half));
@@ -128,6 +137,11 @@ struct Neon {
 void score_neon(const ScorePlan& plan, const std::uint32_t* rows, std::size_t count,
                 std::uint8_t* scores) noexcept {
   score_plan<Neon>(plan, rows, count, scores);
+}
+
+void choose_neon(const ChoicePlan& plan, std::size_t first, std::size_t count, RowKey* keys,
+                 RowKey* leaders) noexcept {
+  choose_plan<Neon>(plan, first, count, keys, leaders);
 }
 
 }  // namespace tightfit

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "kernels/block_choice.hpp"
 #include "kernels/block_score.hpp"
 #include "kernels/score_plan.hpp"
 
@@ -133,6 +134,29 @@ struct Portable {
     return each(a, b, [](unsigned x, unsigned y) { return x + y; });
   }
 
+  template <typename T>
+  static Half load_half(const T* from) {
+    Half half;
+    for (std::size_t i = 0; i < kHalf; ++i) half.lane[i] = from[i];
+    return half;
+  }
+  static Half load_bytes(const std::uint8_t* from) { return load_half(from); }
+  static void store_half(std::uint16_t* to, const Half& a) {
+    for (std::size_t i = 0; i < kHalf; ++i) to[i] = a.lane[i];
+  }
+  static Mask above(const Half& a, const Half& b) {
+    return each(a, b, [](int x, int y) { return x > y ? -1 : 0; });
+  }
+  static Half greater(const Half& a, const Half& b) {
+    return each(a, b, [](int x, int y) { return x > y ? x : y; });
+  }
+  static bool is_zero(const Half& a) { return greatest(a) == 0; }
+  static std::uint16_t greatest(const Half& a) {
+    std::uint16_t most = 0;
+    for (const std::uint16_t lane : a.lane) most = lane > most ? lane : most;
+    return most;
+  }
+
   static void widen32(const Half& half, Quarter quarters[2]) {
     for (std::size_t i = 0; i < kHalf; ++i)
       quarters[i / kQuarter].lane[i % kQuarter] = half.lane[i];
@@ -177,6 +201,11 @@ struct Portable {
 void score_portable(const ScorePlan& plan, const std::uint32_t* rows, std::size_t count,
                     std::uint8_t* scores) noexcept {
   score_plan<Portable>(plan, rows, count, scores);
+}
+
+void choose_portable(const ChoicePlan& plan, std::size_t first, std::size_t count, RowKey* keys,
+                     RowKey* leaders) noexcept {
+  choose_plan<Portable>(plan, first, count, keys, leaders);
 }
 
 }  // namespace tightfit

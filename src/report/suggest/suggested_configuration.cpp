@@ -2,10 +2,10 @@
 #include <algorithm>
 
 #include "base/text.hpp"
-#include "lint/edits.hpp"
 #include "report/crowding_text.hpp"
 #include "report/explain_words.hpp"
 #include "report/suggest/suggest_report.hpp"
+#include "rules/edits.hpp"
 
 namespace tightfit {
 namespace {

@@ -34,13 +34,14 @@ void NodeRules::catch_up(Cluster& cluster, const NodeWorth& worth) {
   if (node_version_ == cluster.node_version()) {
     return;
   }
-  const auto changed = node_version_ ? cluster.changed_nodes().since(*node_version_) : std::nullopt;
+  const auto known = node_version_ ? cluster.changed_nodes().since(*node_version_) : std::nullopt;
+  const auto changed = known.value_or(std::span<const NodeId>());
   node_version_ = cluster.node_version();
   const std::size_t nodes = cluster.nodes().size();
   group_.resize(nodes, kClosed);
   selected_.resize(nodes);
-  if (changed && changed->size() < nodes) {
-    for (const NodeId node : *changed) {
+  if (known && changed.size() < nodes) {
+    for (const NodeId node : changed) {
       if (node < nodes) read_node(cluster, worth, node);
     }
   } else {

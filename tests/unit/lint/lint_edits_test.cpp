@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "lint/edits.hpp"
+#include "rules/edits.hpp"
 
 namespace tightfit {
 namespace {

@@ -12,8 +12,8 @@
 #include <vector>
 
 #include "lint/migrate.hpp"
-#include "lint/problems.hpp"
-#include "lint/rules.hpp"
+#include "rules/problems.hpp"
+#include "rules/rules.hpp"
 #include "support/repository.hpp"
 
 namespace tightfit {

@@ -175,6 +175,9 @@ class Problems {
     add(rule, value.offset, path.str(), std::move(message), std::move(fix));
   }
 
+  // Adds a finding of loading, which keeps its stage.
+  void add(const Rule& rule, Finding finding);
+
   // Whether another problem of the rule would be dropped.
   bool full(const Rule& rule) const;
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "lint/problems.hpp"
+#include "rules/problems.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -87,13 +87,18 @@ const Rule* find_rule(std::string_view name) {
 
 void Problems::add(const Rule& rule, std::size_t offset, std::string field, std::string message,
                    std::vector<Edit> fix) {
+  add(rule, {.message = std::move(message),
+             .field = std::move(field),
+             .offset = offset,
+             .stage = Stage::kPluginInit,
+             .fix = std::move(fix)});
+}
+
+void Problems::add(const Rule& rule, Finding finding) {
   if (full(rule)) return;
   ++count_[&rule];
-  problems_.push_back({.message = std::move(message),
-                       .field = std::move(field),
-                       .offset = offset,
-                       .rule = &rule,
-                       .fix = std::move(fix)});
+  finding.rule = &rule;
+  problems_.push_back(std::move(finding));
   lines_.locate(problems_.back());
 }
 

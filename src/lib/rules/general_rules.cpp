@@ -9,8 +9,8 @@
 #include "base/text.hpp"
 #include "document/findings.hpp"
 #include "document/scalar_parsers.hpp"
-#include "lint/lint.hpp"
-#include "lint/rules.hpp"
+#include "rules/rules.hpp"
+#include "rules/verdict.hpp"
 
 // Comments: # tightfit: ignore RULE[, RULE] -- reason
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "lint/edits.hpp"
+#include "rules/edits.hpp"
 
 #include <algorithm>
 #include <optional>

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "document/document.hpp"
-#include "lint/problems.hpp"
+#include "rules/problems.hpp"
 
 // Changes of whole entries in a text, in the style in which it is written.
 

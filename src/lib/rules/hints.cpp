@@ -11,9 +11,9 @@
 #include "config/profile_reader.hpp"
 #include "core/policy.hpp"
 #include "document/scalar_parsers.hpp"
-#include "lint/edits.hpp"
-#include "lint/lint.hpp"
-#include "lint/rules.hpp"
+#include "rules/edits.hpp"
+#include "rules/rules.hpp"
+#include "rules/verdict.hpp"
 
 namespace tightfit {
 
@@ -160,12 +160,13 @@ void lint_verdict(const RuleInput& input, std::vector<Finding> findings) {
     // The kind is the reason; another apiVersion would not help.
     if (is_policy && finding.detail.code == FindingCode::kApiVersion) continue;
     Hint hint = hints.find(finding, finding.offset);
-    std::string message = std::move(finding.message);
+    std::string& message = finding.message;
     // A suggestion is more useful than the list of all known fields.
     if (finding.kind == Kind::kUnknown && !hint.text.empty()) message = "unknown field";
     if (!hint.text.empty()) message += "; " + hint.text;
-    input.problems.add(rule_of(finding), finding.offset, std::move(finding.field),
-                       std::move(message), std::move(hint.fix));
+    finding.fix = std::move(hint.fix);
+    const Rule& rule = rule_of(finding);
+    input.problems.add(rule, std::move(finding));
   }
 }
 

@@ -1,8 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "kube/schema/manifest_check.hpp"
-
-#include <fmt/format.h>
-#include <fmt/ranges.h>
+#include "manifest/field_check.hpp"
 
 #include <algorithm>
 #include <initializer_list>
@@ -11,7 +8,7 @@
 
 #include "base/names.hpp"
 #include "base/text.hpp"
-#include "kube/schema/api_types.hpp"
+#include "manifest/api_types.hpp"
 
 namespace tightfit {
 namespace {
@@ -59,8 +56,7 @@ std::string place_below(const ApiType& type, const Member& field, int depth) {
       const ApiType& inner = is_list ? *type.fields[i]->item : *type.fields[i];
       const std::string rest = is_deeper ? place_below(inner, field, depth - 1) : "";
       if (is_deeper ? rest.empty() : !has_room(inner, field)) continue;
-      return fmt::format("{}{}{}{}", type.names[i], is_list ? "[]" : "", is_deeper ? "." : "",
-                         rest);
+      return std::string(type.names[i]) + (is_list ? "[]" : "") + (is_deeper ? "." : "") + rest;
     }
   }
   return "";
@@ -120,10 +116,11 @@ class FieldCheck {
   bool is(const Value& value, ValueKind kind, std::string_view expected, const FieldPath& path) {
     // The readers of custom resources take a value of another type for an absent one.
     if (value.kind != kind && (strictness_ == Strictness::kTypes || is_custom_)) {
-      errors_.push_back({{.message = fmt::format("expected {}, got {}", expected, describe(value)),
-                          .field = path.str(),
-                          .offset = value.offset},
-                         is_custom_ && kind != ValueKind::kString});
+      errors_.push_back(
+          {{.message = std::string("expected ").append(expected) + ", got " + describe(value),
+            .field = path.str(),
+            .offset = value.offset},
+           is_custom_ && kind != ValueKind::kString});
     }
     return value.kind == kind;
   }
@@ -132,10 +129,11 @@ class FieldCheck {
                   const FieldPath& path) {
     if (type.takes(word)) return;
     const std::string_view close = close_name(word, type.names);
-    const std::string hint =
-        close.empty() ? fmt::format("; use {}", fmt::join(type.names, " or ")) : "";
-    unknown(offset, path, fmt::format("unknown value {}{}", tightfit::quoted(word), hint),
-            !close.empty(), close);
+    std::string message = "unknown value " + tightfit::quoted(word);
+    for (std::size_t i = 0; close.empty() && i < type.names.size(); ++i) {
+      message.append(i == 0 ? "; use " : " or ").append(type.names[i]);
+    }
+    unknown(offset, path, std::move(message), !close.empty(), close);
   }
 
   void check_members(const Value& value, const ApiType& type, const FieldPath& path) {

@@ -15,9 +15,9 @@
 #include "config/enabled_plugins.hpp"
 #include "config/fit_args.hpp"
 #include "document/findings.hpp"
-#include "lint/edits.hpp"
-#include "lint/lint.hpp"
-#include "lint/rules.hpp"
+#include "rules/edits.hpp"
+#include "rules/rules.hpp"
+#include "rules/verdict.hpp"
 
 namespace tightfit {
 

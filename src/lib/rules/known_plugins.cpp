@@ -9,7 +9,7 @@
 #include "config/fit_args.hpp"
 #include "core/policy.hpp"
 #include "document/findings.hpp"
-#include "lint/rules.hpp"
+#include "rules/rules.hpp"
 
 namespace tightfit {
 
@@ -23,7 +23,8 @@ bool is_declared(const LintOptions& options, std::string_view name) {
 
 bool has_plugin(const LintOptions& options, std::string_view name) {
   if (is_declared(options, name)) return true;
-  if (name == kTightFit || name == kDeletionCostPlugin || name == kCyclePlugin) {
+  if (name == kTightFit || name == kDeletionCostPlugin || name == kCyclePlugin ||
+      name == "TightFitPodTopologySpread" || name == "TightFitInterPodAffinity") {
     return options.target.kind == TargetKind::kTightFit;
   }
   return is_known_plugin(name, options.target.semantics);
@@ -222,6 +223,19 @@ bool fills_nodes(const FitArgs& fit, const Findings& findings) {
   if (packs(fit, findings)) return true;
   return is_tightfit_args(fit.args) && string_field(fit.strategy, "type", "", findings) ==
                                            strategy_name(ScoringStrategyType::kBestFit);
+}
+
+DefaultSpreading default_spreading(const DecodedProfile& profile, const Findings& findings) {
+  using enum DefaultSpreading;
+  const PluginArgs* args = profile.args_of(kSpread);
+  const Value* value = args == nullptr || !args->readable ? nullptr : args->args;
+  if (string_field(value, "defaultingType", "System", findings) == "System") return kOverNodes;
+  const auto& constraints = list_field(value, "defaultConstraints", findings);
+  for (const Value* each : constraints) {
+    const std::string_view key = string_field(each, "topologyKey", "", findings).value_or("");
+    if (!key.starts_with("topology.kubernetes.io/")) return kOverNodes;
+  }
+  return constraints.empty() ? kNone : kOverZones;
 }
 
 std::vector<ShapePoint> read_shape_points(const FitArgs& fit, const Findings& findings) {

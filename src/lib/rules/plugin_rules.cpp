@@ -8,9 +8,9 @@
 #include "config/fit_args.hpp"
 #include "core/policy.hpp"
 #include "document/findings.hpp"
-#include "lint/edits.hpp"
-#include "lint/lint.hpp"
-#include "lint/rules.hpp"
+#include "rules/edits.hpp"
+#include "rules/rules.hpp"
+#include "rules/verdict.hpp"
 
 namespace tightfit {
 
@@ -101,7 +101,8 @@ void report_unknown(const RuleInput& input, const Name& name) {
   if (strategy) {
     message += "; it is a scoringStrategy.type of NodeResourcesFit";
   } else if (nearest.empty()) {
-    message += "; if it is built into your scheduler, use --plugin";
+    message += "; if it is built into your scheduler, ";
+    message += input.options.how_to_name_plugins;
   } else {
     message += "; did you mean " + quoted(nearest) + "?";
     // A list must not name a plugin twice.
@@ -151,8 +152,6 @@ void lint_plugin_names(const RuleInput& input) {
     check_plugin_config(input, input.config.profiles[i], profiles.index(i));
   }
 }
-
-namespace {}  // namespace
 
 void lint_scored_twice(const RuleInput& input) {
   for_each_plugin_entry(input, [&](const PluginEntry& entry) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "kube/schema/api_types.hpp"
+#include "manifest/api_types.hpp"
 
 #include <algorithm>
 #include <deque>
@@ -16,11 +16,11 @@ namespace {
 //   NAME = WORD...           an enum; with ~ an open one
 // A TYPE is a NAME, $ (string), # (number), ? (boolean), * (any), [TYPE or {TYPE}TYPE.
 constexpr std::string_view kApiTables[] = {
-#include "kube/schema/api_types_core.inc"
+#include "manifest/api_types_core.inc"
     ,
-#include "kube/schema/api_types_other.inc"
+#include "manifest/api_types_other.inc"
     ,
-#include "kube/schema/api_types_custom.inc"
+#include "manifest/api_types_custom.inc"
 };
 
 class ApiTable {

@@ -14,7 +14,7 @@
 #include "base/names.hpp"
 #include "config/enabled_plugins.hpp"
 #include "document/document.hpp"
-#include "lint/lint.hpp"
+#include "rules/verdict.hpp"
 
 namespace tightfit {
 

@@ -4,8 +4,8 @@
 
 #include "document/document.hpp"
 #include "document/findings.hpp"
-#include "lint/lint.hpp"
-#include "lint/rules.hpp"
+#include "rules/rules.hpp"
+#include "rules/verdict.hpp"
 
 // What Amazon EKS takes: kubeSchedulerConfig.nodeResourcesFit.scoringStrategy with a type, which is
 // LeastAllocated or MostAllocated, and at most 100 resources with a name of 1 to 253 characters and
