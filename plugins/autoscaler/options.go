@@ -19,11 +19,20 @@ import (
 // Name is the name of the program, of its lease, and of the manager of the fields that it writes.
 const Name = "tightfit-autoscaler"
 
+// Settings decide how the autoscaler computes replicas. It has these fields:
+//
+//	Minor                   uint32 // of the Kubernetes release whose rules apply, such as 37
+//	Tolerance               float64
+//	DownscaleStabilization  time.Duration
+//	CPUInitializationPeriod time.Duration
+//	InitialReadinessDelay   time.Duration
+type Settings = desk.Options
+
 // Options are the program's flags. Those that kube-controller-manager has keep their names and defaults.
 type Options struct {
 	SyncPeriod time.Duration
 	Syncs      int
-	Settings   desk.Options
+	Settings   Settings
 
 	Kubeconfig string
 	Master     string

@@ -35,7 +35,7 @@ var errSpec = errors.New("the autoscaler's spec is wrong")
 // Syncer runs syncs of autoscalers as the built-in controller does, with the library's decisions. Any number of
 // goroutines may sync different autoscalers.
 type Syncer struct {
-	Settings    desk.Options
+	Settings    Settings
 	Scales      scale.ScalesGetter
 	Autoscalers autoscalingclient.HorizontalPodAutoscalersGetter
 	Mapper      meta.RESTMapper

@@ -43,6 +43,9 @@ func New(_ context.Context, object runtime.Object, handle fwk.Handle) (fwk.Plugi
 	if err != nil {
 		return nil, err
 	}
+	if handle == nil {
+		return nil, fmt.Errorf("%s needs the handle of a scheduler", Name)
+	}
 	registerMetrics()
 	release.Report()
 	d := &decider{handle: handle, args: args, open: openEngine}

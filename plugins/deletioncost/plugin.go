@@ -50,6 +50,9 @@ var (
 
 // New is the plugin's factory, for app.WithPlugin(deletioncost.Name, deletioncost.New). It takes no arguments.
 func New(ctx context.Context, _ runtime.Object, handle fwk.Handle) (fwk.Plugin, error) {
+	if handle == nil {
+		return nil, fmt.Errorf("%s needs the handle of a scheduler", Name)
+	}
 	known, err := newLedger(handle.SharedInformerFactory())
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", Name, err)

@@ -24,7 +24,7 @@ type DeviceClass struct {
 
 // InThousandths makes a policy that gives the same scores when the resources with these indexes are counted in
 // thousandths, as shares of devices are. The caller closes it. The strategy must be of TightFitArgs.
-func (s *Strategy) InThousandths(indexes []int) (*capi.Policy, error) {
+func (s *Strategy) InThousandths(indexes []int) (*Policy, error) {
 	scored := slices.Clone(s.scored)
 	for _, i := range indexes {
 		scored[i].LargestNode = min(s.scored[i].LargestNode, math.MaxInt64/1000) * 1000

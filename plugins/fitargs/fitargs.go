@@ -6,6 +6,7 @@ package fitargs
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 
 	v1 "k8s.io/api/core/v1"
@@ -21,6 +22,10 @@ import (
 )
 
 var kind = configv1.SchemeGroupVersion.WithKind("NodeResourcesFitArgs")
+
+// Policy is a strategy in the library's form. JSON() ([]byte, error) returns it as arguments, and Close() error frees it.
+// To score with a configuration, use package tightfit.dev/plugins/scoring.
+type Policy = capi.Policy
 
 // Loaded is the content of one set of arguments.
 type Loaded struct {
@@ -46,7 +51,7 @@ type Strategy struct {
 	Upstreams bool
 	// Policy scores by the arguments; the caller closes it. It is nil if Args list no resource, which is
 	// possible only for a typed object, because of the defaults.
-	Policy *capi.Policy
+	Policy *Policy
 	// Resources are those that Policy uses, in its order.
 	Resources []Resource
 	// DependsOnCluster means that the scores can depend on what the largest nodes of the cluster have.
@@ -70,7 +75,7 @@ type Rule struct {
 	Strategy
 }
 
-// Load reads the arguments of one plugin as Decode does, or TightFitArgs, and validates them. Errors are
+// Load reads the arguments of one plugin as Decode does, or TightFitArgs, typed or raw, and validates them. Errors are
 // NodeResourcesFit's own; package preflight finds their places in a file.
 func Load(object runtime.Object) (*Loaded, error) {
 	loaded, err := loadStrategies(object)
@@ -85,6 +90,9 @@ func Load(object runtime.Object) (*Loaded, error) {
 }
 
 func loadStrategies(object runtime.Object) (*Loaded, error) {
+	if typed, ok := object.(*TightFitArgs); ok {
+		return loadTyped(cmp.Or(typed.DeepCopy(), &TightFitArgs{}))
+	}
 	if raw, ok := object.(*runtime.Unknown); ok && IsOwn(raw.Raw) {
 		return loadOwn(raw.Raw)
 	}

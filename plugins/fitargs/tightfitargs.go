@@ -283,6 +283,10 @@ func loadOwn(text []byte) (*Loaded, error) {
 	if err != nil {
 		return nil, fmt.Errorf("arguments: %w", err)
 	}
+	return loadTyped(args)
+}
+
+func loadTyped(args *TightFitArgs) (*Loaded, error) {
 	strategies, problems := args.strategies(nil)
 	if len(problems) > 0 {
 		return nil, problems.ToAggregate()

@@ -4,6 +4,7 @@ package otherpods
 
 import (
 	"context"
+	"fmt"
 	"reflect"
 
 	v1 "k8s.io/api/core/v1"
@@ -33,6 +34,9 @@ type Affinity struct {
 // NewAffinity is its factory, for app.WithPlugin(otherpods.AffinityName, otherpods.NewAffinity). Its arguments
 // are InterPodAffinityArgs.
 func NewAffinity(ctx context.Context, object runtime.Object, handle fwk.Handle) (fwk.Plugin, error) {
+	if handle == nil {
+		return nil, fmt.Errorf("%s needs the handle of a scheduler", AffinityName)
+	}
 	return newAffinity(ctx, object, handle, plfeature.NewSchedulerFeaturesFromGates(utilfeature.DefaultFeatureGate))
 }
 

@@ -4,6 +4,7 @@ package otherpods
 
 import (
 	"context"
+	"fmt"
 
 	v1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/labels"
@@ -36,6 +37,9 @@ type Spread struct {
 // NewSpread is its factory, for app.WithPlugin(otherpods.SpreadName, otherpods.NewSpread). Its arguments are
 // PodTopologySpreadArgs.
 func NewSpread(ctx context.Context, object runtime.Object, handle fwk.Handle) (fwk.Plugin, error) {
+	if handle == nil {
+		return nil, fmt.Errorf("%s needs the handle of a scheduler", SpreadName)
+	}
 	return newSpread(ctx, object, handle, plfeature.NewSchedulerFeaturesFromGates(utilfeature.DefaultFeatureGate))
 }
 

@@ -3,6 +3,7 @@
 package tightfit
 
 import (
+	"fmt"
 	"sync"
 	"sync/atomic"
 
@@ -14,8 +15,13 @@ import (
 	"tightfit.dev/plugins/internal/release"
 )
 
-// stateKey is the key under which PreScore stores the cycle.
-const stateKey fwk.StateKey = "PreScore" + Name
+var instances atomic.Uint64
+
+// newStateKey is the key under which one plugin's PreScore stores the cycle. Another plugin of the profile may have a
+// TightFit of its own, with other arguments.
+func newStateKey() fwk.StateKey {
+	return fwk.StateKey(fmt.Sprintf("PreScore%s/%d", Name, instances.Add(1)))
+}
 
 // fewNodes is the number of nodes below which a batch is not worth it.
 const fewNodes = 32

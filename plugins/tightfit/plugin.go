@@ -36,6 +36,7 @@ type Plugin struct {
 	strategies   []*strategy   // of the rules, in their order, then that of all other pods
 	shadow       *shadow.Check // nil when off
 	handle       fwk.Handle
+	stateKey     fwk.StateKey
 	requests     requestRules
 	dra          dra
 	tracker      *pressure.Tracker // nil without scarceNodeLabels
@@ -54,7 +55,11 @@ var (
 )
 
 // New is the plugin's factory, for app.WithPlugin(tightfit.Name, tightfit.New). args may be anything that
-// fitargs.Load accepts.
+// fitargs.Load accepts, such as *fitargs.TightFitArgs. The result is a *Plugin.
+//
+// The handle may be nil. The plugin then sees no devices of DRA, and takes the nodes that it is given for the whole cluster.
+// It refuses replicaLimits, and logs that it leaves out scarceNodeLabels. To score outside a scheduler, use
+// package tightfit.dev/plugins/scoring.
 func New(ctx context.Context, args runtime.Object, handle fwk.Handle) (fwk.Plugin, error) {
 	return NewWithFeatures(ctx, args, handle, plfeature.NewSchedulerFeaturesFromGates(utilfeature.DefaultFeatureGate))
 }
@@ -65,6 +70,11 @@ func NewWithFeatures(ctx context.Context, args runtime.Object, handle fwk.Handle
 	if err != nil {
 		return nil, err
 	}
+	// With this feature, NodeResourcesFit asks the handle for devices.
+	features.EnableDRAExtendedResource = features.EnableDRAExtendedResource && handle != nil
+	if handle == nil && len(loaded.ScarceNodeLabels) > 0 {
+		klog.FromContext(ctx).Info("The scores leave out scarceNodeLabels, because the plugin has no handle", "plugin", Name)
+	}
 	strategies, err := newStrategies(ctx, loaded, handle, features)
 	if err != nil {
 		loaded.Close()
@@ -72,7 +82,8 @@ func NewWithFeatures(ctx context.Context, args runtime.Object, handle fwk.Handle
 	}
 	registerMetrics()
 	release.Report()
-	p := &Plugin{strategies: strategies, handle: handle, requests: newRequestRules(features), tracker: newTracker(loaded), untested: !release.Tested()}
+	p := &Plugin{strategies: strategies, handle: handle, stateKey: newStateKey(),
+		requests: newRequestRules(features), tracker: newTracker(loaded), untested: !release.Tested()}
 	p.dra = newDRA(loaded, handle, features.EnableDRAExtendedResource)
 	p.ignoreAbsent = loaded.IgnoreAbsentResources
 	if p.replicas, err = newReplicaLimits(loaded.ReplicaLimits, handle); err != nil {
@@ -120,7 +131,7 @@ func (p *Plugin) PreScore(ctx context.Context, state fwk.CycleState, pod *v1.Pod
 			c.by.scorer.mirror.shrink(p.nodeCount())
 		}
 	}
-	state.Write(stateKey, c)
+	state.Write(p.stateKey, c)
 	p.current.Store(c)
 	return nil
 }
@@ -162,7 +173,7 @@ func (p *Plugin) newCycle(ctx context.Context, state fwk.CycleState, pod *v1.Pod
 }
 
 // Score is NodeResourcesFit's score of the node for the pod, 0 to 100. It is correct for any node, even
-// without PreScore.
+// without PreScore or a state.
 func (p *Plugin) Score(ctx context.Context, state fwk.CycleState, pod *v1.Pod, node fwk.NodeInfo) (int64, *fwk.Status) {
 	// Nearly all calls end here. In a large cluster, these instructions for each node are a large part of the
 	// plugin's total time.
@@ -170,6 +181,9 @@ func (p *Plugin) Score(ctx context.Context, state fwk.CycleState, pod *v1.Pod, n
 		if score, ok := c.result.Load().score(node); ok {
 			return int64(score), nil
 		}
+	}
+	if state == nil {
+		state = framework.NewCycleState()
 	}
 	c := p.cycleOf(state)
 	if c == nil {
@@ -220,7 +234,7 @@ func (p *Plugin) cycleOf(state fwk.CycleState) *cycle {
 	if c := p.latest(state); c != nil {
 		return c
 	}
-	data, err := state.Read(stateKey)
+	data, err := state.Read(p.stateKey)
 	if err != nil {
 		return nil
 	}

@@ -12,7 +12,11 @@ import (
 	"tightfit.dev/plugins/internal/shadow"
 )
 
-// ShadowOptions let in-tree plugins answer some questions as well, to show that ours agree.
+// ShadowOptions let in-tree plugins answer some questions as well, to show that ours agree. It has these fields:
+//
+//	Fraction    float64 // of all scores or pods that is compared, from 0 (off) to 1
+//	UseUpstream bool    // use the in-tree plugin's answer if the two differ
+//	LogLimit    int     // how many mismatches each plugin of a profile logs with their inputs
 type ShadowOptions = shadow.Options
 
 // Shadow returns the options for new plugins.
