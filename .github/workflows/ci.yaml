@@ -16,9 +16,9 @@ jobs:
       matrix:
         # tests/lint.sh checks that every step of the set ci and every minor is here.
         include:
-          - { name: test, run: bash tests/run.sh && bash tests/run.sh warnings }
+          - { name: test, run: bash tests/run.sh }
           - { name: e2e, run: bash tests/run.sh e2e }
-          - { name: long, run: bash tests/run.sh differential limits subproject }
+          - { name: long, run: bash tests/run.sh differential limits subproject go-module }
           - { name: lint, run: bash tests/run.sh lint }
           - { name: sanitizers, run: bash tests/run.sh asan-core }
           - { name: race, run: bash tests/run.sh race }

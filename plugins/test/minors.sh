@@ -13,7 +13,7 @@ MINOR against each that has a module file (plugins/kubernetes-MINOR.mod).
   --bindings  adds the end-to-end tests of the bindings, with the API server of that minor
   --help      this text
 
-Needs the library (cmake --preset release, targets tightfit, tightfit_hpa, quantity_reader, decisions
+Needs the library (cmake --preset release, targets tightfit_cli, tightfit_hpa, quantity_reader, decisions
 and device_answers).
 Exit status: 0 all passed, 1 something failed, 2 wrong arguments.
 TEXT
@@ -65,8 +65,8 @@ test_minor() (
     echo "minors.sh: the scheduler is not of Kubernetes $1" >&2
     return 1
   fi
-  # Our packages that it and the autoscaler consist of, and the library's reader.
-  roots=(./cmd/tightfit-scheduler ./internal/loader)
+  # Our packages that it and the autoscaler consist of, the library's reader and its Go package.
+  roots=(./cmd/tightfit-scheduler ./internal/loader ./scoring)
   if [[ "$1" != 1.35 ]]; then roots+=(./cmd/tightfit-autoscaler); fi
   packages="$(go list -deps "${roots[@]}" | grep '^tightfit\.dev/plugins/')"
   mapfile -t packages <<<"$packages"

@@ -84,6 +84,7 @@ run() {
     mutation) upstream_tests --mutate ;;
     helm) PATH="$PATH:$root/build/tools" go test -C tests/helm -vet=off -count=1 -v ./... ;;
     subproject) tests/install/subproject_test.sh ;;
+    go-module) tests/install/go_module_test.sh ;;
     docs)
       version="$(plugins/kubernetes-version.sh)"
       go build -C plugins -ldflags "-w $version" -o bin/ ./cmd/tightfit-scheduler ./cmd/tightfit-autoscaler
@@ -91,11 +92,11 @@ run() {
       tests/docs/run_docs.py
       ;;
     asan-core)
-      build asan unit_{base,capi,config,core,kernels,schedule,table} golden_scorer property \
-        {allocation_failure,consumer,golden,policy_from,rules,semantics,threads}_test {capi,kernels,loader}_fuzz
-      tests='^(unit_(base|capi|config|core|kernels|schedule|table)|golden_scorer|property|kernel)\.'
+      build asan unit_{base,capi,config,core,kernels,schedule,table} golden_scorer header property \
+        {allocation_failure,consumer,golden,policy_from,rules,semantics,threads}_test {capi,kernels,loader,manifests}_fuzz
+      tests='^(unit_(base|capi|config|core|kernels|schedule|table)|golden_scorer|header|property|kernel)\.'
       tests+='|^abi\.(allocation_failure|consumer|golden|policy_from|rules|semantics|threads)_test'
-      cpp_tests asan -R "$tests|^fuzz_replay\.(capi|kernels|loader)\$"
+      cpp_tests asan -R "$tests|^fuzz_replay\.(capi|kernels|loader|manifests)\$"
       ;;
     asan)
       build asan
@@ -106,11 +107,11 @@ run() {
       cpp_tests tsan -R '^abi\.threads_test\.|^threads_hpa\..*Threads$|^cli\.threads$'
       ;;
     race)
-      # Every package of ours that runs in the scheduler or in the autoscaler.
+      # Every package of ours that runs in the scheduler, in the autoscaler or in a user's program.
       packages="$(go list -deps ./plugins/cmd/tightfit-scheduler | grep '^tightfit\.dev/plugins/')"
       # Kubernetes compiles in a fifth less time if nothing is inlined.
       # shellcheck disable=SC2086 # Import paths have no blanks.
-      go_tests -race -gcflags='k8s.io/...=-dwarf=false -l' ./autoscaler/... $packages
+      go_tests -race -gcflags='k8s.io/...=-dwarf=false -l' ./autoscaler/... ./scoring $packages
       ;;
     patches) bash plugins/test/patches.sh ;;
     minors) bash plugins/test/minors.sh ;;

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
-# Fails if the last optimized builds of install.sh and tests/run.sh printed a compiler warning. These builds do not
+# Fails if the last optimized builds of install.sh and tests/run.sh printed a compiler warning. Only the tests with GCC 12
 # use -Werror, because a warning of a newer compiler must not stop a user.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."

@@ -11,10 +11,10 @@ import (
 	"testing"
 )
 
-// Read decodes the lines of a file of tests/golden/data, for a package two folders below plugins; its README says what they are.
+// Read decodes the lines of a file of tests/golden/data; its README says what they are.
 func Read[T any](t *testing.T, name string, want int) []T {
 	t.Helper()
-	file, err := os.Open(filepath.Join("../../../tests/golden/data", name))
+	file, err := os.Open(filepath.Join(Root(t), "tests/golden/data", name))
 	if err != nil {
 		t.Fatal(err)
 	}
