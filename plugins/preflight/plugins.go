@@ -16,21 +16,16 @@ import (
 	"tightfit.dev/plugins/tightfit"
 )
 
-// unusablePlugins finds what kube-scheduler refuses when it creates the plugins of the profiles: enabled
-// plugins that this scheduler does not have, and plugins that an extension point enables twice.
-func unusablePlugins(text []byte, d document, known []string) []finding {
+// missingPlugins finds the enabled plugins that this scheduler does not have. Only its own registry can tell.
+func missingPlugins(text []byte, d document, known []string) []finding {
 	var found []finding
 	for i, profile := range profiles(text) {
 		for _, point := range pluginset.All(profile.Plugins) {
 			for j, plugin := range point.Enabled {
-				field := fmt.Sprintf("profiles[%d].plugins.%s.enabled[%d].name", i, point.Name, j)
-				switch {
-				case !slices.Contains(known, plugin.Name):
+				if !slices.Contains(known, plugin.Name) {
+					field := fmt.Sprintf("profiles[%d].plugins.%s.enabled[%d].name", i, point.Name, j)
 					found = append(found, finding{at: d.find(field), field: field,
 						message: fmt.Sprintf("there is no plugin %q; did you mean %q?", plugin.Name, nearest(known, plugin.Name))})
-				case point.Name != "multiPoint" && pluginset.Index(point.Enabled, plugin.Name) != j:
-					found = append(found, finding{at: d.find(field), field: field,
-						message: fmt.Sprintf("%q is enabled twice", plugin.Name)})
 				}
 			}
 		}

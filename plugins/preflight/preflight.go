@@ -2,7 +2,7 @@
 
 // Package preflight checks a scheduler's configuration file before kube-scheduler reads it, so that an
 // invalid one stops the start with all errors and their positions. kube-scheduler's own decoding and
-// validation decide what is an error.
+// validation decide what is an error, and the library adds what would stop the scheduler later.
 package preflight
 
 import (
@@ -31,29 +31,50 @@ type Options struct {
 // LINE and COLUMN are missing if there is no position, and FIELD if it is not about a field. LINE and COLUMN
 // begin at 1; COLUMN counts bytes. Feature gates must be set before.
 func Check(file string, w io.Writer, options Options) bool {
+	findings := Findings(file, options)
+	for _, f := range findings {
+		kind := ""
+		if f.Warning {
+			kind = "warning"
+		}
+		report(w, file, position{f.Line, f.Column}, kind, f.Field, f.Message)
+	}
+	return len(findings) == 0 || findings[0].Warning
+}
+
+// A Finding is one line of Check. Line and Column are 0 if there is no position.
+type Finding struct {
+	Line, Column   int
+	Field, Message string
+	// Warning means that kube-scheduler starts in spite of it.
+	Warning bool
+}
+
+// Findings returns what Check writes: the errors in the order of the file or, if there is none, the warnings. A file that
+// cannot be read gives one error. It silences klog while it runs, so it is not safe for concurrent use.
+func Findings(file string, options Options) []Finding {
 	text, err := read(file)
 	if err != nil {
-		report(w, file, position{}, err.Error())
-		return false
+		return []Finding{{Message: err.Error()}}
 	}
-	d, refused := refusals(text)
-	refused = slices.DeleteFunc(refused, func(f finding) bool {
+	d, found := refusals(text)
+	known := knownPlugins(options.Plugins)
+	found = append(found, missingPlugins(text, d, known)...)
+	found = append(found, startupErrors(text, known, found)...)
+	found = slices.DeleteFunc(found, func(f finding) bool {
 		top, _, _ := strings.Cut(f.field, ".")
 		return f.validation && slices.Contains(options.Overridden, top)
 	})
-	known := knownPlugins(options.Plugins)
-	refused = append(refused, unusablePlugins(text, d, known)...)
-	slices.SortStableFunc(refused, byPlace)
-	for _, f := range refused {
-		report(w, file, f.at, f.field, f.message)
+	slices.SortStableFunc(found, byPlace)
+	starts := len(found) == 0
+	if starts {
+		found = warnings(text, d, known)
 	}
-	if len(refused) != 0 {
-		return false
+	var findings []Finding
+	for _, f := range found {
+		findings = append(findings, Finding{f.at.line, f.at.column, f.field, f.message, starts})
 	}
-	for _, f := range warnings(text, d, known) {
-		report(w, file, f.at, "warning", f.field, f.message)
-	}
-	return true
+	return findings
 }
 
 // finding is one error or warning.
