@@ -93,7 +93,9 @@ void add(const std::string& name, const Call& call) {
 
 // NOLINTNEXTLINE(bugprone-exception-escape): an error of the library should end the benchmark.
 int main(int argc, char** argv) {
-  for (const std::string name : {"most-allocated", "requested-to-capacity-ratio", "pack-gpus"}) {
+  // The calls by position take no policy with pod rules, which the current pack-gpus has.
+  for (const std::string name :
+       {"most-allocated", "requested-to-capacity-ratio", "pack-gpus-0.2"}) {
     std::ifstream file("configs/policies/" + name + ".yaml");
     const std::string text(std::istreambuf_iterator<char>(file), {});
     const auto sides = std::make_shared<Sides>(text);
