@@ -10,11 +10,11 @@ source "$root/tests/support/setup.sh"
 
 usage() {
   cat <<'TEXT'
-usage: bash plugins/demo.sh [--details] [--keep] [--config FILE]
+usage: bash plugins/demo.sh [--quick] [--details] [--keep] [--config FILE]
 
 Shows tightfit at work, in five parts:
-  1. the library scores the two nodes of the Kubernetes bin-packing page
-     (the first minute; needs no Go);
+  1. the library scores the two nodes of the Kubernetes bin-packing page,
+     from C, C++ and Go;
   2. a kube-scheduler with tightfit in it scores the same nodes on an API server;
   3. it and the in-tree kube-scheduler each place 510 pods on 203 GPU nodes,
      with three strategies; both must agree;
@@ -23,6 +23,7 @@ Shows tightfit at work, in five parts:
   5. Deployments with three stock configurations and our policy pack-gpus:
      nodes used, large pods Pending, and Deployments that are on one node.
 
+  --quick        stop after part 1, which does not compile kube-scheduler
   --details      also show the arithmetic of scores, and how full the nodes are
   --keep         leave the cluster up at the end, until Ctrl-C, and print its kubeconfig
   --config FILE  a KubeSchedulerConfiguration of your own in place of the three shipped
@@ -46,6 +47,7 @@ TEXT
 
 options=()
 details=0
+quick=""
 wrong() {
   printf 'error: %s\n' "$1" >&2
   usage >&2
@@ -53,6 +55,7 @@ wrong() {
 }
 while [[ "$#" -gt 0 ]]; do
   case "$1" in
+    --quick) quick=1 ;;
     --keep) options+=(--keep) ;;
     --details)
       details=1
@@ -73,6 +76,8 @@ while [[ "$#" -gt 0 ]]; do
   shift
 done
 
+if [[ -n "$quick" && "${options[*]:-}" =~ --keep|--config ]]; then wrong "--quick starts no cluster, so it takes neither --keep nor --config"; fi
+
 started_in="$PWD"
 logs="$root/build/logs"
 bin="$root/plugins/bin"
@@ -82,23 +87,33 @@ trap 'exit 130' INT TERM HUP
 # Runs a command of the demo that must succeed.
 must() { run_logged "$@" || exit 1; }
 
+# With the preset of the tests, which then need not compile these libraries again.
 build_library() {
   cd "$root" &&
-    cmake --preset release -DTIGHTFIT_TESTS=OFF -DTIGHTFIT_CLI=OFF &&
-    cmake --build --preset release --target tightfit --parallel "$(setup_jobs)"
+    cmake --preset test -DTIGHTFIT_TESTS=OFF -DTIGHTFIT_CLI=OFF &&
+    cmake --build --preset test --target tightfit --parallel "$(setup_jobs)"
 }
 
 # The part for autoscaling reads objects, which needs more packages.
 build_autoscaling() {
   cd "$root" &&
-    cmake --preset release -DTIGHTFIT_TESTS=OFF -DTIGHTFIT_HPA=ON &&
-    cmake --build --preset release --target tightfit_hpa --parallel "$(setup_jobs)"
+    cmake --preset test -DTIGHTFIT_TESTS=OFF -DTIGHTFIT_HPA=ON &&
+    cmake --build --preset test --target tightfit_hpa --parallel "$(setup_jobs)"
 }
 
 build_example() {
   mkdir -p "$root/build/demo" &&
     gcc -std=c99 -O2 -Wall -I"$root/include" "$root/configs/examples/score_two_nodes.c" \
-      "$root/build/release/libtightfit.a" -lyaml -lstdc++ -lm -o "$root/build/demo/score_two_nodes"
+      "$root/build/release/libtightfit.a" -lyaml -lstdc++ -lm -o "$root/build/demo/score_two_nodes" &&
+    g++ -std=c++17 -I"$root/include" "$root/configs/examples/library/score_two_nodes.cpp" \
+      "$root/build/release/libtightfit.a" -lyaml -o "$root/build/demo/from_cpp"
+}
+
+# show_scores LANGUAGE PROGRAM SOURCE
+show_scores() {
+  local scores
+  scores="$(cd "$root/configs/examples/library" && "$root/build/demo/$2")"
+  printf '   from %-4s %s   (configs/examples/%s)\n' "$1:" "${scores/$'\n'/ and }" "$3"
 }
 
 # Prints the calculation for each node of the example's JSON, next to that of the Kubernetes page,
@@ -149,8 +164,15 @@ cat <<'TEXT'
    once, at the end. Both find the second node the better one.
 
 TEXT
+show_scores C++ from_cpp library/score_two_nodes.cpp
 
 setup_go "$logs/setup.log"
+must "building the example in Go" "$logs/example-go.log" \
+  go build -C "$root" -v -o build/demo/from_go ./configs/examples/go-library
+show_scores Go from_go go-library/main.go
+if [[ -n "$quick" ]]; then exit 0; fi
+echo
+
 cd "$root/plugins"
 version="$(./kubernetes-version.sh)"
 must "building tightfit-scheduler" "$logs/tightfit-scheduler.log" \

@@ -63,7 +63,7 @@ stop() {
   rmdir "$scratch/tmp"
 }
 
-for arguments in "--nonsense" "--keep now" "--config" "--config /nonexistent"; do
+for arguments in "--nonsense" "--keep now" "--quick --keep" "--config" "--config /nonexistent"; do
   status=0
   # shellcheck disable=SC2086 # one word or two
   bash "$root/plugins/demo.sh" $arguments >"$scratch/stdout" 2>"$scratch/stderr" || status="$?"
@@ -72,6 +72,11 @@ for arguments in "--nonsense" "--keep now" "--config" "--config /nonexistent"; d
 done
 bash "$root/plugins/demo.sh" --help >"$scratch/stdout" 2>"$scratch/stderr"
 expect '^usage: '
+
+bash "$root/plugins/demo.sh" --quick >"$scratch/stdout" 2>"$scratch/stderr"
+expect '^ +from C\+\+: +60 and 69 '
+expect '^ +from Go: +60 and 69 '
+if grep scheduler "$scratch/stderr"; then fail "--quick builds a scheduler"; fi
 
 start --keep
 await '^The cluster stays up' "$scratch/stdout"
