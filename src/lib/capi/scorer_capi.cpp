@@ -38,6 +38,7 @@ void write_resource_score(const ResourceExplanation& from, tightfit_resource_sco
   write_field(left_out_text(from.result.left_out), to.left_out);
 }
 
+// Whether any policy of the profile depends on the largest nodes.
 bool needs_cluster(const Profile& profile) noexcept {
   for (std::size_t number = 0; number <= profile.fit_rules.size(); ++number) {
     if (depends_on_cluster(numbered_policy(profile, number), profile.ignores_absent)) return true;
