@@ -29,7 +29,7 @@ func OwnPlugins(names ...string) Option {
 }
 
 // Strict refuses a configuration in which [Check] finds anything, also a warning. Use it in tests of your configuration.
-// Without it, a configuration loads whenever its scores can be computed, and the findings are among [Scorer.Warnings].
+// Without it, warnings, unknown plugins and the errors of the rule "start-up" only appear among [Scorer.Warnings].
 func Strict() Option {
 	return Option{func(o *library.Options) error { o.Strict = true; return nil }}
 }
