@@ -7,6 +7,7 @@
 #include "fuzz/check_message.hpp"
 #include "manifest/pods_and_nodes.hpp"
 
+// NOLINTNEXTLINE(readability-identifier-naming): libFuzzer calls it by this name.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   const std::string_view text(reinterpret_cast<const char*>(data), size);
   const auto semantics = static_cast<tightfit::Semantics>(size % tightfit::kSemanticsNames.size());

@@ -129,6 +129,7 @@ def lint_cpp(files: list[Path]) -> bool:
     for file in files:
         text = (ROOT / file).read_text()
         alone = file.suffix == ".c" or "int main(" in text or "LLVMFuzzerTestOneInput" in text
+        alone = alone or '.cpp"\n' in text  # It includes sources, so it is a unit already.
         folder = Path(*file.parts[:2]) if file.parts[0] == "src" else file.parent
         units[file if alone else folder].append(file)
     # The largest units start first, so that none of them runs alone at the end.

@@ -152,8 +152,9 @@ SingleNode::Column SingleNode::column(const Policy& policy, std::size_t i,
     return sum;
   }
   // kube-scheduler accepts "pods" or "storage" in a scoring strategy, but finds no amounts of them.
-  if (!spec.scalar && spec.name != kCpu && spec.name != kMemory && spec.name != kEphemeralStorage)
+  if (!spec.scalar && spec.name != kCpu && spec.name != kMemory && spec.name != kEphemeralStorage) {
     return {};
+  }
   Column found = amounts(spec.name);
   const WithDefaults& scored = with_defaults_[static_cast<std::size_t>(semantics)];
   if (spec.name == kCpu) found.requested = saturated(scored.milli_cpu);

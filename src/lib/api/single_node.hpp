@@ -120,8 +120,9 @@ class SingleNode {
   template <typename Visit>
   void for_each_free(const Visit& visit) const {
     for (const auto& [name, each] : resources_) {
-      if (each.requested < each.allocatable)
+      if (each.requested < each.allocatable) {
         visit(name, saturated(each.allocatable - each.requested));
+      }
     }
   }
 

@@ -82,8 +82,9 @@ tightfit_status tightfit_nodes_set_named(tightfit_nodes* nodes, size_t row,
 tightfit_status tightfit_nodes_remove(tightfit_nodes* nodes, size_t row,
                                       tightfit_error* error) noexcept {
   if (!is_nodes(nodes)) return invalid_argument(error, "nodes is not a handle of nodes");
-  if (row >= nodes->fit.row_count())
+  if (row >= nodes->fit.row_count()) {
     return invalid_argument(error, "row is beyond the number of rows");
+  }
   nodes->fit.remove(row);
   const std::size_t last = nodes->fit.row_count();
   const auto index = static_cast<std::uint32_t>(row);
@@ -123,8 +124,9 @@ tightfit_status tightfit_nodes_rank(const tightfit_nodes* nodes, const tightfit_
   return guarded(error, [&]() -> tightfit_status {
     if (!is_nodes(nodes)) return invalid_argument(error, "nodes is not a handle of nodes");
     if (!is_pod(pod)) return invalid_argument(error, "pod is not a pod handle");
-    if (const tightfit_status status = check_array(out_rows, capacity, out_count, error))
+    if (const tightfit_status status = check_array(out_rows, capacity, out_count, error)) {
       return status;
+    }
     const PodRow wants(*nodes->profile, pod->pod);
     const Ranking ranking(active_kernel(), nodes->fit, nodes->profile->fit, pod->pod,
                           {&wants.policy, &nodes->tables[wants.number], wants.request.data()});

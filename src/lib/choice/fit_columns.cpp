@@ -79,8 +79,9 @@ void FitColumns::sort_block(std::size_t block) noexcept {
   };
   auto& order = by_name_[block];
   for (std::size_t i = 1; i < kChoiceBlock; ++i) {
-    for (std::size_t j = i; j > 0 && is_before(order[j], order[j - 1]); --j)
+    for (std::size_t j = i; j > 0 && is_before(order[j], order[j - 1]); --j) {
       std::swap(order[j], order[j - 1]);
+    }
   }
   for (std::size_t i = 0; i < kChoiceBlock; ++i) {
     precedence_[first + order[i]] = static_cast<std::uint16_t>(kChoiceBlock - i);

@@ -12,8 +12,9 @@ static_assert(kChoiceBlock == kRowBlock);
 // Without an index to keep, compilers use vector instructions here.
 RowKey greatest_key(const RowKey* keys) noexcept {
   std::int16_t most = 0;
-  for (std::size_t i = 0; i < kChoiceBlock; ++i)
+  for (std::size_t i = 0; i < kChoiceBlock; ++i) {
     most = std::max(most, static_cast<std::int16_t>(keys[i]));
+  }
   return static_cast<RowKey>(most);
 }
 
@@ -86,8 +87,9 @@ std::optional<Ranking::Ranked> Ranking::best() const noexcept {
       if (leaders[i] == 0 || leaders[i] / kKeyPerPoint < winner.score) continue;
       if (!is_better(ranked(first + i, leaders[i]), winner)) continue;
       const RowKey leader = exact_leader(first + i, keys + i * kChoiceBlock, leaders[i]);
-      if (leader != 0 && is_better(ranked(first + i, leader), winner))
+      if (leader != 0 && is_better(ranked(first + i, leader), winner)) {
         winner = ranked(first + i, leader);
+      }
     }
   }
   return winner.score < 0 ? std::nullopt : std::optional(winner);

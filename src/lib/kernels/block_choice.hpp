@@ -11,7 +11,7 @@ namespace tightfit {
 // V has internal linkage, so each instruction set gets a copy of its own.
 template <class V>
 struct BlockChoice {
-  using Half = typename V::Half;
+  using Half = typename V::Half;  // NOLINT(readability-redundant-typename): for older compilers
   static constexpr std::size_t kLanes = V::kRows / 2;
   static constexpr std::size_t kParts = kChoiceBlock / kLanes;
 

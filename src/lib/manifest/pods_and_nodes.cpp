@@ -209,8 +209,9 @@ Result<PodsAndNodes, Finding> read_pods_and_nodes(std::string_view text, Semanti
   for (const SinglePod& pod : read.objects.pods) {
     const std::string& name = pod.in(semantics).node_name;
     const auto found = read.node_indexes.find(name);
-    if (!name.empty() && found != read.node_indexes.end())
+    if (!name.empty() && found != read.node_indexes.end()) {
       read.objects.nodes[found->second].node.add(pod);
+    }
   }
   return std::move(read.objects);
 }
