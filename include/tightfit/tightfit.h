@@ -138,7 +138,6 @@ TIGHTFIT_API tightfit_status tightfit_kernel_force(const char* name, size_t name
  *
  * text:  a KubeSchedulerConfiguration (kubescheduler.config.k8s.io/v1) or NodeResourcesFitArgs
  *        alone (recognized by kind or by one of its fields), YAML or JSON, at most 1 MiB.
- *        One configuration within another object, such as a ConfigMap, is read too.
  * out:   a JSON array in the order of the text; *out_count findings (at most 100 a stage), 0 if
  *        there are none:
  *        [{"line":9,"column":15,"field":"profiles[0].pluginConfig[0].args.scoringStrategy.type",
@@ -193,7 +192,7 @@ typedef struct tightfit_problem {
  * Finds all errors that `tightfit validate` finds, and its warnings about plugins, arguments and
  * resources that have no effect or count twice. A comment in the text can silence a warning.
  *
- * text:    as in tightfit_config_check.
+ * text:    as in tightfit_config_check, or another object that holds it, such as a ConfigMap.
  * plugins: the names of the plugins that you have built into your scheduler, separated by newlines.
  *          Those of kube-scheduler and of tightfit are always known.
  * The results are returned as by tightfit_config_findings, at most 100 for each rule.
@@ -605,7 +604,8 @@ TIGHTFIT_API tightfit_status tightfit_manifests_node(const tightfit_manifests* m
 typedef struct tightfit_scorer tightfit_scorer;
 
 /* Takes a text and a profile as tightfit_policy_new_for does, and has the same errors, except that
- * the profile may have rules. What only tightfit_config_validate finds becomes a warning. */
+ * the profile may have rules. Another object, such as a ConfigMap, may hold the configuration.
+ * What only tightfit_config_validate finds becomes a warning. */
 TIGHTFIT_API tightfit_status tightfit_scorer_new(tightfit_semantics semantics, const char* text,
                                                  size_t text_length, const char* profile,
                                                  size_t profile_length,

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <algorithm>
+#include <cstdint>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -56,9 +57,13 @@ Result<const tightfit::schedule::Profile*> choose(const tightfit::SchedulerConfi
 
 static_assert(TIGHTFIT_MAX_CONFIG_BYTES == tightfit::kMaxTextBytes);
 
+// kube-scheduler refuses a configuration within another object, and so do the functions that
+// promise its verdict.
+enum class Wrapper : std::uint8_t { kRefused, kOpened };
+
 // Fails for wrong arguments only: what kube-scheduler would refuse is in the findings.
 Result<tightfit::SchedulerConfig> load(tightfit_semantics semantics, const char* text,
-                                       size_t text_length) {
+                                       size_t text_length, Wrapper wrapper = Wrapper::kRefused) {
   const auto release = tightfit::capi::to_semantics(semantics);
   if (!release)
     return Status{StatusCode::kInvalidArgument, 0, 0, "semantics is not a known release"};
@@ -67,7 +72,7 @@ Result<tightfit::SchedulerConfig> load(tightfit_semantics semantics, const char*
   }
   const std::string_view file(text, text_length);
   tightfit::SchedulerConfig config = tightfit::load_scheduler_config(file, *release);
-  if (config.findings.empty()) return config;
+  if (config.findings.empty() || wrapper == Wrapper::kRefused) return config;
   const auto embedded = tightfit::find_embedded_configs(file);
   if (embedded.empty()) return config;
   const tightfit::EmbeddedConfig& last = embedded.back();
@@ -121,9 +126,9 @@ Result<std::vector<tightfit::Finding>> judge(tightfit_semantics semantics, const
 // The named profile of a valid configuration, if the library can score with it.
 Result<tightfit::schedule::Profile> read_scoring_profile(tightfit_semantics semantics,
                                                          const char* text, size_t text_length,
-                                                         const char* profile,
-                                                         size_t profile_length) {
-  const auto loaded = load(semantics, text, text_length);
+                                                         const char* profile, size_t profile_length,
+                                                         Wrapper wrapper) {
+  const auto loaded = load(semantics, text, text_length, wrapper);
   if (!loaded.ok()) return loaded.status();
   if (!tightfit::capi::text_given(profile, profile_length)) {
     return Status{StatusCode::kInvalidArgument, 0, 0, "profile is NULL"};
@@ -151,7 +156,8 @@ Result<tightfit::schedule::Profile> read_scoring_profile(tightfit_semantics sema
 tightfit_status read_policies(tightfit_semantics semantics, const char* text, size_t text_length,
                               const char* profile, size_t profile_length, Policies& policies,
                               tightfit_error* error) {
-  const auto found = read_scoring_profile(semantics, text, text_length, profile, profile_length);
+  const auto found = read_scoring_profile(semantics, text, text_length, profile, profile_length,
+                                          Wrapper::kRefused);
   if (!found.ok()) return fail(error, found.status());
   const std::vector<tightfit::schedule::FitRule>& rules = found.value().fit_rules;
   for (std::size_t number = 0; number <= rules.size(); ++number) {
@@ -182,7 +188,8 @@ tightfit_status tightfit_scorer_load(tightfit_semantics semantics, const char* t
                                      tightfit_scorer** out_scorer, tightfit_error* error) noexcept {
   return guarded(error, [&]() -> tightfit_status {
     if (out_scorer == nullptr) return invalid_argument(error, "out_scorer is NULL");
-    auto found = read_scoring_profile(semantics, text, text_length, profile, profile_length);
+    auto found = read_scoring_profile(semantics, text, text_length, profile, profile_length,
+                                      Wrapper::kOpened);
     if (!found.ok()) return fail(error, found.status());
     const auto findings = judge(semantics, text, text_length, plugins, plugins_length);
     if (!findings.ok()) return fail(error, findings.status());
