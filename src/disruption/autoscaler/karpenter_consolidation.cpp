@@ -81,8 +81,10 @@ Consolidation Consolidator::judge(schedule::Cluster& cluster, const Candidate& c
       }
       return to;
     };
-    auto moves = simulate_removal(cluster, candidate.id, candidate.leaving,
-                                  {configuration, choose, [](const schedule::Pod& /*pod*/) {}});
+    auto moves = simulate_removal(
+        cluster, candidate.id, candidate.leaving,
+        {configuration, choose, [&](const schedule::Pod& pod) { made.stuck = &pod; }, nullptr,
+         candidate.only});
     if (moves) {
       made.moves = std::move(*moves);
       made.verdict = Consolidation::Verdict::kDelete;

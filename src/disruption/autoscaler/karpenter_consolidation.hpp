@@ -17,7 +17,8 @@ struct Candidate {
   const SnapshotNode* node = nullptr;
   std::optional<Money> price{};
   std::vector<const schedule::Pod*> leaving{};
-  bool is_drifted = false;  // any new node will do
+  bool is_drifted = false;                             // any new node will do
+  const std::vector<schedule::PodId>* only = nullptr;  // as in RemovalPolicy
 };
 
 struct Consolidation {
@@ -29,6 +30,7 @@ struct Consolidation {
   };
   Verdict verdict = Verdict::kKeep;
   std::vector<PodMove> moves{};
+  const schedule::Pod* stuck = nullptr;  // the last of the leaving pods that has fitted nowhere
   // If the pods need one new node: the cheapest known one, and its id in the cluster.
   const Offer* cheapest = nullptr;
   schedule::NodeId new_node = schedule::kNoNode;

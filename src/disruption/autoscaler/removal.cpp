@@ -16,7 +16,10 @@ std::optional<std::vector<PodMove>> simulate_removal(schedule::Cluster& cluster,
     return std::pair(pod->filter_request.milli_cpu, pod->filter_request.memory);
   });
   schedule::Trial trial(cluster);
-  for (const schedule::PodId pod : std::vector(cluster.node(node).pods)) cluster.remove_pod(pod);
+  for (const schedule::PodId pod :
+       std::vector(policy.only != nullptr ? *policy.only : cluster.node(node).pods)) {
+    cluster.remove_pod(pod);
+  }
   std::vector<PodMove> moves;
   for (const schedule::Pod* pod : leaving) {
     // The node is tainted, too. That costs the scheduler its caches, and matters to few pods.

@@ -20,6 +20,8 @@ struct RemovalPolicy {
   std::function<void(const schedule::Pod&)> on_stuck;
   // If set, those of this cluster and configuration: what they remember saves time.
   schedule::Schedulers* schedulers = nullptr;
+  // If set, only these pods are taken off the node.
+  const std::vector<schedule::PodId>* only = nullptr;
 };
 
 struct PodMove {

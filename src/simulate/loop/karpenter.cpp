@@ -26,6 +26,10 @@ std::vector<const schedule::Pod*> daemons_of(ClusterState& state, const NodeShap
   return daemons_for(state, add_node_like(state.cluster(), shape, "offer"), shape);
 }
 
+bool serves_pods(const SnapshotNode& node) {
+  return !is_out_of_service(node) && karpenter::is_initialized(node);
+}
+
 }  // namespace
 
 std::vector<const NodeShape*> karpenters_shapes(const Snapshot& snapshot, const NodeGroups& groups,
@@ -72,6 +76,7 @@ void Karpenter::adopt(const ClusterState& state, NodeId id) {
   const NodePool* const pool = facts_.pool_of(*node.source);
   NodeStatus& status = statuses_[id] = {pool != nullptr ? pool : &default_pool_, state.now()};
   status.delay = karpenter::delay_of(*status.pool) * kSecond;
+  status.is_in_service = serves_pods(*node.source);
   if (node.shape != nullptr) return;
   NodePods pods;
   for (const schedule::PodId pod : state.cluster().node(id).pods) {
@@ -129,8 +134,8 @@ bool Karpenter::has_new_demand(const ClusterState& state) const {
 
 bool Karpenter::takes_pods(const ClusterState& state, NodeId id) const {
   const SnapshotNode* const node = state.nodes()[id].source;
-  return node != nullptr && !statuses_[id].is_leaving && !is_out_of_service(*node) &&
-         karpenter::is_initialized(*node);
+  return node != nullptr && !statuses_[id].is_leaving &&
+         (statuses_[id].is_in_service || serves_pods(*node));
 }
 
 void Karpenter::provision(ClusterState& state) {

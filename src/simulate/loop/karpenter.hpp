@@ -53,6 +53,7 @@ class Karpenter final : public PeriodicController {
     Millis delay = 0;                // its consolidateAfter
     bool is_drifted = false;
     bool is_leaving = false;
+    bool is_in_service = false;  // and initialized
     // What the rules say. It holds for this version of the node, and until `recheck`.
     std::uint64_t version = 0;
     Millis recheck = 0;
@@ -64,6 +65,8 @@ class Karpenter final : public PeriodicController {
     Millis tried = 0;
     std::uint64_t tried_version = 0;
     std::uint64_t tried_cluster = 0;
+    WorkloadIndex stuck = kNoIndex;  // a pod of it fitted nowhere in the last full trial
+    int short_trials = 0;            // since then
   };
   struct PodRules {
     bool blocks = false;

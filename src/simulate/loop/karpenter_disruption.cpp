@@ -25,6 +25,8 @@ constexpr Millis kRetryForEachNode = 6 * kSecond;
 // The scheduler may place evicted pods otherwise than Karpenter has planned, so that a new node has
 // to come, which Karpenter then removes. The model leaves such a circle.
 constexpr int kMostCommandsInVain = 5;
+// A trial of one workload can be wrong if its rules count the pods of other workloads.
+constexpr int kMostShortTrials = 20;
 
 // Returns two sums that evictions leave as they are, and that rollouts and scaling change.
 std::pair<std::int64_t, std::int64_t> state_of_workloads(const ClusterState& state) {
@@ -172,24 +174,52 @@ bool Karpenter::try_node(ClusterState& state, NodeId id, const GroupLimits& limi
     const LivePod& pod = state.pod(index);
     if (!budgets_.may_evict(state, pod, rules_of(state, pod).budgets)) return false;
   }
+  std::vector<NodeId> others;
+  others.reserve(statuses_.size());
+  for (NodeId to = 0; to < statuses_.size(); ++to) {
+    if (to != id && takes_pods(state, to) && state.cluster().room(to).pods > 0 &&
+        (statuses_[to].pool == nullptr || settles(state, to) <= state.now())) {
+      others.push_back(to);
+    }
+  }
   const karpenter::ExistingNodes existing = [&](const schedule::Pod& pod, PodFitter& fitter) {
-    for (NodeId to = 0; to < statuses_.size(); ++to) {
-      if (to != id && has_room(state.cluster().room(to), pod) && takes_pods(state, to) &&
-          (statuses_[to].pool == nullptr || settles(state, to) <= state.now()) && fitter.fits(to) &&
+    for (const NodeId to : others) {
+      if (fitter.fits(to) &&
           karpenter::soft_taint(facts_.snapshot, *state.nodes()[to].source, pod) == nullptr) {
         return to;
       }
     }
     return kNoNode;
   };
-  std::list<schedule::Pod> with_volumes;
-  const karpenter::Candidate candidate{id, node.source, node.price,
-                                       as_they_run(state, leaving, with_volumes), for_drift};
-  const karpenter::Consolidation made = [&] {
+  const auto judge = [&](const std::vector<PodIndex>& pods,
+                         const std::vector<schedule::PodId>* only) {
+    std::list<schedule::Pod> with_volumes;
+    const karpenter::Candidate candidate{
+        id, node.source, node.price, as_they_run(state, pods, with_volumes), for_drift, only};
     const schedule::Trial trial(state.cluster());
-    return karpenter::Consolidator{offers_, configuration_, autoscaling_.karpenter, existing}.judge(
-        state.cluster(), candidate, limits);
-  }();
+    karpenter::Consolidation result =
+        karpenter::Consolidator{offers_, configuration_, autoscaling_.karpenter, existing}.judge(
+            state.cluster(), candidate, limits);
+    for (std::size_t i = 0; i < pods.size(); ++i) {
+      if (candidate.leaving[i] == result.stuck) status.stuck = state.pod(pods[i]).workload;
+    }
+    return result;
+  };
+  // Pods that fit nowhere by themselves hardly fit after other pods have taken room.
+  std::vector<PodIndex> suspects;
+  std::vector<schedule::PodId> their_ids;
+  for (const schedule::PodId each : state.cluster().node(id).pods) {
+    const LivePod& pod = state.pod(state.index_of(each));
+    if (pod.workload != status.stuck || !pod.source->pod_affinity.required.empty()) continue;
+    their_ids.push_back(each);
+    if (pod.is_active()) suspects.push_back(state.index_of(each));
+  }
+  if (!suspects.empty() && ++status.short_trials <= kMostShortTrials &&
+      judge(suspects, &their_ids).moves.empty()) {
+    return false;
+  }
+  status.short_trials = 0;
+  const karpenter::Consolidation made = judge(leaving, nullptr);
   using enum karpenter::Consolidation::Verdict;
   if (made.verdict != kDelete && made.verdict != kReplace) return false;
   if (!for_drift) extend_streak(state);
