@@ -76,6 +76,32 @@ func TestWithHelmFailedUpgradeHangsNoPod(t *testing.T) {
 	awaitDefault(t, map[string]int{"packer": 1})
 }
 
+// The chart of 0a85b150 had no label tightfit.dev/serves. Its replicas keep the pods while no new replica is Ready.
+func TestWithHelmUpgradeOfAnOldChartKeepsRouting(t *testing.T) {
+	user, chart := helmCluster(t, controlplane.Options{})
+	user.paste(fmt.Sprintf(`cp -r %s old && sed -i '/tightfit.dev.serves/d' old/templates/*.yaml
+helm install %s old -n kube-system --set stockImage.enabled=true,policy=pack-nodes,routing.pods=all --wait`, chart, account))
+	awaitRouting(t, routedTo)
+	upgrade := fmt.Sprintf("helm upgrade %s %s -n kube-system --reuse-values --set stockImage.repository=registry.invalid/wrong", account, chart)
+	upgraded := make(chan error, 1)
+	go func() {
+		_, err := user.try(upgrade)
+		upgraded <- err
+	}()
+	// The API server takes a second to load a policy.
+	for left := 60; left > 0; left -= len(upgraded) {
+		if got := admittedScheduler(t, func(*v1.Pod) {}); got != routedTo {
+			t.Fatalf("a pod goes to %s", got)
+		}
+		time.Sleep(50 * time.Millisecond)
+	}
+	must(t, <-upgraded)
+
+	// The old replicas do not serve another name.
+	user.paste(fmt.Sprintf("helm rollback %s -n kube-system --wait && %s,schedulerName=packer", account, upgrade))
+	awaitRouting(t, v1.DefaultSchedulerName)
+}
+
 // commandsIn returns the commands of the chart's notes.
 func commandsIn(notes string) []string {
 	return regexp.MustCompile(`(?m)^  (?:kubectl|helm) .*`).FindAllString(strings.ReplaceAll(notes, "\\\n", ""), -1)

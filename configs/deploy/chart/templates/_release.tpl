@@ -19,6 +19,25 @@
 {{- concat (list "kube-system" .Release.Namespace) (.Values.routing.exceptNamespaces | default list) | uniq | toJson -}}
 {{- end }}
 
+{{- /* The namespaces that EKS, AKS, GKE and OpenShift manage, as a regular expression. `suggest` has the same list. */ -}}
+{{- define "tightfit.providerNamespaces" -}}
+{{- list "amazon-cloudwatch" "amazon-guardduty"
+  "aks-command" "aks-istio-.*" "app-routing-system" "calico-system" "gatekeeper-system" "tigera-operator"
+  "config-management-.*" "gke-connect" "gke-gmp-system" "gke-managed-.*" "gke-mcs" "gmp-system"
+  "openshift" "openshift-.*" | join "|" -}}
+{{- end }}
+
+{{- /* Not empty if the running replicas serve the routed name, but are of a chart that did not label them with it. */ -}}
+{{- define "tightfit.servesWithoutLabel" -}}
+{{- $labels := lookup "apps/v1" "Deployment" .Release.Namespace .Release.Name | dig "spec" "template" "metadata" "labels" dict -}}
+{{- if and $labels (not (hasKey $labels "tightfit.dev/serves")) -}}
+  {{- $map := lookup "v1" "ConfigMap" .Release.Namespace (print .Release.Name "-config") -}}
+  {{- range (dig "data" "scheduler-config.yaml" "" $map | fromYaml).profiles -}}
+    {{- if eq (toString .schedulerName) (include "tightfit.schedulerName" $) }}true{{ end -}}
+  {{- end -}}
+{{- end -}}
+{{- end }}
+
 {{- /* An expression in CEL: whether the pod requests a resource of the given list. */ -}}
 {{- define "tightfit.requestsOneOf" -}}
 (object.spec.containers + object.spec.?initContainers.orValue([])).exists(c,

@@ -51,6 +51,9 @@ spec:
   matchConditions:
     - name: waits-for-the-default-scheduler
       expression: object.spec.schedulerName == "default-scheduler" && !has(object.spec.nodeName)
+    - name: not-of-a-provider
+      expression: >-
+        !request.namespace.matches("^({{ include "tightfit.providerNamespaces" $ }})$")
     - name: not-of-a-daemonset
       expression: '!object.metadata.?ownerReferences.orValue([]).exists(o, o.kind == "DaemonSet")'
     {{- if eq $pods "resources" }}

@@ -13,7 +13,9 @@ spec:
   clusterIP: None
   selector:
     app.kubernetes.io/name: {{ .Release.Name }}
+    {{- if not (include "tightfit.servesWithoutLabel" .) }}
     tightfit.dev/serves: {{ include "tightfit.serves" . }}
+    {{- end }}
   ports:
     - name: https
       port: 10259

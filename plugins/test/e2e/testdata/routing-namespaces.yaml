@@ -32,6 +32,9 @@ spec:
   matchConditions:
     - name: waits-for-the-default-scheduler
       expression: object.spec.schedulerName == "default-scheduler" && !has(object.spec.nodeName)
+    - name: not-of-a-provider
+      expression: >-
+        !request.namespace.matches("^(amazon-cloudwatch|amazon-guardduty|aks-command|aks-istio-.*|app-routing-system|calico-system|gatekeeper-system|tigera-operator|config-management-.*|gke-connect|gke-gmp-system|gke-managed-.*|gke-mcs|gmp-system|openshift|openshift-.*)$")
     - name: not-of-a-daemonset
       expression: '!object.metadata.?ownerReferences.orValue([]).exists(o, o.kind == "DaemonSet")'
     - name: a-replica-is-ready
