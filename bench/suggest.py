@@ -6,6 +6,7 @@ agreement: on seeded clusters of six kinds, `compare` must choose the file that 
 not depend on the number of runs.
 properties: counts the seeded clusters on which an answer violates one of six properties.
 speed: its CPU time as a multiple of that of simulate --from-empty.
+karpenter: its CPU time with Karpenter as a multiple of that with cluster-autoscaler, on 50 and on 500 nodes.
 release: its CPU time as a share of that of the release 0a85b150, whose program --peer names.
 """
 import argparse
@@ -137,6 +138,25 @@ def release(options: argparse.Namespace, gates: Object) -> bool:
     return passes
 
 
+def karpenter(options: argparse.Namespace, gates: Object) -> bool:
+    passes = True
+    for nodes in sorted({50, options.nodes}):
+        seconds = {}
+        with tempfile.NamedTemporaryFile(suffix=".json") as cluster:
+            subprocess.run([sys.executable, HERE / "make_cluster.py", str(nodes), str(30 * nodes)], stdout=cluster, check=True)
+            for name in "cluster-autoscaler", "karpenter":
+                run = cpu_time.run(options.tightfit, "suggest", "-f", cluster.name, "--autoscaler", name, "--no-files", "-o", "json")
+                rows = json.loads(run.output)["options"]
+                if len(rows) < 2 or not any(row["evictions"] for row in rows):
+                    raise SystemExit(f"too little has happened with {name}: {rows}")
+                seconds[name] = run.seconds
+                print(f"{nodes} nodes with {name}: {run.seconds:.1f} s, and the options have {[row['runs'] for row in rows]} runs")
+        ratio = seconds["karpenter"] / seconds["cluster-autoscaler"]
+        print(f"{nodes} nodes: Karpenter takes {ratio:.2f} times as long", flush=True)
+        passes = passes and ratio <= gates["karpenter"]
+    return passes
+
+
 def speed(options: argparse.Namespace, gates: Object) -> bool:
     with tempfile.NamedTemporaryFile(suffix=".json") as cluster:
         subprocess.run([sys.executable, HERE / "make_cluster.py", str(options.nodes), str(options.pods), "--pending", options.pending], stdout=cluster, check=True)
@@ -156,7 +176,7 @@ def speed(options: argparse.Namespace, gates: Object) -> bool:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("tightfit", type=os.path.abspath, help="an optimized build")
-    checks = {"agreement": agreement, "properties": properties, "speed": speed, "release": release}
+    checks = {"agreement": agreement, "properties": properties, "speed": speed, "karpenter": karpenter, "release": release}
     parser.add_argument("check", choices=checks)
     parser.add_argument("--peer", type=os.path.abspath)
     parser.add_argument("--clusters", type=int, help="default: 30 for agreement, and 300 for properties")

@@ -35,7 +35,7 @@ SCORING_KEYS = {
 # What each step looks like, and the providers that allow it.
 OWN_SCHEDULER = ("self-managed", "k3s")
 STEPS = {
-    r"[Gg]ive (it|that file) to|[Aa]dd the lines above to the scheduler's": OWN_SCHEDULER,
+    r"[Gg]ive (it|that file) to|[Aa]dd (the lines above|these lines) to the scheduler's": OWN_SCHEDULER,
     r"Start cluster-autoscaler|kubectl edit": (*OWN_SCHEDULER, "eks"),
     r"aws eks ": ("eks",),
     r"az aks |aks\.yaml": ("aks",),
@@ -85,8 +85,14 @@ def written_configuration(answer: Object) -> str:
     return textwrap.dedent(text.split("rawConfig: |\n")[-1])
 
 
+def lines_of(answer: Object, option: str = "") -> list[str]:
+    """Returns the steps of all routes, or of those for one option."""
+    routes = [each for each in answer.get("routes", []) if option in ("", each["option"])]
+    return [line for each in routes or [answer] for line in each["next"]]
+
+
 def check_file(case: Case, answer: Object) -> Iterator[str]:
-    steps = " ".join(line.removeprefix("# ") for line in answer["next"])
+    steps = " ".join(line.removeprefix("# ") for line in lines_of(answer))
     if not case.configuration:
         if re.search(r"[Gg]ive (it|that file) to|kubectl apply", steps):
             yield "it says to replace a file that it has not seen"
@@ -102,7 +108,7 @@ def check_file(case: Case, answer: Object) -> Iterator[str]:
 
 
 def check_steps(case: Case, answer: Object) -> Iterator[str]:
-    steps = " ".join(line.removeprefix("# ") for line in answer["next"])
+    steps = " ".join(line.removeprefix("# ") for line in lines_of(answer))
     for pattern, providers in STEPS.items():
         if case.provider not in providers and (found := re.search(pattern, steps)):
             yield f"{case.provider} does not allow {found[0]!r}"
@@ -128,7 +134,8 @@ def after_advice(case: Case, answer: Object) -> Case:
     if kinds["Scheduler"] == "HighNodeUtilization":  # no object of a dump shows it, so the user has to say it
         return dataclasses.replace(case, configuration=HIGH_NODE_UTILIZATION)
     values = {each["name"]: each["text"] for each in answer["files"]}.get("values.yaml", "")
-    first_way = next(line for line in answer["next"] if re.search(r"helm |aws eks|az aks update.*upstream|roll-out", line))
+    chosen = next((each["name"] for each in answer.get("options", []) if each["recommended"]), "")
+    first_way = next(line for line in lines_of(answer, chosen) if re.search(r"helm |aws eks|az aks update.*upstream|roll-out", line))
     if case.today == "our chart" or first_way.startswith("helm "):
         return dataclasses.replace(case, today="our chart", configuration=textwrap.dedent(values.split("\nconfig:\n")[1]))
     return dataclasses.replace(case, configuration=written_configuration(answer))
@@ -180,7 +187,8 @@ def check_figures(asker: Asker, case: Case, answer: Object) -> Iterator[str]:
         percent = "|".join({str(whole(row["saving"]["percent"] + off)) for off in ((0,) if "options" in answer else (-0.05, 0.05))})
         name, money = re.escape(row["name"]), re.escape(row["saving"]["monthlyPrice"])
         in_table = rf"{name} (do )?({percent})% (-?\d+( to -?\d+)?% )?{money} {row['nodes']:.1f}"
-        in_picture = rf"{name} (\([\w ]+\) )?(saves|adds) ({percent})%(, {money} USD|(?!,))"
+        cost = f"costs {100 - whole(row['saving']['percent'])}%, saves {money} USD"
+        in_picture = rf"{name} (\([\w ]+\) )?({cost}|(saves|adds) ({percent})%(, {money} USD|(?!,)))"
         for place, pattern in [("table", in_table)] * (form != "svg") + [("picture", in_picture)] * (form != "table"):
             if not re.search(pattern, flat):
                 yield f"the {place} of -o {form} differs from the JSON for {row['name']}"

@@ -11,6 +11,11 @@ Restarts the Deployments and StatefulSets in workloads.txt beside this script, a
 few at a time, so that their pods are placed anew. It stops at the first rollout
 that does not finish. Each line of the list has a namespace and KIND/NAME.
 
+Just before each restart it asks the cluster again. It skips a workload that is
+protected, is not Ready, or would exceed a PodDisruptionBudget. The workloads of
+one budget never restart together. A budget that the list does not name counts
+for all workloads of its namespace.
+
   --at-once N        how many workloads roll out at a time (default: 4)
   --rounds N         how often each one is restarted (default: 1)
   --timeout TIME     how long a rollout may take (default: 10m)
@@ -58,64 +63,133 @@ if [[ -n "$deployed" ]]; then
   if [[ -z "$deployed" ]]; then scheduler=""; fi
 fi
 
-# why_skipped NAMESPACE WORKLOAD: prints the reason, if there is one. It asks the cluster, because the list may be old.
-why_skipped() {
-  local fields paused type replicas unavailable
+# Reads the list into `workloads` and `budget_lines`, so that a wrong line stops the script before any restart.
+read_list() {
+  local number=0 line words
+  local workload='(deployment|statefulset)/[a-z0-9.-]+'
+  [[ -r "$1" ]] || stop "cannot read $1"
+  while IFS= read -r line || [[ -n "$line" ]]; do
+    number=$((number + 1))
+    # An editor may have put a byte order mark first.
+    line="${line#$'\xef\xbb\xbf'}"
+    IFS=$' \t\r' read -ra words <<<"${line%%#*}"
+    line="${words[*]:-}"
+    if [[ "$line" =~ ^[a-z0-9-]+\ $workload$ ]]; then
+      workloads+=("$line")
+    elif [[ "$line" =~ ^[a-z0-9-]+\ poddisruptionbudget/[^\ ]+(\ [a-z]+/[a-z0-9.-]+)*$ ]]; then
+      budget_lines+="$line "$'\n'
+    elif [[ -n "$line" ]]; then
+      stop "$1:$number: expected NAMESPACE deployment/NAME or NAMESPACE statefulset/NAME"
+    fi
+  done <"$1"
+}
+
+# fields_of OBJECT JSONPATH: prints nothing if the namespace has no such object.
+fields_of() { "${kubectl[@]}" get --namespace="$namespace" "$1" --ignore-not-found -o "jsonpath=$2"; }
+
+# Sets `budgets` to those that may cover the workload.
+find_budgets() {
+  local names name covered
+  names="$(fields_of poddisruptionbudgets '{.items[*].metadata.name}')"
+  budgets=""
+  for name in $names; do
+    covered="${budget_lines#*$'\n'"$namespace poddisruptionbudget/$name "}"
+    if [[ "$covered" == "$budget_lines" || " ${covered%%$'\n'*}" == *" $workload "* ]]; then budgets+=" $name"; fi
+  done
+}
+
+# check_budgets PODS: sets `reason` unless so many pods may stop. A rollout itself asks no budget.
+check_budgets() {
+  local name allowed try
+  for name in $budgets; do
+    # The status of a budget follows the last rollout with a delay.
+    for try in 1 2 3 4 5; do
+      allowed="$(fields_of "poddisruptionbudget/$name" '{.status.disruptionsAllowed}')"
+      if ((${allowed:-0} > 0 && ${allowed:-0} >= $1)); then continue 2; fi
+      if ((try < 5)); then sleep 1; fi
+    done
+    reason="the PodDisruptionBudget $name allows too few disruptions (${allowed:-0})"
+  done
+}
+
+# Sets `reason` if the workload is to be skipped, and `flux` if Flux manages it.
+inspect_workload() {
+  local fields paused type replicas unavailable surge pods ready evictable protection
+  local annotations=.spec.template.metadata.annotations
   fields='{.spec.paused}|{.spec.strategy.type}{.spec.updateStrategy.type}|{.spec.replicas}|'
-  fields+='{.spec.strategy.rollingUpdate.maxUnavailable}{.spec.updateStrategy.rollingUpdate.maxUnavailable}'
-  fields="$("${kubectl[@]}" get --namespace="$1" "$2" --ignore-not-found -o "jsonpath=$fields")" || return 1
-  IFS='|' read -r paused type replicas unavailable <<<"$fields"
+  fields+='{.spec.strategy.rollingUpdate.maxUnavailable}{.spec.updateStrategy.rollingUpdate.maxUnavailable}|'
+  fields+='{.spec.strategy.rollingUpdate.maxSurge}|{.status.replicas}|{.status.readyReplicas}|'
+  fields+='{.metadata.labels.kustomize\.toolkit\.fluxcd\.io/name}{.metadata.labels.helm\.toolkit\.fluxcd\.io/name}|'
+  fields+="{$annotations.cluster-autoscaler\\.kubernetes\\.io/safe-to-evict}|{$annotations.karpenter\\.sh/do-not-disrupt}"
+  fields="$(fields_of "$workload" "$fields")"
+  IFS='|' read -r paused type replicas unavailable surge pods ready flux evictable protection <<<"$fields"
   if [[ "$unavailable" == *% ]]; then unavailable=$((${unavailable%\%} * replicas / 100)); fi
-  if [[ "$2" == statefulset/* && "${unavailable:-0}" -lt 1 ]]; then unavailable=1; fi
+  # Without a surge, Kubernetes stops one pod even if maxUnavailable rounds to 0.
+  if [[ ("$workload" == statefulset/* || "${surge%\%}" == 0) && "${unavailable:-0}" -lt 1 ]]; then unavailable=1; fi
+  if [[ "$type" == Recreate ]]; then unavailable="$replicas"; fi
+  reason=""
   if [[ -z "$fields" ]]; then
-    echo "it no longer exists"
+    reason="it no longer exists"
   elif [[ "$replicas" == 0 ]]; then
-    echo "it has no replicas"
+    reason="it has no replicas"
   elif [[ "$paused" == true ]]; then
-    echo "it is paused"
+    reason="it is paused"
   elif [[ "$type" == OnDelete ]]; then
-    echo "its update strategy is OnDelete"
-  elif [[ -z "$with_downtime" && ("$type" == Recreate || "${unavailable:-0}" -ge "$replicas") ]]; then
-    echo "all its pods would stop at once (see --with-downtime)"
+    reason="its update strategy is OnDelete"
+  elif [[ "$evictable" == false || "$evictable" == on-completion || "${protection:-false}" != false ]]; then
+    reason="an annotation protects its pods"
+  elif [[ -n "$pods" && "${ready:-0}" -lt "$replicas" ]]; then
+    reason="not all its pods are Ready"
+  elif [[ -z "$with_downtime" && "${unavailable:-0}" -ge "$replicas" ]]; then
+    reason="all its pods would stop at once (see --with-downtime)"
+  else
+    check_budgets "${unavailable:-0}"
   fi
 }
 
-# roll_out LINE...: restarts these workloads together, and waits for them.
-roll_out() {
-  local line
-  for line in "$@"; do "${kubectl[@]}" rollout restart --namespace="${line% *}" "${line#* }"; done
-  for line in "$@"; do
+# Waits for the rollouts that are under way.
+await_rollouts() {
+  local line routed
+  if ((${#rolling[@]} == 0)); then return; fi
+  for line in "${rolling[@]}"; do
     "${kubectl[@]}" rollout status --namespace="${line% *}" "${line#* }" --timeout="$timeout" >/dev/null ||
       stop "the rollout of ${line#* } in the namespace ${line% *} has not finished, so no further workload is restarted"
   done
+  rolling=() busy_budgets=" "
+  if [[ -z "$scheduler" ]]; then return; fi
+  routed="$("${kubectl[@]}" get pods -A -o name --field-selector="spec.schedulerName=$scheduler")"
+  [[ -n "$routed" ]] || stop "no new pod went to the scheduler $scheduler, so no further workload is restarted; check the routing"
+  scheduler=""
 }
 
-list="$(dirname "${BASH_SOURCE[0]}")/workloads.txt"
-[[ -r "$list" ]] || stop "cannot read $list"
-lines=()
-number=0
-while IFS=$' \t\r' read -r namespace workload rest || [[ -n "$namespace" ]]; do
-  number=$((number + 1))
-  # An editor may have put a byte order mark first.
-  line="${namespace#$'\xef\xbb\xbf'} $workload${rest:+ $rest}"
-  if [[ "$line" == " " || "$line" == \#* ]]; then continue; fi
-  [[ "$line" =~ ^[a-z0-9-]+\ (deployment|statefulset)/[a-z0-9.-]+$ ]] ||
-    stop "$list:$number: expected NAMESPACE deployment/NAME or NAMESPACE statefulset/NAME"
-  reason="$(why_skipped "${line% *}" "${line#* }")"
-  if [[ -n "$reason" ]]; then echo "Skipping $line, because $reason."; else lines+=("$line"); fi
-done <"$list"
+restart_workload() {
+  local name
+  find_budgets
+  for name in $budgets; do
+    if [[ "$busy_budgets" == *" $namespace/$name "* ]]; then await_rollouts; fi
+  done
+  inspect_workload
+  if [[ -n "$reason" ]]; then
+    echo "Skipping $namespace $workload, because $reason."
+    return
+  fi
+  # Flux removes what kubectl's own field managers have set, which would restart all these workloads again at once.
+  "${kubectl[@]}" rollout restart --namespace="$namespace" "$workload" ${flux:+--field-manager=flux-client-side-apply}
+  rolling+=("$namespace $workload")
+  restarted[index]=1
+  for name in $budgets; do busy_budgets+="$namespace/$name "; done
+  if [[ -n "$scheduler" || "${#rolling[@]}" -ge "$at_once" ]]; then await_rollouts; fi
+}
 
+workloads=() rolling=() restarted=() budget_lines=$'\n' busy_budgets=" "
+read_list "$(dirname "${BASH_SOURCE[0]}")/workloads.txt"
 for ((round = 1; round <= rounds; round++)); do
   # kubectl refuses two restarts within a second, and the API server takes a second to load a new routing policy.
   sleep 2
-  for ((first = 0; first < ${#lines[@]}; first += count)); do
-    count="$at_once"
-    if [[ -n "$scheduler" ]]; then count=1; fi
-    roll_out "${lines[@]:first:count}"
-    if [[ -z "$scheduler" ]]; then continue; fi
-    routed="$("${kubectl[@]}" get pods -A -o name --field-selector="spec.schedulerName=$scheduler")"
-    [[ -n "$routed" ]] || stop "no new pod went to the scheduler $scheduler, so no further workload is restarted; check the routing"
-    scheduler=""
+  for ((index = 0; index < ${#workloads[@]}; index++)); do
+    read -r namespace workload <<<"${workloads[index]}"
+    restart_workload
   done
+  await_rollouts
 done
-echo "Workloads that were restarted: ${#lines[@]}."
+echo "Workloads that were restarted: ${#restarted[@]}."

@@ -33,6 +33,11 @@ std::optional<Failure> read_span(std::string_view flag, const std::string& text,
 
 }  // namespace
 
+std::optional<Failure> read_rollout_interval(const std::string& text, loop::Millis& value) {
+  return read_span("--rollout-interval", text, parse_span(text) == 0 ? 0 : loop::kMinute,
+                   365 * kDayMillis, "from 1m to 365d, or 0", value);
+}
+
 Result<Snapshot, Failure> ForecastOptions::read_groups(Semantics semantics) const {
   if (group_files_.empty()) return Snapshot();
   Snapshot manifests;
@@ -157,9 +162,7 @@ Result<Scenario, Failure> ForecastOptions::make_scenario(const Scene& scene,
   if (period.duration < loop::kMinute || period.duration > kLongestPeriod) {
     return bad_flag("--duration", "is needed, unless a --trace spans 1m to 92d");
   }
-  RETURN_IF_FAILED(read_span("--rollout-interval", rollout_interval_,
-                             parse_span(rollout_interval_) == 0 ? 0 : loop::kMinute,
-                             365 * kDayMillis, "from 1m to 365d, or 0", period.rollout_interval));
+  RETURN_IF_FAILED(read_rollout_interval(rollout_interval_, period.rollout_interval));
   RETURN_IF_FAILED(read_span("--node-start", node_start_, 0, loop::kHour, "up to 1h", period.boot));
   ASSIGN_OR_RETURN(autoscaling, autoscaler_.find(scene.snapshot(), semantics, groups.names()));
   period.autoscaling = std::move(autoscaling);

@@ -10,6 +10,9 @@
 
 namespace tightfit::cli {
 
+// Reads the value of --rollout-interval. Leaves `value` if `text` is "". Fails with kUsage.
+std::optional<Failure> read_rollout_interval(const std::string& text, loop::Millis& value);
+
 // The flags that say what happens to a cluster.
 class ForecastOptions {
  public:

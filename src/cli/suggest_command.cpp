@@ -1,76 +1,48 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <fmt/format.h>
 
-#include <filesystem>
-#include <system_error>
-
-#include "base/shell_word.hpp"
+#include "cli/forecast_options.hpp"
 #include "cli/input_policy.hpp"
-#include "cli/log.hpp"
 #include "cli/simulate_options.hpp"
 #include "cli/suggest_options.hpp"
-#include "cli/text_file.hpp"
+#include "cli/suggestion_folder.hpp"
 #include "hpa/input/usage_reader.hpp"
-#include "kube/source/input_gaps.hpp"
 #include "report/explain_words.hpp"
+#include "report/forecast/forecast_report.hpp"
+#include "report/forecast/job_words.hpp"
+#include "report/forecast/karpenter_words.hpp"
 
 namespace tightfit::cli {
 namespace {
 
-constexpr std::string_view kSuggestionFolder = "tightfit-suggestion";
-
-// Returns the first numbered folder in which no other file has one of these names. Somebody may
-// have edited the files of an earlier run.
-std::string unused_folder(const std::vector<SuggestedFile>& files) {
-  for (int number = 1;; ++number) {
-    std::string folder(kSuggestionFolder);
-    if (number > 1) folder += fmt::format("-{}", number);
-    const auto is_free = [&](const SuggestedFile& file) {
-      const std::string path = fmt::format("{}/{}", folder, file.name);
-      std::error_code unused;
-      if (!std::filesystem::exists(std::filesystem::symlink_status(path, unused))) return true;
-      if (!std::filesystem::is_regular_file(path, unused)) return false;
-      const Result<std::string> text = read_text_file(path);
-      return text.ok() && text.value() == file.text;
-    };
-    if (std::ranges::all_of(files, is_free)) return folder;
+// The verdict depends on all caveats, also on those of the forecast.
+Caveats caveats_of(const Suggestion& suggestion, std::size_t once_routed, bool trusts_input) {
+  Caveats caveats;
+  if (!suggestion.options.empty()) {
+    caveats = forecast_caveats(*suggestion.forecaster, leading_configurations(suggestion));
+  } else if (suggestion.withheld == Withheld::kNeedsHistory) {
+    caveats = snapshot_of_jobs_caveats(*suggestion.situation->snapshot, /*with_remedy=*/false);
   }
+  caveats = suggestion_caveats(suggestion, caveats, trusts_input);
+  if (once_routed > 0) {
+    caveats.push_back(
+        {CaveatKind::kAssumption,
+         fmt::format("the scheduler {} no longer runs, so the cluster's scheduler is assumed to "
+                     "place the successors of its {}",
+                     kChartProfile, counted(static_cast<std::int64_t>(once_routed), "pod")),
+         0});
+  }
+  return caveats;
 }
 
-// Makes the files of the chosen option, and those of the alternative unless they have the same
-// names. Returns all of them.
-std::vector<SuggestedFile> make_files(SuggestView& view) {
-  std::vector<SuggestedFile> all;
-  const OptionChoice& choice = view.suggestion.choice;
-  for (const std::size_t place : {choice.chosen, choice.alternative}) {
-    const Option& option = view.option(place);
-    if (option.changes.candidate == 0) continue;
-    if (std::ranges::count(view.files, option.changes.candidate, &CandidateFiles::candidate) > 0) {
-      continue;
-    }
-    SuggestedFiles made = suggested_files(view.tried(option).candidate, view.options.today,
-                                          view.options.semantics, view.input.scene.snapshot());
-    const auto is_taken = [&](const SuggestedFile& file) {
-      return std::ranges::count(all, file.name, &SuggestedFile::name) > 0;
-    };
-    if (std::ranges::any_of(made.files, is_taken)) continue;
-    // The two options share the script, and the list of the chosen one.
-    if (std::erase_if(made.tools, is_taken) > 0) made.restarts = view.files.front().made.restarts;
-    all.insert(all.end(), made.files.begin(), made.files.end());
-    all.insert(all.end(), made.tools.begin(), made.tools.end());
-    view.files.push_back({option.changes.candidate, std::move(made)});
+void describe_period(SuggestView& view) {
+  if (!view.has_options() || !view.period()) return;
+  const std::optional<Period>& period = view.suggestion.forecaster->scenario().period;
+  view.job_assumptions = job_assumptions(*view.cluster().snapshot, *period);
+  view.history = history_json(period);
+  if (period->autoscaling.has(NodeAutoscaler::kKarpenter)) {
+    view.karpenter_assumptions = karpenter_assumptions(*period);
   }
-  return all;
-}
-
-std::optional<RunningRelease> running_release(const SuggestionRun& run, const Snapshot& snapshot) {
-  const TodaysScheduler& today = run.options.today;
-  if (!today.release) return std::nullopt;
-  const bool is_known = today.source == TodaysScheduler::Source::kRelease;
-  return RunningRelease{
-      release_state(snapshot, *today.release),
-      is_known ? todays_policy(snapshot, run.suggestion.by_nodes, today, run.options.semantics)
-               : ""};
 }
 
 class SuggestCommand final : public Command {
@@ -89,8 +61,8 @@ class SuggestCommand final : public Command {
             "best one. If the input has PodMetrics, it also shows requests that pods do not\n"
             "use.\n"
             "\n"
-            "The files go into the folder tightfit-suggestion, with the Helm chart if that is\n"
-            "needed. Nothing changes in the cluster.\n"
+            "The files go into the folder tightfit-suggestion. Its steps.md says how to apply\n"
+            "them and how to undo that. Nothing changes in the cluster.\n"
             "\n"
             "Start with this command. Use \"{tightfit} compare\" if you have configurations of\n"
             "your own to judge.",
@@ -115,10 +87,18 @@ class SuggestCommand final : public Command {
     cluster_.define_source(app, "piped input, or else the live cluster through kubectl");
     between(app.add_option("--runs,--orders", search_.orders,
                            "Make at most N runs of each forecast. Default: 3 to 11, by the size of "
-                           "the cluster.")
+                           "the cluster, and up to 101 if a harm may be chance.")
                 ->type_name("N")
                 ->group("Forecast"),
             1, 10'000);
+    filled(app.add_option(
+                  "--rollout-interval", rollout_interval_,
+                  "Assume that each workload rolls out this often. 0 means never. Default: 2d.")
+               ->type_name("DURATION")
+               ->group("Forecast"));
+    app.add_flag("--delete-emptydir-data", search_.loses_empty_dirs,
+                 "Also restart workloads whose pods have emptyDir volumes. Their data is lost.")
+        ->group("Forecast");
     filled(app.add_option("-c,--config", search_.today,
                           "Start from this scheduler configuration, which the cluster uses today. "
                           "Default: that of tightfit's Helm chart if it is installed, or else "
@@ -140,6 +120,7 @@ class SuggestCommand final : public Command {
     app.add_flag("--fixed-nodes", search_.has_fixed_nodes,
                  "Assume that no node autoscaler can run. The saving is then the nodes that "
                  "rolling restarts leave empty.")
+        ->excludes("--rollout-interval")
         ->excludes("--trace")
         ->excludes("--autoscaler")
         ->excludes("--autoscaler-flag")
@@ -166,6 +147,10 @@ class SuggestCommand final : public Command {
 
   Outcome run(Invocation& invocation) override {
     RETURN_IF_FAILED(cluster_.check(search_.today == "-"));
+    if (!rollout_interval_.empty()) {
+      RETURN_IF_FAILED(
+          read_rollout_interval(rollout_interval_, search_.rollout_interval.emplace()));
+    }
     ASSIGN_OR_RETURN(prices, prices_.load());
     search_.choose_release(invocation);
 
@@ -185,62 +170,24 @@ class SuggestCommand final : public Command {
                      {with_dump_command("the input has no pods that could move")}};
     }
 
-    SuggestView view{.input = *found->input,
-                     .options = found->options,
-                     .suggestion = suggestion,
-                     .lacks_most_pods = gap_of_most_pods(invocation.input) != nullptr,
+    const IdleRequests idle = find_idle_requests(cluster);
+    const Caveats caveats = caveats_of(suggestion, once_routed, invocation.assume_complete);
+    const Advice advice = make_advice(
+        suggestion, idle, qualify_outcome(Answer{.caveats = caveats}, invocation).value().caveats);
+    SuggestView view{.suggestion = suggestion,
+                     .advice = advice,
+                     .idle = idle,
+                     .prices = found->input->measurer.prices(),
                      .provider_evidence = found->provider_evidence,
-                     .blocked = find_blocked_nodes(*found->input, found->options, suggestion),
-                     .idle = find_idle_requests(cluster),
-                     .release = running_release(*found, cluster.objects),
+                     .own_caveats = caveats,
                      .cluster_name = cluster_name(cluster.objects),
-                     .program = invocation.program,
-                     .today = search_.today.empty() ? "" : shell_word(search_.today),
-                     .flags = given({"-f"}, {"-R"}) + live_flags(),
-                     .live_flags = live_flags(),
-                     .question_flags =
-                         given({"--target", "--autoscaler"}, {"--fixed-nodes", "--keep-threshold"}),
-                     .context = cluster_.inputs.context,
-                     .kubeconfig = cluster_.inputs.kubeconfig};
-    // The verdict depends on all caveats, also on those that the program adds to every answer.
-    view.own_caveats = suggest_caveats(view, invocation.assume_complete);
-    if (once_routed > 0) {
-      view.own_caveats.push_back(
-          {CaveatKind::kAssumption,
-           fmt::format("the scheduler {} no longer runs, so the cluster's scheduler is assumed to "
-                       "place the successors of its {}",
-                       kChartProfile, counted(static_cast<std::int64_t>(once_routed), "pod")),
-           0});
-    }
-    view.caveats = qualify_outcome(Answer{.caveats = view.own_caveats}, invocation).value().caveats;
-    if (view.has_options()) RETURN_IF_FAILED(write(view));
+                     .question = {invocation.program, given_flags()}};
+    describe_period(view);
+    if (!writes_none_) RETURN_IF_FAILED(write_suggestion(folder_, view));
     return suggest_report(view, invocation.style);
   }
 
  private:
-  std::optional<Failure> write(SuggestView& view) const {
-    const std::vector<SuggestedFile> files = make_files(view);
-    if (files.empty() || writes_none_) return std::nullopt;
-    view.folder = folder_.empty() ? unused_folder(files) : folder_;
-    std::vector<std::pair<std::string, std::string>> texts;
-    texts.reserve(files.size());
-    for (const SuggestedFile& file : files) {
-      std::error_code missing;
-      if (std::filesystem::equivalent(search_.today, view.folder + "/" + file.name, missing)) {
-        return Failure{ExitCode::kUsage,
-                       {"--output-dir: would overwrite today's configuration " + search_.today}};
-      }
-      texts.emplace_back(file.name, file.text);
-    }
-    const std::string problem = write_files(view.folder, texts);
-    if (problem.empty()) return std::nullopt;
-    if (!folder_.empty()) return Failure{ExitCode::kUnreadable, {problem}};
-    // Nobody has asked for this folder, so the answer does not depend on it.
-    log_warning(problem + "; --output-dir names another folder");
-    view.folder.clear();
-    return std::nullopt;
-  }
-
   std::string cluster_name(const Snapshot& snapshot) const {
     if (!name_.empty()) return name_;
     if (!cluster_.inputs.context.empty()) return cluster_.inputs.context;
@@ -253,27 +200,23 @@ class SuggestCommand final : public Command {
     return files.empty() || is_open_file(files.front()) ? "This cluster" : files.front();
   }
 
-  // Returns those of these flags that the user has given, each after a space.
-  std::string given(const std::vector<std::string>& with_values,
-                    const std::vector<std::string>& switches) const {
-    std::string words;
-    for (const std::string& flag : with_values) {
-      for (const std::string& value : app_->get_option(flag)->results()) {
-        words += fmt::format(" {} {}", flag, shell_word(value));
+  // A new flag is repeated in the steps without a line here, unless it is one of the output.
+  std::vector<AskedQuestion::Flag> given_flags() const {
+    std::vector<AskedQuestion::Flag> flags;
+    for (const CLI::App* app = app_; app != nullptr; app = app->get_parent()) {
+      for (const CLI::Option* option : app->get_options()) {
+        if (option->count() == 0 || option->get_lnames().empty()) continue;
+        const std::string name = option->get_snames().empty() ? "--" + option->get_lnames().front()
+                                                              : "-" + option->get_snames().front();
+        if (option->get_group() == "Output" || name == "-v" || name == "--color") continue;
+        if (option->get_expected_min() == 0) {
+          if (has_flag(*app, name)) flags.push_back({name, std::nullopt});
+          continue;
+        }
+        for (const std::string& value : option->results()) flags.push_back({name, value});
       }
     }
-    for (const std::string& flag : switches) {
-      if (has_flag(*app_, flag)) words += fmt::format(" {}", flag);
-    }
-    return words;
-  }
-
-  // The flags beside -f that `compare` and `drain` need to see the same cluster.
-  std::string live_flags() const {
-    return given({"--context", "--kubeconfig", "--trace", "--time-format", "--autoscaler-flag",
-                  "--price", "--prices", "--price-column", "--price-period", "--price-filter",
-                  "--price-label", "--currency"},
-                 {"--assume-complete"});
+    return flags;
   }
 
   const CLI::App* app_ = nullptr;
@@ -282,6 +225,7 @@ class SuggestCommand final : public Command {
   SuggestOptions search_;
   std::string folder_;
   std::string name_;
+  std::string rollout_interval_;
   bool writes_none_ = false;
 };
 

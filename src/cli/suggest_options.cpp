@@ -22,12 +22,12 @@ DetectedProvider choose_provider(const std::string& target, const Snapshot& snap
   return {named, "--target says so"};
 }
 
-std::vector<Route> choose_routes(const SuggestOptions& flags, const SuggestionOptions& options,
+std::vector<Route> choose_routes(const SuggestOptions& flags, const Situation& cluster,
                                  const Snapshot& snapshot) {
   std::vector<Route> routes =
-      allowed_routes(options.provider, options.today, names_a_release(flags.target));
+      allowed_routes(cluster.provider, cluster.today, names_a_release(flags.target));
   if (flags.wants_one_file && routes.size() > 1) routes.resize(1);
-  if (!flags.wants_one_file && is_too_old_for_configuration(snapshot, options.provider)) {
+  if (!flags.wants_one_file && is_too_old_for_configuration(snapshot, cluster.provider)) {
     std::erase(routes, Route::kAksObject);
   }
   return routes;
@@ -57,13 +57,17 @@ Result<const SuggestionRun*, Failure> SuggestOptions::search(const Snapshot& sna
   ASSIGN_OR_RETURN(scheduler,
                    load_todays_scheduler(today, snapshot, provider, semantics, wants_one_file));
   ASSIGN_OR_RETURN(autoscaling, autoscaler.find(snapshot, semantics, run.input->groups.names()));
-  run.options = {.provider = provider,
-                 .semantics = semantics,
-                 .today = std::move(scheduler),
-                 .routes = {},
-                 .autoscaling = std::move(autoscaling),
+  run.options = {.situation = {.snapshot = &snapshot,
+                               .provider = provider,
+                               .semantics = semantics,
+                               .today = std::move(scheduler),
+                               .autoscaling = std::move(autoscaling),
+                               .keeps_threshold = keeps_threshold,
+                               .lacks_most_pods = gap_of_most_pods(invocation.input) != nullptr},
+                 .rollout_interval = rollout_interval,
                  .has_fixed_nodes = has_fixed_nodes,
-                 .keeps_threshold = keeps_threshold,
+                 .loses_empty_dirs = loses_empty_dirs,
+                 .wants_one_file = wants_one_file,
                  .runs = static_cast<std::size_t>(orders)};
   ASSIGN_OR_RETURN(traced, trace.read(snapshot));
   run.trace = std::move(traced);
@@ -71,23 +75,13 @@ Result<const SuggestionRun*, Failure> SuggestOptions::search(const Snapshot& sna
     ASSIGN_OR_RETURN(matched, trace.match(run.input->cluster, *run.trace));
     run.options.trace = std::move(matched);
   }
-  run.options.routes = choose_routes(*this, run.options, snapshot);
-  if (!wants_one_file &&
-      (gap_of_most_pods(invocation.input) != nullptr || provider_rules(provider).bills_requests)) {
-    return &run;
-  }
+  run.options.routes = choose_routes(*this, run.options.situation, snapshot);
   ProgressLine line("simulating", false);
   run.options.progress = line.counter();
   auto made = make_suggestion(*run.input, run.options);
   run.options.progress = nullptr;
   if (!made.ok()) return Failure{ExitCode::kUnreadable, {made.status()}};
-  Suggestion& suggestion = run.suggestion = std::move(made.value());
-  // That more pods get a node can be told without a history.
-  if (!wants_one_file && suggestion.needs_history &&
-      !suggestion.tried[suggestion.best].placement.places_more()) {
-    suggestion.options.clear();
-    suggestion.choice = {};
-  }
+  run.suggestion = std::move(made.value());
   return &run;
 }
 

@@ -8,6 +8,7 @@
 #include "cli/node_autoscaler_options.hpp"
 #include "cli/simulate_options.hpp"
 #include "report/suggest/suggest_report.hpp"
+#include "simulate/suggest/suggest.hpp"
 
 namespace tightfit::cli {
 
@@ -27,6 +28,8 @@ struct SuggestOptions {
   TraceOptions trace;
   bool has_fixed_nodes = false;
   bool keeps_threshold = false;
+  bool loses_empty_dirs = false;
+  std::optional<loop::Millis> rollout_interval;
   std::int64_t orders = 0;
   // The caller prints one configuration and no saving. So only one route is tried, and the search
   // also runs where no saving could be given.
@@ -35,7 +38,7 @@ struct SuggestOptions {
   // Call it before the cluster is read: a release of Kubernetes as the target decides whose rules
   // apply.
   void choose_release(Invocation& invocation) const;
-  // The suggestion is empty if no saving can be given, unless `wants_one_file` is set.
+  // The suggestion has no options if no saving can be given, unless `wants_one_file` is set.
   // REQUIRES: the snapshot has nodes, and exists until the process ends.
   Result<const SuggestionRun*, Failure> search(const Snapshot& snapshot, const Prices& prices,
                                                Invocation& invocation) const;

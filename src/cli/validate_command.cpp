@@ -154,21 +154,22 @@ class ValidateCommand final : public Command {
     ASSIGN_OR_RETURN(found, search.search(snapshot, {}, invocation));
     const Scene& scene = found->input->placement.measurer().scene();
     if (scene.asked_count() > 0) {
-      add_caveats(invocation.caveats, not_considered(scene, found->options.today.configuration));
+      add_caveats(invocation.caveats,
+                  not_considered(scene, found->options.situation.today.configuration));
     }
     const Suggestion& suggestion = found->suggestion;
     if (!suggestion.scheduler_problem.empty()) {
       return Failure{ExitCode::kInvalidConfig, {suggestion.scheduler_problem}};
     }
-    const TodaysScheduler& today = found->options.today;
+    const TodaysScheduler& today = found->options.situation.today;
     add_caveats(invocation.caveats, today.caveats);
     add_caveats(invocation.caveats, snapshot_of_jobs_caveats(snapshot));
     if (writes_default(suggestion)) {
       log_note(today.source == TodaysScheduler::Source::kAssumed
-                   ? "no policy does better, so this is kube-scheduler's default"
-                   : "no policy does better, so this is today's configuration");
+                   ? "no policy does clearly better, so this is kube-scheduler's default"
+                   : "no policy does clearly better, so this is today's configuration");
     }
-    return suggested_configuration(*found->input, today, suggestion);
+    return suggested_configuration(found->input->placement, today, suggestion);
   }
 
   // Reads the file, or the files of a folder that have a configuration.

@@ -12,22 +12,49 @@ namespace tightfit {
 namespace {
 
 constexpr ProviderRules kProviders[] = {
-    // The last four columns: the threshold, a second scheduler, a hidden autoscaler, and billing by
-    // requests.
-    {Provider::kSelfManaged, "self-managed", "a self-managed cluster", SchedulerAccess::kFile, "",
-     "", true, true, false, false},
-    {Provider::kEks, "eks", "EKS", SchedulerAccess::kEksSetting, "", "", true, true, false, false},
-    {Provider::kAks, "aks", "AKS", SchedulerAccess::kAksObject, "", "", true, true, true, false},
-    {Provider::kGke, "gke", "GKE", SchedulerAccess::kPackingProfile, "optimize-utilization",
-     "gcloud container clusters update CLUSTER --autoscaling-profile optimize-utilization", false,
-     true, true, false},
-    {Provider::kGkeAutopilot, "gke-autopilot", "GKE Autopilot", SchedulerAccess::kNone,
-     "optimize-utilization", "", false, false, true, true},
-    {Provider::kOpenShift, "openshift", "OpenShift", SchedulerAccess::kPackingProfile,
-     "HighNodeUtilization",
-     R"(oc patch scheduler cluster --type merge -p '{"spec":{"profile":"HighNodeUtilization"}}')",
-     true, true, false, false},
-    {Provider::kK3s, "k3s", "k3s", SchedulerAccess::kFile, "", "", true, true, false, false},
+    {.provider = Provider::kSelfManaged,
+     .name = "self-managed",
+     .title = "a self-managed cluster",
+     .namespaces = {"kube-system"}},
+    {.provider = Provider::kEks,
+     .name = "eks",
+     .title = "EKS",
+     .scheduler = SchedulerAccess::kEksSetting,
+     .namespaces = {"amazon-cloudwatch", "amazon-guardduty"}},
+    {.provider = Provider::kAks,
+     .name = "aks",
+     .title = "AKS",
+     .scheduler = SchedulerAccess::kAksObject,
+     .namespaces = {"aks-command", "aks-istio-", "app-routing-system", "calico-system",
+                    "gatekeeper-system", "tigera-operator"},
+     .hides_autoscaler = true},
+    {.provider = Provider::kGke,
+     .name = "gke",
+     .title = "GKE",
+     .scheduler = SchedulerAccess::kPackingProfile,
+     .packing_profile = "optimize-utilization",
+     .default_profile = "balanced",
+     .namespaces = {"config-management-", "gke-connect", "gke-gmp-system", "gke-managed-",
+                    "gke-mcs", "gmp-system"},
+     .allows_threshold = false,
+     .hides_autoscaler = true},
+    {.provider = Provider::kGkeAutopilot,
+     .name = "gke-autopilot",
+     .title = "GKE Autopilot",
+     .scheduler = SchedulerAccess::kNone,
+     .packing_profile = "optimize-utilization",
+     .allows_threshold = false,
+     .allows_second_scheduler = false,
+     .hides_autoscaler = true,
+     .bills_requests = true},
+    {.provider = Provider::kOpenShift,
+     .name = "openshift",
+     .title = "OpenShift",
+     .scheduler = SchedulerAccess::kPackingProfile,
+     .packing_profile = "HighNodeUtilization",
+     .default_profile = "LowNodeUtilization",
+     .namespaces = {"openshift", "openshift-"}},
+    {.provider = Provider::kK3s, .name = "k3s", .title = "k3s"},
 };
 
 struct ProviderSign {
@@ -72,6 +99,15 @@ std::vector<std::string> provider_names() {
   std::vector<std::string> names;
   for (const ProviderRules& rules : kProviders) names.emplace_back(rules.name);
   return names;
+}
+
+bool is_provider_namespace(std::string_view name) {
+  const auto matches = [&](std::string_view own) {
+    return own.ends_with('-') ? name.starts_with(own) : !own.empty() && name == own;
+  };
+  return std::ranges::any_of(kProviders, [&](const ProviderRules& rules) {
+    return std::ranges::any_of(rules.namespaces, matches);
+  });
 }
 
 DetectedProvider detect_provider(const Snapshot& snapshot) {

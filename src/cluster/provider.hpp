@@ -3,6 +3,7 @@
 // has the sources. All functions only read.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -36,19 +37,25 @@ struct ProviderRules {
   Provider provider;
   std::string_view name;   // for --target and in JSON
   std::string_view title;  // in sentences
-  SchedulerAccess scheduler;
-  std::string_view packing_profile;  // "" if the provider has none
-  std::string_view packing_command;  // a line of a shell that turns that profile on; may be ""
-  bool allows_threshold;             // cluster-autoscaler's scale-down-utilization-threshold
-  bool allows_second_scheduler;
-  bool hides_autoscaler;  // it runs in the control plane, so no pod shows whether it is on
-  bool bills_requests;    // it bills what pods request, so fewer nodes save nothing
+  SchedulerAccess scheduler = SchedulerAccess::kFile;
+  std::string_view packing_profile{};  // "" if the provider has none
+  std::string_view default_profile{};  // what runs in its place
+  // The namespaces that the provider manages. A name that ends in a hyphen is a prefix.
+  std::array<std::string_view, 6> namespaces{};
+  bool allows_threshold = true;  // cluster-autoscaler's scale-down-utilization-threshold
+  bool allows_second_scheduler = true;
+  bool hides_autoscaler = false;  // it runs in the control plane, so no pod shows whether it is on
+  bool bills_requests = false;    // it bills what pods request, so fewer nodes save nothing
 };
 
 const ProviderRules& provider_rules(Provider provider);
 // By ProviderRules::name.
 std::optional<Provider> parse_provider(std::string_view name);
 std::vector<std::string> provider_names();
+
+// Whether Kubernetes or any provider manages the namespace. The chart, which cannot tell all
+// providers apart, routes the pods of none of them.
+bool is_provider_namespace(std::string_view name);
 
 struct DetectedProvider {
   Provider provider = Provider::kSelfManaged;

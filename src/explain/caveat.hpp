@@ -33,10 +33,14 @@ inline constexpr Effects kMayCostMore = 8;
 inline constexpr Effects kMayFitOtherwise = kMayBeWorse | kMayBeBetter;
 inline constexpr Effects kAnyEffect = ~Effects{0};
 
+// Names a caveat whose remedy an answer offers, so that no code has to know its sentence.
+enum class CaveatId : std::uint8_t { kOther, kMissingNodePools, kJobsWithoutHistory };
+
 struct Caveat {
   CaveatKind kind = CaveatKind::kAssumption;
   std::string subject;
   Effects effect = 0;
+  CaveatId id = CaveatId::kOther;
 
   // For a caveat of an answer: whether it can change the verdict. Otherwise it is a note.
   bool decides() const { return effect != 0; }
@@ -47,7 +51,7 @@ using Caveats = std::vector<Caveat>;
 inline void add_caveats(Caveats& all, const Caveats& added, Effects rests_on = kAnyEffect) {
   for (const Caveat& caveat : added) {
     auto known = std::ranges::find(all, caveat.subject, &Caveat::subject);
-    if (known == all.end()) known = all.insert(known, {caveat.kind, caveat.subject});
+    if (known == all.end()) known = all.insert(known, {caveat.kind, caveat.subject, 0, caveat.id});
     known->effect |= caveat.effect & rests_on;
   }
 }

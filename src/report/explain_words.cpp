@@ -194,10 +194,6 @@ std::string moves_text(const SnapshotCluster& cluster, const Remedy& remedy) {
 
 }  // namespace
 
-std::string counted(std::int64_t count, const std::string& one) {
-  return std::to_string(count) + " " + one + (count == 1 ? "" : "s");
-}
-
 std::string strategy_text(ScoringStrategyType strategy,
                           const std::vector<UtilizationShapePoint>& shape) {
   const std::string name(strategy_name(strategy));

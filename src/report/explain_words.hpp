@@ -14,9 +14,6 @@
 
 namespace tightfit {
 
-// "3 pods".
-std::string counted(std::int64_t count, const std::string& one);
-
 // "RequestedToCapacityRatio by the shape 0:0, 100:10".
 std::string strategy_text(ScoringStrategyType strategy,
                           const std::vector<UtilizationShapePoint>& shape);

@@ -4,10 +4,10 @@
 
 #include <string>
 
+#include "disruption/autoscaler/growth_limits.hpp"
 #include "disruption/autoscaler/scale_down.hpp"
 #include "prices/prices.hpp"
 #include "report/render/answer.hpp"
-#include "simulate/loop/group_limits.hpp"
 
 namespace tightfit {
 

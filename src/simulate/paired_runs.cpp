@@ -3,7 +3,9 @@
 
 #include <algorithm>
 #include <cmath>
+#include <functional>
 #include <iterator>
+#include <numbers>
 
 namespace tightfit {
 namespace {
@@ -92,7 +94,21 @@ Excess excess_of(Values before, Values after) {
     excess.most = std::max(excess.most, after[i] - before[i]);
   }
   excess.is_significant = estimate_difference(before, after, 1).high < 0;
+  const Values earlier = before.first(excess.runs);
+  excess.was_steady = std::ranges::adjacent_find(earlier, std::not_equal_to()) == earlier.end();
   return excess;
+}
+
+double Excess::chance() const {
+  const auto differing = static_cast<double>(higher + lower);
+  // As a logarithm, because the first term of many runs is below the smallest double.
+  double term = -differing * std::numbers::ln2;
+  double sum = 0;
+  for (std::size_t count = 0; count <= lower; ++count) {
+    sum += std::exp(term);
+    term += std::log((differing - static_cast<double>(count)) / static_cast<double>(count + 1));
+  }
+  return sum;
 }
 
 }  // namespace tightfit

@@ -52,11 +52,16 @@ struct Excess {
   std::size_t lower = 0;
   std::int64_t most = 0;        // the largest difference
   bool is_significant = false;  // the interval of the mean difference is above 0
+  bool was_steady = false;      // all runs had the same count before
 
   bool exists() const { return higher > lower; }
   // Whether it is more than chance, however rare.
   bool is_real() const { return is_significant || (higher > 0 && lower == 0); }
+  // The same, but a count that varies anyway may be higher in a few runs by luck.
+  bool is_added() const { return is_significant || (was_steady && is_real()); }
   bool is_frequent() const { return is_real() && higher * 8 >= runs; }
+  // The probability of so many higher runs, or more, if the change had no effect: a sign test.
+  double chance() const;
 };
 Excess excess_of(Values before, Values after);
 

@@ -118,6 +118,9 @@ void PlacementCheck::find_gains(const Placements& before, const Placements& afte
   const std::vector<std::int64_t> earlier = before.measured.column(waiting);
   const std::vector<std::int64_t> later = after.measured.column(waiting);
   const auto pending = static_cast<double>(std::ranges::count(now, schedule::kNoNode));
+  verdict.may_place_more =
+      mean_of(after.devices) > mean_of(before.devices) ||
+      (mean_of(later) < mean_of(earlier) && (!device_.empty() || mean_of(later) < pending));
   // Without devices, to leave no more pods Pending than today is no reason for a change.
   if (excess_of(later, earlier).is_significant && (!device_.empty() || mean_of(later) < pending)) {
     verdict.pending = {pending, mean_of(earlier), mean_of(later)};

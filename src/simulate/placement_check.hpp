@@ -55,6 +55,7 @@ struct PlacementVerdict {
   std::optional<Gain> pending{};
   std::optional<Gain> devices{};  // that are allocated
   std::string device{};
+  bool may_place_more = false;  // the means show such a gain, significant or not
 
   bool places_more() const { return pending || devices; }
 };

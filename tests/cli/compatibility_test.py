@@ -23,8 +23,9 @@ STORED = RELEASED / "stored"
 CORRECTED = {"stored-c137f250/expected/merge-forecast.json": [
     f"[0].configurations[1].{place}.monthlyPrice: 2115.54 became 2740.42"
     for place in ("runs[0]", "runs[1]", "runs[2]", "outcome.median", "outcome.lowest", "outcome.highest")]}
-# This answer forecasts the pack-gpus of release 0.2, which suggest no longer tries.
-OF_FORMER_POLICY = {"stored-ae20b9c6/expected/suggest.json"}
+# The first answer forecasts the pack-gpus of release 0.2, which suggest no longer tries. The second one counts on
+# restarts of kube-system, which the steps never made.
+OF_FORMER_FORECAST = {"stored-ae20b9c6/expected/suggest.json", "stored-0a85b150/expected/suggest.json"}
 
 
 def run(command, folder=STORED):
@@ -74,14 +75,18 @@ class Compatibility(unittest.TestCase):
                 self.assertEqual(done.returncode, 0, done.stderr)
                 old, new = documents((folder / expected).read_text()), documents(done.stdout)
                 # A corrected model may change its figures.
-                if ("forecast" in old[0] and "--merge" not in command) or f"{folder.name}/{expected}" in OF_FORMER_POLICY:
+                if ("forecast" in old[0] and "--merge" not in command) or f"{folder.name}/{expected}" in OF_FORMER_FORECAST:
                     self.assertEqual(sorted(members(old) - members(new)), [])
                     continue
                 if old[0].get("kind") == "ValidationReport":  # a new rule may add a note
                     old[0]["files"][0].pop("problems")
                     old[0]["summary"].pop("notes")
-                if old[0].get("kind") == "Suggestion":  # it may add risks and steps, but every command of ours stays
-                    new[0]["risks"] = new[0]["risks"][:len(old[0]["risks"])]
+                if old[0].get("kind") == "Suggestion":  # its risks and steps may change, but every command of ours stays
+                    for answer in old[0], new[0]:
+                        for each in answer, *answer.get("options", []):
+                            each["risks"].clear()
+                    for name in "undo", "otherFiles":
+                        new[0][name] = [line for line in new[0][name] if line in old[0].get(name, [])]
                     old[0]["next"] = [line for line in old[0]["next"] if not line.startswith(("#", "helm "))]
                     new[0]["next"] = [line for line in new[0]["next"] if line in old[0]["next"]]
                 self.assertEqual(list(lost(old, new)), CORRECTED.get(f"{folder.name}/{expected}", []))

@@ -9,8 +9,8 @@ from launcher import launch, main
 
 # Each question, and words of its answer.
 ANSWERS = {
-    "suggest --no-files": "Raise the autoscaler's threshold to 0.7, and schedule with balance-gpus",
-    "suggest --no-files --prices prices.csv": "Raise the autoscaler's threshold to 0.7, and schedule with balance-gpus",
+    "suggest --no-files": "Schedule with balance-gpus, and raise the autoscaler's threshold to 0.7",
+    "suggest --no-files --prices prices.csv": "Schedule with balance-gpus, and raise the autoscaler's threshold to 0.7",
     "explain": "gpu-a1 has enough nvidia.com/gpu free, but only",
     "explain deployment/assistant -n ml": "would fit nowhere",
     "explain postgres-0": "didn't match PersistentVolume's node affinity",

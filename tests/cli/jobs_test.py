@@ -202,7 +202,7 @@ class Verdicts(unittest.TestCase):
         chosen = next(each for each in answer["options"] if each["recommended"])
         self.assertEqual(answer["configuration"], "pack-nodes")
         self.assertIn(f"jobs wait {chosen['meanJobWaitSeconds']} seconds for a node on average instead of {answer['options'][0]['meanJobWaitSeconds']}", answer["verdict"])
-        self.assertIn("tightfit compare default tightfit-suggestion/scheduler.yaml -f cluster --trace trace --assume-complete", answer["next"])
+        self.assertIn("tightfit compare default tightfit-suggestion/scheduler.yaml -f cluster --assume-complete --trace trace --autoscaler cluster-autoscaler", answer["next"])
         self.assertRegex(said(pool(4), "compare", "default", "pack-nodes", *self.ASK, trace=busy_days()), r"Choose pack-nodes: .* With pack-nodes, jobs wait \d+ seconds")
 
     def test_a_short_history_is_called_so(self):

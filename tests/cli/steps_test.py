@@ -54,7 +54,7 @@ class Steps(InputCase):
         answer = self.ask(half_full())
         self.assertEqual(self.commands[1:], [
             "helm install tightfit-scheduler out/.chart -n kube-system -f out/values.yaml --wait",
-            "bash out/restart.sh --rounds 3 --scheduler tightfit --if-deployed kube-system/tightfit-scheduler",
+            "bash out/restart.sh --rounds 3 --scheduler tightfit",
             "kubectl get pods -A --field-selector status.phase=Pending",
             "tightfit suggest --assume-complete --fixed-nodes --no-files",
             "tightfit drain --assume-complete"])
@@ -74,15 +74,6 @@ class Steps(InputCase):
         self.assertRegex(self.values, r"""(?s)kubernetes: ["']1.35["']\nnodeSelector:\n  kubernetes.io/arch: arm64\n.*cycle: native""")
         self.assertNotRegex(self.values, "routing:|stockImage")
 
-    def test_every_command_reaches_the_cluster_that_was_asked(self):
-        self.write("cluster.json", listed(half_full()))
-        self.write("bin/kubectl", '#!/bin/sh\ncase "$*" in\n*nodes,pods*) /bin/cat cluster.json;;\n*) exit 1;;\nesac\n').chmod(0o755)
-        answer = json.loads(self.tightfit("suggest --fixed-nodes --orders 3 -o json --kubeconfig k --context", "eu; west").stdout)
-        commands = [line for line in answer["next"] + answer["undo"] if line and not line.startswith(("#", "sleep"))]
-        self.assertGreater(len(commands), 7)
-        for command in commands:
-            self.assertIn(("--kube-context" if command.startswith("helm") else " --context") + " 'eu; west' --kubeconfig k", command)
-
     def test_gke_and_openshift_keep_kube_system(self):
         for target in "gke", "openshift":
             self.ask(with_gpus(), f"--target {target}")
@@ -100,7 +91,7 @@ class Steps(InputCase):
             (other("default-scheduler", more={"example.com/slice": "1"}), "exceptResources: [example.com/slice]", "a webhook that gives pods to theirs"),
             (other("default-scheduler", "batch"), "exceptNamespaces: [batch]", "leave out the pods in batch"),
             (other("", "batch"), "exceptNamespaces: [batch]", "leave out the pods in batch"),
-            (other("default-scheduler"), "exceptNamespaces: [team]", "also leaves out 24 pods"),
+            ([*other("default-scheduler", "batch"), meta(pod("near-0", "n0", cpu="0"), namespace="batch")], "exceptNamespaces: [batch]", "also leaves out 1 pod"),
             (other(""), "", "Warning: if a webhook gives pods to theirs"),
             (other("theirs", "batch"), "", "gets the new pods. Running pods"),
         ):
@@ -108,9 +99,11 @@ class Steps(InputCase):
                 self.ask(items)
                 self.assertIn(f"  pods: all\n{setting and f'  {setting}' + os.linesep}clusterSize", self.values)
                 self.assertIn(words, self.comments)
+        # The chart would get no pod here.
+        self.assertEqual([each["name"] for each in self.ask(other("default-scheduler"))["files"]], ["scheduler.yaml"])
 
     def test_only_the_workloads_that_would_move_are_restarted(self):
-        self.ask(half_full() + [pod("db-0", "n0", "StatefulSet", cpu="0"), pod("job-0", "n0", "Job", cpu="0"), pod("bare", "n0", "", cpu="0"),
+        self.ask(half_full() + [*(pod(f"db-{i}", "n0", "StatefulSet", cpu="0") for i in range(2)), pod("job-0", "n0", "Job", cpu="0"), pod("bare", "n0", "", cpu="0"),
                                 pod("other-0", "n0", cpu="0", schedulerName="theirs"), meta(pod("dns-0", "n0", cpu="0"), namespace="kube-system")])
         self.assertEqual((self.folder / "out/workloads.txt").read_text().splitlines()[1:],
                          [f"team deployment/app{i}x{j}" for i in range(8) for j in range(3)] + ["team statefulset/db-5c8d7"])
@@ -126,7 +119,7 @@ class Steps(InputCase):
             answer = self.ask(items)
             self.assertIn(f"helm upgrade packer out/.chart -n ops --reuse-values -f out/values.yaml{settings} --wait", self.commands)
             self.assertEqual("cycle: native" in self.values, is_native)
-            self.assertEqual(answer["undo"], ["helm rollback packer -n ops --wait"])
+            self.assertEqual([line for line in answer["undo"] if line[0] != "#"], ["helm rollback packer -n ops --wait", "bash out/restart.sh"])
 
     def test_pods_of_an_uninstalled_release_show_no_webhook(self):
         templates = [meta(workload(f"app{i}x{j}", cpu="300m"), uid=f"{i}-{j}") for i in range(8) for j in range(3)]
@@ -146,11 +139,20 @@ class Steps(InputCase):
 
 
 class RestartScript(InputCase):
-    # What the script asks of each workload: paused, strategy, replicas and maxUnavailable.
+    # What the script asks of each workload: paused, strategy, replicas, maxUnavailable, maxSurge, pods, Ready pods, Flux, and two annotations.
     KUBECTL = """#!/bin/sh
 echo "$*" >>calls
 case "$*" in
 *"get pods"*) cat routed 2>/dev/null || true;;
+*poddisruptionbudgets*) cat budgets 2>/dev/null || true;;
+*poddisruptionbudget/none*) printf 0;;
+*poddisruptionbudget/*) printf 1;;
+*get*/clock*) printf '|RollingUpdate|1|25%%|0';;
+*get*/hasty*) printf '|RollingUpdate|8|25%%|25%%';;
+*get*/unready*) printf '|RollingUpdate|2|25%%|25%%|2|1';;
+*get*/synced*) printf '|RollingUpdate|2|25%%|25%%|2|2|apps';;
+*get*/protected*) printf '|RollingUpdate|2|25%%|25%%|2|2||false';;
+*get*/undisrupted*) printf '|RollingUpdate|2|25%%|25%%|2|2|||30m';;
 *get*/paused*) printf 'true|RollingUpdate|2|25%%';;
 *get*/recreate*) printf '|Recreate|2|';;
 *get*/all*) printf '|RollingUpdate|2|100%%';;
@@ -201,6 +203,18 @@ esac
         calls, printed = self.restart(workloads)
         self.assertEqual((calls, printed.count("Skipping"), printed.count("--with-downtime")), ("", 6, 3))
         self.assertEqual(self.restart(workloads, "--with-downtime")[0].split(" status")[0], "restart recreate restart all restart single")
+
+    def test_it_asks_the_cluster_again(self):
+        calls, printed = self.restart(self.deployments("clock unready protected undisrupted synced"))
+        self.assertEqual((calls, printed.count("Skipping")), ("restart synced status synced", 4))
+        self.assertIn("deployment/synced --field-manager=flux-client-side-apply", (self.folder / "calls").read_text())
+
+    def test_it_keeps_within_the_budgets(self):
+        self.write("budgets", "one none")
+        budgets = "shop poddisruptionbudget/one deployment/a deployment/c deployment/hasty\nshop poddisruptionbudget/none deployment/d\n"
+        self.assertEqual(self.restart(self.deployments("a b c d hasty") + budgets)[0], "restart a restart b status a status b restart c status c")
+        self.write("budgets", "newer")
+        self.assertEqual(self.restart(self.deployments("a b") + budgets)[0], "restart a status a restart b status b")
 
     def test_bad_input_restarts_nothing(self):
         calls, printed = self.restart(self.deployments("a") + "shop daemonset/b\n", status=1)

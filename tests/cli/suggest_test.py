@@ -241,7 +241,9 @@ class Options(unittest.TestCase):
         self.assertIn("adds nodes for 2 Pending pods", document([*FULL, pod("z-0", cpu="3"), pod("z-1", cpu="3")], "suggest")["baseline"]["detail"])
         self.assertRegex(said(HALF_FULL, "suggest", "--autoscaler-flag=scale-down-enabled=false"), "^Not sure: cluster-autoscaler removes no node")
         limits = thing("v1", "LimitRange", "small", spec={"limits": [{"type": "Container", "default": {"cpu": "200m"}}]})
-        self.assertRegex(said([*HALF_FULL[:8], *HALF_FULL[8::3], limits], "suggest"), "^Not sure: .*the room of pods that stop running")
+        refused = [*HALF_FULL[:8], *HALF_FULL[8::3], limits]
+        self.assertEqual(option(document(refused, "suggest"), "cluster-autoscaler")["standing"], "Harmful")
+        self.assertRegex(said(refused, "suggest", "--autoscaler=cluster-autoscaler"), "^Not sure: .*the room of pods that stop running")
         self.assertIn("not all of the evicted pods would come back", said([*HALF_FULL, limits], "drain", "n0"))
 
     def test_it_knows_what_is_in_place(self):
@@ -256,7 +258,7 @@ class Options(unittest.TestCase):
     def test_without_prices_a_large_node_counts_for_more(self):
         items = [zoned("small"), zoned("large", {"cpu": "12", "memory": "48Gi"}), pod("bare", "small", owner="")]
         self.assertAlmostEqual(document(items, "suggest")["saving"]["percent"], 75, delta=1)
-        self.assertIn("the capacity (a core counts as 7.5 GiB", said(items, "suggest"))
+        self.assertIn("the capacity (a core counts as 7.5 GiB", said(items, "suggest", "-o", "wide"))
 
     def test_for_gpus_the_gain_is_in_gpus_and_pods(self):
         answer = document(MIXED, "suggest")
@@ -295,7 +297,7 @@ class Options(unittest.TestCase):
 
     def test_the_page_opens_with_the_decision_and_keeps_text_as_text(self):
         page = said(SSD, "suggest", "--fixed-nodes", "--cluster-name", "<b>prod", "--price=1", "--currency=<i>", "-o", "html")
-        marks = ["&lt;b&gt;prod: 12 nodes", "<h1>Schedule with", "<svg", "<h2>Next step", "<h2>Assumptions"]
+        marks = ["&lt;b&gt;prod: 12 nodes", "<h1>Schedule with", "<svg", "<h2>Route 1", "<h2>Assumptions"]
         self.assertRegex(page, ".*".join(map(re.escape, marks)))
         self.assertNotRegex(page.replace("<dd><b>", "<dd>"), "<b>|<i>")  # Key figures are bold.
 
@@ -359,9 +361,9 @@ class Files(InputCase):
         self.tightfit(f"{self.ASK} --no-files")
         self.assertEqual([each.name for each in self.folder.iterdir()], ["cluster.json"])
         for _ in range(2):
-            self.assertRegex(self.tightfit(self.ASK).stdout, r"-f tightfit-suggestion/values.yaml ")
+            self.assertRegex(self.tightfit(self.ASK).stdout, r"the folder tightfit-suggestion\. ")
         edited = self.write("tightfit-suggestion/values.yaml", "mine")
-        self.assertIn("tightfit-suggestion-2/values.yaml", self.tightfit(self.ASK).stdout)
+        self.assertIn("tightfit-suggestion-2/values.yaml", self.tightfit(f"{self.ASK} -o wide").stdout)
         self.assertEqual(edited.read_text(), "mine")
         self.assertEqual(self.tightfit(f"{self.ASK} --output-dir cluster.json", status=3).stdout, "")
 

@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"encoding/pem"
 	"fmt"
+	"math"
 	"net/http"
 	"net/http/httptest"
 	"path/filepath"
@@ -73,9 +74,8 @@ func followAdvice(t *testing.T, policy string, nodeSizes ...v1.ResourceList) {
 	t.Setenv("SOURCE", source)
 	t.Setenv("REGISTRY", registry)
 	containers := startContainerRuntime(t, registry)
-	answer := user.paste(ask)
-	t.Log(answer)
-	next, undo, _ := strings.Cut(answer[strings.Index(answer, "\nNext:\n")+len("\nNext:\n"):], "\nTo undo what Helm has done:\n")
+	t.Log(user.paste(ask))
+	next, undo := firstRoute(user)
 	if strings.Contains(next, "image.sh") == isStock {
 		t.Fatal("only a policy for GPUs needs our image")
 	}
@@ -86,12 +86,12 @@ func followAdvice(t *testing.T, policy string, nodeSizes ...v1.ResourceList) {
 			user.paste(fmt.Sprintf(`[[ $(crane digest $REGISTRY/%s) == $(crane digest $REGISTRY/guide/%[1]s) ]]`, tag))
 		}()
 	}
-	lowest, highest := forecastOf(t, user, next)
+	forecast := recommendedOption(t, user.paste(ask+" --no-files -o json")).Nodes
 
 	printed := user.paste(next)
 	pods := awaitDefault(t, want)
-	t.Logf("Used nodes: %d before, %d to %d in the forecast, %d now.\n%s", before, lowest, highest, nodesOf(pods), printed)
-	if used := nodesOf(pods); used < lowest || used > highest || used >= before {
+	t.Logf("Used nodes: %d before, %.1f in the forecast, %d now.\n%s", before, forecast, nodesOf(pods), printed)
+	if used := nodesOf(pods); math.Abs(float64(used)-forecast) > 1 || used >= before {
 		t.Errorf("the workloads use %d nodes", used)
 	}
 	if decided := containers.sum("tightfit_cycle_decisions_total"); (decided > 0) == isStock {
@@ -111,27 +111,43 @@ func followAdvice(t *testing.T, policy string, nodeSizes ...v1.ResourceList) {
 	late := node("late", nodeSizes[0])
 	late.Labels["arrives"] = "later"
 	must(t, createNode(t.Context(), late))
+	want[v1.DefaultSchedulerName] = want[routedTo] + 1
 	delete(want, "Pending")
-	want[v1.DefaultSchedulerName] = 1
+	delete(want, routedTo)
 	awaitDefault(t, want)
 	if left := user.paste("helm list -A -q; kubectl get mutatingadmissionpolicies,deployments -n kube-system -o name"); left != "" {
 		t.Errorf("the undo leaves %s", left)
 	}
 }
 
-// forecastOf returns the range of used nodes that the `compare` among the commands gives for the suggested file.
-func forecastOf(t *testing.T, user terminal, commands string) (lowest, highest int) {
-	t.Helper()
-	compare := regexp.MustCompile(`tightfit compare.*`).FindString(strings.ReplaceAll(commands, "\\\n", ""))
-	type measures struct{ NodesUsed int }
-	var answer struct {
-		Configurations []struct {
-			Outcome struct{ Lowest, Highest measures }
+// firstRoute returns the commands of the first route in steps.md, and those of its undo.
+func firstRoute(user terminal) (next, undo string) {
+	sections := strings.Split(user.paste("cat tightfit-suggestion/steps.md"), "\n## ")
+	commands := func(section string) string {
+		var all strings.Builder
+		for _, match := range regexp.MustCompile("(?s)```sh\n(.*?)```").FindAllStringSubmatch(section, -1) {
+			all.WriteString(match[1])
 		}
+		return all.String()
 	}
-	must(t, json.Unmarshal([]byte(user.paste(compare+" -o json")), &answer))
-	outcome := answer.Configurations[1].Outcome
-	return outcome.Lowest.NodesUsed, outcome.Highest.NodesUsed
+	return commands(sections[1]), commands(sections[2])
+}
+
+type advisedOption struct {
+	Name        string
+	Nodes       float64
+	Recommended bool
+}
+
+func recommendedOption(t *testing.T, document string) advisedOption {
+	t.Helper()
+	var answer struct{ Options []advisedOption }
+	must(t, json.Unmarshal([]byte(document), &answer))
+	place := slices.IndexFunc(answer.Options, func(each advisedOption) bool { return each.Recommended })
+	if place < 0 {
+		t.Fatalf("no option is recommended:\n%s", document)
+	}
+	return answer.Options[place]
 }
 
 func wantNoFurtherAdvice(t *testing.T, document, policy string, placed int) {

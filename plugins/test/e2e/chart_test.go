@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"net/http"
 	"testing"
+	"time"
 
 	v1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -32,7 +33,13 @@ func chartCluster(t *testing.T, nodes int) {
 // clusterForChart is the same without nodes and without a scheduler.
 func clusterForChart(t *testing.T, options controlplane.Options) {
 	t.Helper()
-	liveClusterWith(t, options, controllers.Options{Ready: func(p *v1.Pod) bool { return p.Spec.Containers[0].Name != account }})
+	clusterForChartWith(t, options, 0)
+}
+
+// clusterForChartWith is the same, and its pods take so long to start.
+func clusterForChartWith(t *testing.T, options controlplane.Options, startDelay time.Duration) {
+	t.Helper()
+	liveClusterWith(t, options, controllers.Options{StartDelay: startDelay, Ready: func(p *v1.Pod) bool { return p.Spec.Containers[0].Name != account }})
 	factory := informers.NewSharedInformerFactory(client, 0)
 	core := factory.Core().V1()
 	slices := endpointslice.NewController(t.Context(), core.Pods(), core.Services(), core.Nodes(),

@@ -11,7 +11,10 @@ namespace tightfit {
 inline std::string shell_word(std::string_view text) {
   constexpr std::string_view kPlain =
       "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789%+,-./:=@_";
-  if (!text.empty() && text.find_first_not_of(kPlain) == text.npos) return std::string(text);
+  // zsh takes "=name" for the path of a program.
+  if (!text.empty() && text.front() != '=' && text.find_first_not_of(kPlain) == text.npos) {
+    return std::string(text);
+  }
   std::string word = "'";
   for (const char c : text) {
     // fish reads a backslash within single quotes, too, so it stands outside.

@@ -61,11 +61,6 @@ std::size_t stalled_runs(const ForecastView& view, std::size_t configuration, st
 // Those in which it finishes beyond the maxSkew of a hard spread constraint.
 std::size_t skewed_runs(const ForecastView& view, std::size_t configuration, std::size_t update);
 
-// "7d", "36h", "1m30s".
-std::string period_text(loop::Millis duration);
-// For sentences: "7 days", "1 minute". A duration that has no whole unit is written as above.
-std::string spelled_period(loop::Millis duration);
-
 Answer forecast_document(const ForecastView& view);
 
 }  // namespace tightfit

@@ -492,21 +492,6 @@ void add_period_assumptions(const Forecaster& forecaster, std::vector<std::strin
 
 }  // namespace
 
-std::string period_text(loop::Millis duration) {
-  constexpr loop::Millis kDay = 24 * loop::kHour;
-  if (duration > kDay && duration % kDay == 0) return fmt::format("{}d", duration / kDay);
-  return hpa::span_text(duration);
-}
-
-std::string spelled_period(loop::Millis duration) {
-  for (const auto& [unit, name] :
-       {std::pair(24 * loop::kHour, "day"), std::pair(loop::kHour, "hour"),
-        std::pair(loop::kMinute, "minute"), std::pair(loop::kSecond, "second")}) {
-    if (duration > 0 && duration % unit == 0) return counted(duration / unit, name);
-  }
-  return period_text(duration);
-}
-
 std::size_t stalled_runs(const ForecastView& view, std::size_t configuration, std::size_t update) {
   const std::size_t finished = view.forecaster.place(update, UpdateValue::kFinished);
   return static_cast<std::size_t>(std::ranges::count_if(

@@ -31,13 +31,6 @@ bool has_gaps(const JobHistory& history, const JobTotals& totals) {
 
 }  // namespace
 
-std::string rough_period(loop::Millis duration) {
-  const loop::Millis unit = duration >= 2 * loop::kHour     ? loop::kHour
-                            : duration >= 2 * loop::kMinute ? loop::kMinute
-                                                            : loop::kSecond;
-  return spelled_period((duration + unit / 2) / unit * unit);
-}
-
 Caveats snapshot_of_jobs_caveats(const Snapshot& snapshot, bool with_remedy) {
   if (!has_many_ending_pods(snapshot)) return {};
   std::string text = fmt::format(
@@ -49,7 +42,7 @@ Caveats snapshot_of_jobs_caveats(const Snapshot& snapshot, bool with_remedy) {
         "that file with --trace",
         kRecordCommand);
   }
-  return {{CaveatKind::kAssumption, std::move(text), kMayDiffer}};
+  return {{CaveatKind::kAssumption, std::move(text), kMayDiffer, CaveatId::kJobsWithoutHistory}};
 }
 
 bool lacks_history(const Forecaster& forecaster) {
@@ -129,13 +122,6 @@ Json history_json(const std::optional<Period>& period) {
           {"pods", totals.pods},
           {"cpu", amount_json(kCpu, totals.milli_cpu)},
           {"memory", amount_json(kMemory, totals.memory)}};
-}
-
-std::string wait_change_text(const JobWait& before, const JobWait& after) {
-  return fmt::format(
-      "jobs wait {} for a node on average instead of {}, and the 95th percentile is {} instead of "
-      "{}",
-      counted(after.mean, "second"), before.mean, counted(after.p95, "second"), before.p95);
 }
 
 }  // namespace tightfit

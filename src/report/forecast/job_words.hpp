@@ -13,9 +13,6 @@
 
 namespace tightfit {
 
-// In whole hours, minutes or seconds: "54 hours".
-std::string rough_period(loop::Millis duration);
-
 // Says that a snapshot cannot size a saving, and how to record a history. It is empty unless
 // has_many_ending_pods().
 Caveats snapshot_of_jobs_caveats(const Snapshot& snapshot, bool with_remedy = true);
@@ -31,8 +28,5 @@ std::vector<std::string> job_assumptions(const Snapshot& snapshot, const Period&
 
 // Returns null if the period has no history.
 Json history_json(const std::optional<Period>& period);
-
-// "jobs wait 38 seconds for a node on average instead of 19, and ..."
-std::string wait_change_text(const JobWait& before, const JobWait& after);
 
 }  // namespace tightfit

@@ -70,7 +70,10 @@ Caveats karpenter_caveats(const Forecaster& forecaster) {
     doubt(kMayDiffer, "the cluster has Karpenter, and this applies cluster-autoscaler's rules");
     return caveats;
   }
-  if (pools.empty()) doubt(kMayDiffer, karpenter::kMissingPools);
+  if (pools.empty()) {
+    caveats.push_back({CaveatKind::kNodeAutoscaler, karpenter::kMissingPools, kMayDiffer,
+                       CaveatId::kMissingNodePools});
+  }
   for (const NodePool& pool : pools) {
     if (pool.is_static) continue;
     if (pool.consolidation_policy == "Balanced") {

@@ -116,7 +116,7 @@ std::vector<std::string> caveat_sentences(const Caveats& caveats) {
   std::vector<std::string> sentences;
   std::vector<std::string> absent;
   std::vector<std::string> left_out;
-  for (const auto& [kind, subject, effect] : caveats) {
+  for (const auto& [kind, subject, effect, id] : caveats) {
     if (kind < CaveatKind::kPodGroup) sentences.push_back(subject);
     if (kind == CaveatKind::kNotInInput) absent.push_back(subject);
     if (kind == CaveatKind::kNotSimulated) left_out.push_back(subject);

@@ -45,14 +45,6 @@ std::string wrapped(const std::string& mark, const std::string& raw, int width, 
   return out + "\n";
 }
 
-std::string listed_names(const std::vector<std::string>& names, std::size_t most) {
-  const std::size_t shown = std::min(most, names.size());
-  std::string text;
-  for (std::size_t i = 0; i < shown; ++i) text += (i == 0 ? "" : ", ") + names[i];
-  return shown == names.size() ? text
-                               : text + " and " + std::to_string(names.size() - shown) + " more";
-}
-
 namespace {
 
 // Splits the text into unbreakable pieces, each with the character after which a line may break.

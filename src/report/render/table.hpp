@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "explain/phrases.hpp"
 #include "kube/objects/snapshot.hpp"
 
 namespace tightfit {
@@ -50,9 +51,6 @@ struct OutputStyle {
 // by the length of the mark, and with `hangs` by two more.
 std::string wrapped(const std::string& mark, const std::string& text, int width,
                     bool hangs = false);
-
-// The first `most` names: "cpu, memory, a.com/b, a.com/c and 5 more".
-std::string listed_names(const std::vector<std::string>& names, std::size_t most = 4);
 
 // `text` in lines of at most `width` characters if possible. Lines end after a character of
 // `breaks`; a space there is dropped. Returns at least one line.

@@ -46,13 +46,7 @@ struct OptionRow {
 // Returns a row for each of Suggestion::options.
 std::vector<OptionRow> option_rows(const SuggestView& view);
 
-// The policy alone, since the table has no room for its addition: "pack-nodes".
-std::string policy_name(const Candidate& candidate);
-
 // "cluster-autoscaler" or "Karpenter".
 std::string node_autoscaler_name(const SuggestView& view);
-
-// Names the pools_to_tune(): "NodePool default".
-std::string tuned_pools_text(const SuggestView& view);
 
 }  // namespace tightfit

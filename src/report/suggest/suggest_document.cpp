@@ -7,7 +7,7 @@
 #include <cmath>
 #include <utility>
 
-#include "report/forecast/job_words.hpp"
+#include "report/suggest/suggest_steps.hpp"
 #include "report/suggest/suggest_words.hpp"
 
 namespace tightfit {
@@ -43,13 +43,15 @@ Json idle_json(const IdleWorkload& workload) {
 // Sets the members that say which settings an option has.
 void add_settings(const SuggestView& view, const OptionChanges& changes, Json& json) {
   const Candidate* const candidate =
-      changes.candidate == 0 ? nullptr : &view.suggestion.tried[changes.candidate].candidate;
+      changes.candidate() == 0 ? nullptr : &view.suggestion.tried[changes.candidate()].candidate;
   json["configuration"] = candidate != nullptr ? Json(candidate->name()) : Json();
   json["needsPlugin"] = candidate != nullptr && candidate->needs_plugin;
-  const bool of_karpenter = view.options.has_karpenter();
-  json["threshold"] = changes.tunes_autoscaler && !of_karpenter ? Json(kHigherThreshold) : Json();
-  json["consolidationPolicy"] =
-      changes.tunes_autoscaler && of_karpenter ? Json(karpenter::kConsolidatingPolicy) : Json();
+  json["threshold"] = nullptr;
+  json["consolidationPolicy"] = nullptr;
+  for (const PlannedChange* each : changes.list) {
+    if (each->traits.member.empty()) continue;
+    std::visit([&](const auto& value) { json[each->traits.member] = value; }, each->traits.value);
+  }
 }
 
 std::string_view standing_of(const SuggestView& view, std::size_t place) {
@@ -66,7 +68,7 @@ Json option_json(const SuggestView& view, const SuggestWords& words, std::size_t
   const Option& option = view.option(place);
   const OptionRow& row = words.rows[place];
   Json json = {{"name", row.name},
-               {"recommended", words.recommends() && place == view.suggestion.choice.chosen},
+               {"recommended", view.advice.recommends() && place == view.suggestion.choice.chosen},
                {"standing", standing_of(view, place)},
                {"saving", saving_json(row.saving)},
                {"nodes", row.nodes},
@@ -74,7 +76,7 @@ Json option_json(const SuggestView& view, const SuggestWords& words, std::size_t
                {"runs", option.costs.size()},
                {"youChange", row.to_change},
                {"action", row.action},
-               {"removesNodes", option.changes.removes_nodes}};
+               {"removesNodes", option.changes.has(ChangeRole::kRemoval)}};
   json["meanJobWaitSeconds"] = option.job_wait ? Json(option.job_wait->mean) : Json();
   json["p95JobWaitSeconds"] = option.job_wait ? Json(option.job_wait->p95) : Json();
   add_settings(view, option.changes, json);
@@ -91,12 +93,21 @@ class StepList {
 
   Json make() const {
     const OptionChanges& chosen = suggestion_.chosen().changes;
-    const bool raises_first = chosen.tunes_autoscaler && chosen.candidate == 0;
     Json steps = Json::array();
-    for (Json step : {autoscaler_step(), raises_first ? threshold_step(0) : scheduler_step(false),
-                      raises_first ? scheduler_step(true) : threshold_step(chosen.candidate)}) {
-      if (!step.is_null()) steps.push_back(std::move(step));
+    const auto add = [&](Json made) {
+      if (!made.is_null()) steps.push_back(std::move(made));
+    };
+    add(autoscaler_step());
+    const bool tunes_first = chosen.has(ChangeRole::kTuning) && chosen.candidate() == 0;
+    if (!tunes_first) add(scheduler_step({}));
+    OptionChanges tunings;
+    for (const OwnedChange& each : suggestion_.changes) {
+      if (each->traits.role != ChangeRole::kTuning) continue;
+      const bool is_taken = chosen.includes({{each.get()}});
+      add(tuning_step(*each, tunings, is_taken));
+      if (is_taken) tunings = tunings.with(each.get());
     }
+    if (tunes_first) add(scheduler_step(tunings));
     for (const SavingBound& bound : words_.bounds) {
       steps.push_back(step(bound.kind, bound.name, "check", nullptr));
       steps.back()["saving"] = saving_json(bound.saving);
@@ -107,7 +118,7 @@ class StepList {
 
  private:
   const char* advice(bool is_taken) const {
-    return !is_taken ? "skip" : words_.recommends() ? "do" : "check";
+    return !is_taken ? "skip" : view_.advice.recommends() ? "do" : "check";
   }
 
   // `after`: the option that the step arrives at; null if it was not forecast.
@@ -127,7 +138,8 @@ class StepList {
   Json added_saving(const Option* before, const Option* after) const {
     if (before == nullptr || after == nullptr) return nullptr;
     const Option& baseline = suggestion_.options.front();
-    if (before->changes.removes_nodes && !after->changes.removes_nodes) before = &baseline;
+    if (before->changes.has(ChangeRole::kRemoval) && !after->changes.has(ChangeRole::kRemoval))
+      before = &baseline;
     const std::size_t runs = std::min(before->costs.size(), after->costs.size());
     const Estimate share = estimate_difference(before->costs, after->costs,
                                                mean_of(std::span(baseline.costs).first(runs)));
@@ -136,7 +148,7 @@ class StepList {
 
   Json autoscaler_step() const {
     const bool runs = suggestion_.baseline != Baseline::kTodaysNodes;
-    const Option* const alone = suggestion_.find(0, false);
+    const Option* const alone = suggestion_.find(0);
     // Nobody is surprised that restarts alone empty no node.
     if (!view_.period() && std::llround(suggestion_.with_todays_settings.mean * 100) == 0) {
       return nullptr;
@@ -145,36 +157,30 @@ class StepList {
                              : suggestion_.baseline == Baseline::kAutoscaler
                                  ? node_autoscaler_name(view_) + ", as it is"
                                  : node_autoscaler_name(view_);
-    Json json = step("NodeAutoscaler", name,
-                     runs ? "runs" : advice(suggestion_.chosen().changes.removes_nodes), alone);
+    Json json =
+        step("NodeAutoscaler", name,
+             runs ? "runs" : advice(suggestion_.chosen().changes.has(ChangeRole::kRemoval)), alone);
     json["saving"] = saving_json(shown_saving(view_, suggestion_.with_todays_settings,
                                               static_cast<double>(suggestion_.monthly)));
     json["detail"] = words_.baseline;
     return json;
   }
 
-  Json scheduler_step(bool after_threshold) const {
+  Json scheduler_step(const OptionChanges& tunings) const {
     if (suggestion_.leads.empty()) return nullptr;
     const std::size_t lead = suggestion_.lead != 0 ? suggestion_.lead : suggestion_.leads.front();
-    const Option* const after = suggestion_.find(lead, after_threshold);
+    const Option* const after = suggestion_.find(lead, tunings);
     Json json = step("Scheduler", suggestion_.tried[lead].candidate.name(),
                      advice(suggestion_.best != 0), after);
-    json["saving"] = added_saving(suggestion_.find(0, after_threshold), after);
+    json["saving"] = added_saving(suggestion_.find(0, tunings), after);
     if (after == nullptr) json["detail"] = why_no_option(view_, lead);
     return json;
   }
 
-  Json threshold_step(std::size_t candidate) const {
-    if (suggestion_.find(0, true) == nullptr) return nullptr;
-    const Option* const after = suggestion_.find(candidate, true);
-    const bool of_karpenter = view_.options.has_karpenter();
-    Json json = step(
-        of_karpenter ? "ConsolidationPolicy" : "Threshold",
-        of_karpenter ? std::string(karpenter::kConsolidatingPolicy)
-                     : fmt::format("threshold {} -> {}",
-                                   view_.period()->autoscaling.flags.threshold, kHigherThreshold),
-        advice(suggestion_.chosen().changes.tunes_autoscaler), after);
-    json["saving"] = added_saving(suggestion_.find(candidate, false), after);
+  Json tuning_step(const PlannedChange& tuning, const OptionChanges& earlier, bool is_taken) const {
+    const Option* const after = suggestion_.find(suggestion_.best, earlier.with(&tuning));
+    Json json = step(tuning.traits.step_kind, tuning.traits.step_name, advice(is_taken), after);
+    json["saving"] = added_saving(suggestion_.find(suggestion_.best, earlier), after);
     return json;
   }
 
@@ -184,10 +190,10 @@ class StepList {
 };
 
 Json release_json(const SuggestView& view) {
-  const ReleaseState& state = view.release->state;
-  return {{"namespace", view.options.today.release->namespace_name},
-          {"name", view.options.today.release->name},
-          {"policy", text_or_null(view.release->policy)},
+  const ReleaseState& state = view.advice.release->state;
+  return {{"namespace", view.cluster().today.release->namespace_name},
+          {"name", view.cluster().today.release->name},
+          {"policy", text_or_null(view.advice.release->policy)},
           {"ready", state.is_ready},
           {"placedPods", state.placed_pods},
           {"pods", state.pods}};
@@ -208,6 +214,28 @@ void add_options(const SuggestView& view, const SuggestWords& words, Json& json)
   json["risks"] = words.risks[chosen];
 }
 
+void add_route_members(const SuggestView& view, const SuggestWords& words, Json& json) {
+  json["linesToAdd"] = nullptr;
+  json["next"] = script_lines(view, request_section(view));
+  json["undo"] = Json::array();
+  json["routes"] = Json::array();
+  const std::vector<StepSection> sections = route_sections(view);
+  for (std::size_t i = 0; i < view.advice.routes.size(); ++i) {
+    const std::vector<std::string> next = script_lines(view, sections[2 * i]);
+    const std::vector<std::string> undo = script_lines(view, sections[2 * i + 1]);
+    json["routes"].push_back({{"title", sections[2 * i].heading},
+                              {"option", words.rows[view.advice.routes[i].option].name},
+                              {"next", next},
+                              {"undo", undo}});
+    for (const UserStep& step : sections[2 * i].steps) {
+      if (json["linesToAdd"].is_null()) json["linesToAdd"] = text_or_null(step.yaml);
+    }
+    if (i > 0) continue;
+    for (const std::string& line : next) json["next"].push_back(line);
+    json["undo"] = undo;
+  }
+}
+
 }  // namespace
 
 Json suggestion_json(const SuggestView& view, const SuggestWords& words) {
@@ -216,20 +244,20 @@ Json suggestion_json(const SuggestView& view, const SuggestWords& words) {
   json["cluster"] = view.cluster_name;
   json["provider"] = view.provider().name;
   json["verdict"] = words.verdict();
-  json["outcome"] = kOutcomeNames[static_cast<int>(words.outcome)];
-  json["marginal"] = words.is_marginal;
+  json["outcome"] = kOutcomeNames[static_cast<int>(view.advice.outcome)];
+  json["marginal"] = view.advice.is_marginal;
   add_settings(view, view.has_options() ? view.suggestion.chosen().changes : OptionChanges(), json);
-  json["nodes"] = view.input.scene.node_count();
+  json["nodes"] = view.suggestion.nodes;
   json["runs"] = 0;
-  json["currency"] = text_or_null(view.prices().currency);
+  json["currency"] = text_or_null(view.prices.currency);
   json["saving"] = saving_json({});
   json["baseline"] = nullptr;
-  json["history"] = view.has_options() ? history_json(view.period()) : Json();
+  json["history"] = view.history;
   for (const char* list : {"options", "steps", "risks", "blockingWorkloads", "idleRequests"}) {
     json[list] = Json::array();
   }
   if (view.has_options()) add_options(view, words, json);
-  for (const BlockingWorkload& each : view.blocked.workloads) {
+  for (const BlockingWorkload& each : view.suggestion.blocked.workloads) {
     json["blockingWorkloads"].push_back(
         {{"workload", each.name}, {"nodes", each.nodes.size()}, {"rule", each.example.rule}});
   }
@@ -241,18 +269,18 @@ Json suggestion_json(const SuggestView& view, const SuggestWords& words) {
   json["folder"] = text_or_null(view.folder);
   json["files"] = Json::array();
   json["otherFiles"] = Json::array();
-  for (const CandidateFiles& of_candidate : view.files) {
-    for (const SuggestedFile& each : of_candidate.made.files) {
-      json["files"].push_back({{"name", each.name}, {"text", each.text}});
-    }
-    for (const SuggestedFile& each : of_candidate.made.tools) {
-      json["otherFiles"].push_back(each.name);
-    }
+  for (const SuggestedFile& each : view.advice.files.files) {
+    json["files"].push_back({{"name", each.name}, {"text", each.text}});
   }
-  json["release"] = view.release ? release_json(view) : Json();
-  json["linesToAdd"] = text_or_null(words.lines_to_add);
-  json["next"] = words.next;
-  json["undo"] = words.undo;
+  for (const SuggestedFile& each : view.advice.files.tools) json["otherFiles"].push_back(each.name);
+  if (!view.advice.routes.empty()) json["otherFiles"].push_back(kStepsFile);
+  json["replacedFiles"] = view.replaced;
+  json["notRestarted"] = Json::array();
+  for (const ListedWorkload* each : left_out_workloads(view)) {
+    json["notRestarted"].push_back({{"workload", each->title}, {"reason", each->hazard}});
+  }
+  json["release"] = view.advice.release ? release_json(view) : Json();
+  add_route_members(view, words, json);
   json["assumptions"] = words.assumptions;
   return json;
 }

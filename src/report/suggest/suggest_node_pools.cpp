@@ -2,15 +2,17 @@
 // What `suggest` says about Karpenter's NodePools below its table.
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "report/scale_down_report.hpp"
 #include "report/suggest/suggest_words.hpp"
 
 namespace tightfit {
 
 std::vector<std::string> node_pool_sentences(const SuggestView& view) {
-  const NodeAutoscaling& autoscaling = view.options.autoscaling;
+  const NodeAutoscaling& autoscaling = view.cluster().autoscaling;
   if (!view.period() || !autoscaling.has(NodeAutoscaler::kKarpenter)) return {};
-  const Snapshot& snapshot = view.input.scene.snapshot();
+  const Snapshot& snapshot = *view.cluster().snapshot;
   const ScaleDownFacts facts(snapshot, autoscaling);
   std::vector<std::string> sentences;
   for (const NodePool& pool : snapshot.node_pools) {
@@ -32,10 +34,11 @@ std::vector<std::string> node_pool_sentences(const SuggestView& view) {
         "changes spec.disruption.budgets.",
         pool.name));
   }
-  const bool consolidates =
-      view.options.has_karpenter() && view.suggestion.chosen().changes.tunes_autoscaler;
+  const bool consolidates = std::ranges::any_of(
+      view.suggestion.chosen().changes.list,
+      [](const auto* each) { return each->traits.member == "consolidationPolicy"; });
   for (std::string& each : replacement_sentences(
-           view.blocked.all, nullptr,
+           view.suggestion.blocked.all, nullptr,
            consolidates ? " once it may consolidate" : ", as the forecast does")) {
     sentences.push_back(std::move(each));
   }

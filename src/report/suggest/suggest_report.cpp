@@ -6,9 +6,10 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <cmath>
 
-#include "base/text.hpp"
-#include "report/render/page.hpp"
+#include "report/render/amount_text.hpp"
+#include "report/suggest/suggest_steps.hpp"
 #include "report/suggest/suggest_words.hpp"
 
 namespace tightfit {
@@ -16,8 +17,8 @@ namespace {
 
 constexpr std::size_t kIdleRows = 10;
 
-bool is_recommended(const SuggestView& view, const SuggestWords& words, std::size_t option) {
-  return words.recommends() && option == view.suggestion.choice.chosen;
+bool is_recommended(const SuggestView& view, std::size_t option) {
+  return view.advice.recommends() && option == view.suggestion.choice.chosen;
 }
 
 // Leaves out the columns without any text, which a page would show.
@@ -35,16 +36,23 @@ Table table_of_filled_columns(std::vector<TableColumn> columns,
   return table;
 }
 
-Table options_table(const SuggestView& view, const SuggestWords& words) {
-  const std::string& currency = view.prices().currency;
+// Beside the baseline and the options that the verdict names, it has at most `others` rows.
+Table options_table(const SuggestView& view, const SuggestWords& words,
+                    std::size_t others = SIZE_MAX) {
+  std::vector<std::size_t> named = view.suggestion.offered();
+  named.insert(named.end(),
+               {0, view.suggestion.choice.marginal, view.suggestion.choice.close_rival});
+  std::size_t unnamed = 0;
+  const std::string& currency = view.prices.currency;
   const bool has_waits = view.has_options() && view.option(0).job_wait;
   std::vector<std::vector<Cell>> rows;
   for (std::size_t option = 0; option < words.rows.size(); ++option) {
     const OptionRow& row = words.rows[option];
+    if (std::ranges::count(named, option) == 0 && ++unnamed > others) continue;
     const bool is_harmful = view.option(option).verdict.is_harmful();
-    const CellStyle style = is_recommended(view, words, option) ? CellStyle::kGood
-                            : is_harmful                        ? CellStyle::kBad
-                                                                : CellStyle::kPlain;
+    const CellStyle style = is_recommended(view, option) ? CellStyle::kGood
+                            : is_harmful                 ? CellStyle::kBad
+                                                         : CellStyle::kPlain;
     const bool saves = option != 0;
     const std::optional<JobWait>& wait = view.option(option).job_wait;
     rows.push_back({{row.name, style},
@@ -60,7 +68,7 @@ Table options_table(const SuggestView& view, const SuggestWords& words) {
   // A terminal of 80 columns has room for the range, for money or for the waits.
   return table_of_filled_columns({{"OPTION"},
                                   {"SAVES", true},
-                                  {"RANGE", true, has_waits || !view.prices().empty()},
+                                  {"RANGE", true, has_waits || !view.prices.empty()},
                                   {currency.empty() ? "A MONTH" : currency + "/MONTH", true},
                                   {"NODES", true},
                                   {"EVICTIONS", true},
@@ -75,11 +83,12 @@ Figure options_figure(const SuggestView& view, const SuggestWords& words) {
   Figure figure;
   for (std::size_t option = 0; option < words.rows.size(); ++option) {
     const OptionRow& row = words.rows[option];
-    const ShownSaving& saving = option == 0 ? words.baseline_cost : row.saving;
-    std::string value = (option == 0 ? "costs " : "saves ") + saving.percent_text();
-    if (!saving.money.empty()) value += ", " + saving.monthly_text();
+    // The rounded cost and the rounded saving add up to 100.
+    std::string value = fmt::format("costs {}%", 100 - std::llround(row.saving.percent));
+    const ShownSaving& money = option == 0 ? words.baseline_cost : row.saving;
+    if (!money.money.empty()) value += (option == 0 ? ", " : ", saves ") + money.monthly_text();
     Bar bar{row.name, value, 0, 1 - row.saving.percent / 100};
-    if (is_recommended(view, words, option)) {
+    if (is_recommended(view, option)) {
       bar.name += " (recommended)";
       bar.color = ChartColor::kGreen;
     } else if (view.option(option).verdict.is_harmful()) {
@@ -122,25 +131,6 @@ void add_idle(const SuggestView& view, const SuggestWords& words, std::size_t mo
   }
 }
 
-// Long commands go on in the next line.
-std::vector<std::string> shell_lines(const std::vector<std::string>& commands) {
-  constexpr std::size_t kWidth = 76;
-  std::vector<std::string> lines;
-  lines.reserve(commands.size());
-  for (const std::string& command : commands) {
-    std::string rest = visible_text(command);
-    // A quoted word may have spaces.
-    while (!rest.starts_with('#') && rest.size() > kWidth) {
-      const std::size_t at = rest.rfind(" -", std::min(kWidth - 2, rest.find('\'')));
-      if (at == std::string::npos || at < 2) break;
-      lines.push_back(fmt::format("{} \\", rest.substr(0, at)));
-      rest.replace(0, at, " ");
-    }
-    lines.push_back(std::move(rest));
-  }
-  return lines;
-}
-
 // The risks of the chosen option, and then the further ones of the alternative, by heading.
 std::vector<std::pair<std::string, std::vector<std::string>>> risk_lists(
     const SuggestView& view, const SuggestWords& words) {
@@ -161,29 +151,35 @@ std::vector<std::pair<std::string, std::vector<std::string>>> risk_lists(
   return lists;
 }
 
-std::vector<std::string> lines_to_add(const SuggestWords& words) {
-  std::vector<std::string> lines;
-  for (std::string_view rest = words.lines_to_add; !rest.empty();) {
-    const std::size_t end = std::min(rest.find('\n'), rest.size());
-    lines.push_back(visible_text(rest.substr(0, end)));
-    rest.remove_prefix(std::min(end + 1, rest.size()));
-  }
-  return lines;
-}
-
-void add_indented(const std::string& heading, const std::vector<std::string>& lines, Answer& out) {
-  if (lines.empty()) return;
-  std::string text = fmt::format("\n{}:\n", heading);
-  for (const std::string& line : lines) text += line.empty() ? "\n" : fmt::format("  {}\n", line);
-  out.put(std::move(text));
-}
-
 void add_details(const SuggestWords& words, Answer& out) {
   for (const std::string& each : words.details) out.say(each, "- ");
   for (const SavingBound& each : words.bounds) out.say(each.detail, "- ");
 }
 
-Answer suggest_text(const SuggestView& view, const SuggestWords& words, bool is_wide) {
+void add_list(const std::string& heading, const std::vector<std::string>& items, Answer& out) {
+  if (items.empty()) return;
+  out.put("\n");
+  if (!heading.empty()) out.say(heading + ":");
+  for (const std::string& each : items) out.say(each, "- ");
+}
+
+constexpr const char* kLeftOutHeading = "Workloads that are not restarted";
+
+std::vector<std::string> left_out_sentences(const SuggestView& view) {
+  std::vector<std::string> all;
+  for (const ListedWorkload* each : left_out_workloads(view)) {
+    all.push_back(fmt::format("{} is left out, because {}.", each->title, each->hazard));
+  }
+  return all;
+}
+
+std::string files_sentence(const SuggestView& view) {
+  if (view.folder.empty()) return "";
+  return fmt::format("The files are in the folder {}. Follow {} there, which also has the undo.",
+                     view.folder, kStepsFile);
+}
+
+Answer suggest_wide(const SuggestView& view, const SuggestWords& words) {
   Answer out{.caveats = view.own_caveats, .verdict = {words.headline}};
   for (const std::string& each : words.qualifiers) out.say(each);
   if (!words.baseline.empty()) out.put("\n");
@@ -191,39 +187,103 @@ Answer suggest_text(const SuggestView& view, const SuggestWords& words, bool is_
   out.add_section(options_table(view, words));
   if (!words.details.empty()) out.put("\n");
   add_details(words, out);
-  for (const auto& [heading, risks] : risk_lists(view, words)) {
-    out.put("\n");
-    out.say(heading + ":");
-    for (const std::string& each : risks) out.say(each, "- ");
-  }
-  add_idle(view, words, is_wide ? 0 : kIdleRows, out);
-  if (view.has_options() || !words.idle_notes.empty()) out.put("\n");
-  if (is_wide) {
-    for (const std::string& each : words.assumptions) out.say(each, "- ");
-  } else {
-    out.say(words.basis);
-  }
+  for (const auto& [heading, risks] : risk_lists(view, words)) add_list(heading, risks, out);
+  add_list(kLeftOutHeading, left_out_sentences(view), out);
+  add_idle(view, words, 0, out);
+  add_list("", words.assumptions, out);
   for (const std::string& each : words.idle_notes) out.say(each);
-  // The commands come last.
-  Caveats notes = out.caveats;
-  std::erase_if(notes, std::mem_fn(&Caveat::decides));
-  std::erase_if(out.caveats, std::not_fn(&Caveat::decides));
-  for (const std::string& each : caveat_sentences(notes)) out.say(each, "note: ");
-  add_indented(words.lines_heading, lines_to_add(words), out);
-  add_indented("Next", shell_lines(words.next), out);
-  add_indented("To undo what Helm has done", shell_lines(words.undo), out);
+  add_steps_as_text(view, request_section(view), out);
+  for (const StepSection& each : route_sections(view)) add_steps_as_text(view, each, out);
+  if (!view.folder.empty()) out.put("\n");
+  out.say(files_sentence(view));
   return out;
 }
 
-void add_code(const std::string& heading, const std::vector<std::string>& lines, Answer& out) {
-  if (lines.empty()) return;
-  out.add(Heading{heading});
-  std::string html;
-  for (const std::string& each : lines) {
-    html += element(each.starts_with('#') ? "span class=soft" : "code", each);
-    html += '\n';
+// How many of each of its parts the short answer shows.
+struct Excerpt {
+  std::size_t rows = 0;  // as options_table() takes them
+  std::size_t risks = 0;
+  std::size_t requests = 0;  // 0 or 1, as are the next two
+  std::size_t baseline = 0;
+  std::size_t idle = 0;
+  std::size_t details = 0;
+  std::size_t bounds = 0;
+};
+
+Answer suggest_excerpt(const SuggestView& view, const SuggestWords& words, const Excerpt& shown) {
+  Answer out{.caveats = view.own_caveats, .verdict = {words.headline}};
+  for (const std::string& each : words.qualifiers) out.say(each);
+  if (shown.baseline > 0 && !words.baseline.empty()) {
+    out.put("\n");
+    out.say(words.baseline);
   }
-  out.add(Markup{"<pre>" + html + "</pre>\n"});
+  std::vector<std::string> omitted;
+  const auto omit = [&](std::size_t count, const std::string& what) {
+    if (count > 0) omitted.push_back(counted(static_cast<std::int64_t>(count), what));
+  };
+  const auto first = [](std::vector<std::string> all, std::size_t most) {
+    all.resize(std::min(most, all.size()));
+    return all;
+  };
+  Table table = options_table(view, words, shown.rows);
+  omit(words.rows.size() - table.rows().size(), "more option");
+  out.add_section(std::move(table));
+  std::vector<std::string> details = first(words.details, shown.details);
+  for (std::size_t i = 0; i < std::min(shown.bounds, words.bounds.size()); ++i) {
+    details.push_back(words.bounds[i].detail);
+  }
+  add_list("", details, out);
+  if (const std::size_t chosen = view.suggestion.choice.chosen; chosen != 0) {
+    const std::vector<std::string> risks = first(words.risks[chosen], shown.risks);
+    add_list(fmt::format("Risks of the option \"{}\"", words.rows[chosen].name), risks, out);
+    omit(words.risks[chosen].size() - risks.size(), risks.empty() ? "risk" : "more risk");
+  }
+  if (shown.idle > 0) {
+    add_idle(view, words, kIdleRows, out);
+    add_list("", words.idle_notes, out);
+  } else if (!view.idle.workloads.empty()) {
+    omitted.emplace_back("the idle requests");
+  }
+  if (shown.requests > 0) add_steps_as_text(view, request_section(view), out);
+  if ((view.folder.empty() && !view.advice.routes.empty()) ||
+      (shown.requests == 0 && !view.advice.requests.empty())) {
+    omitted.emplace_back("the steps");
+  }
+  if (!view.has_options() && omitted.empty()) return out;
+  out.put("\n");
+  out.say(files_sentence(view));
+  out.say(fmt::format("-o wide adds {}{}all reasons and assumptions.", fmt::join(omitted, ", "),
+                      omitted.empty() ? "" : ", and "));
+  return out;
+}
+
+// The verdict and the caveats always stay. The other parts come by their weight while they fit.
+Answer suggest_screen(const SuggestView& view, const SuggestWords& words) {
+  constexpr std::ptrdiff_t kScreenLines = 40;
+  constexpr std::size_t kAll = 20;
+  const auto fits = [&](const Excerpt& tried) {
+    Answer answer = suggest_excerpt(view, words, tried);
+    answer.caveats = view.advice.caveats;
+    const Rendered text = render(std::move(answer), {.width = 80});
+    return std::ranges::count(text.out, '\n') <= kScreenLines;
+  };
+  using Part = std::pair<std::size_t Excerpt::*, std::size_t>;
+  Excerpt shown;
+  for (const auto& [part, most] : std::initializer_list<Part>{{&Excerpt::risks, 1},
+                                                              {&Excerpt::rows, 5},
+                                                              {&Excerpt::requests, 1},
+                                                              {&Excerpt::details, 1},
+                                                              {&Excerpt::risks, 2},
+                                                              {&Excerpt::baseline, 1},
+                                                              {&Excerpt::risks, 3},
+                                                              {&Excerpt::rows, kAll},
+                                                              {&Excerpt::details, kAll},
+                                                              {&Excerpt::risks, kAll},
+                                                              {&Excerpt::bounds, 2},
+                                                              {&Excerpt::idle, 1}}) {
+    for (Excerpt more = shown; ++(more.*part) <= most && fits(more);) shown = more;
+  }
+  return suggest_excerpt(view, words, shown);
 }
 
 // Compares the chosen option with the first one, which changes nothing.
@@ -238,7 +298,7 @@ std::vector<KeyFigure> key_figures(const SuggestView& view, const SuggestWords& 
     nodes.values.push_back({row.nodes_text(), row.name});
     if (row.evictions) evictions.values.push_back({std::to_string(*row.evictions), row.name});
     // A saving in large type would read as a recommendation.
-    if (option == 0 || !words.recommends()) continue;
+    if (option == 0 || !view.advice.recommends()) continue;
     saving.values.push_back({row.saving.percent_text(), row.name});
     if (row.saving.money.empty()) continue;
     saving.values.push_back({row.saving.money, row.saving.currency + " a month"});
@@ -268,9 +328,11 @@ Answer suggest_page(const SuggestView& view, const SuggestWords& words) {
     out.add(Heading{heading});
     for (const std::string& each : risks) out.add(Paragraph{each, Tone::kRisk});
   }
-  add_code(words.lines_heading, lines_to_add(words), out);
-  add_code("Next steps", shell_lines(words.next), out);
-  add_code("To undo what Helm has done", shell_lines(words.undo), out);
+  const std::vector<std::string> left_out = left_out_sentences(view);
+  if (!left_out.empty()) out.add(Heading{kLeftOutHeading});
+  for (const std::string& each : left_out) out.say(each, "- ");
+  add_steps_to_page(view, request_section(view), out);
+  for (const StepSection& each : route_sections(view)) add_steps_to_page(view, each, out);
   if (!view.idle.workloads.empty()) out.add(Heading{"Requested but idle"});
   add_idle(view, words, kIdleRows, out);
   return out;
@@ -293,7 +355,8 @@ Answer suggest_report(const SuggestView& view, const OutputStyle& style) {
     return {.caveats = view.own_caveats, .document = suggestion_json(view, words)};
   }
   if (style.format == OutputFormat::kHtml) return suggest_page(view, words);
-  if (style.is_text()) return suggest_text(view, words, style.format == OutputFormat::kWide);
+  if (style.format == OutputFormat::kWide) return suggest_wide(view, words);
+  if (style.is_text()) return suggest_screen(view, words);
   return suggest_picture(view, words);
 }
 

@@ -9,15 +9,14 @@
 
 namespace tightfit {
 
-// Returns the reasons why the suggestion may be wrong, without those of the input. With
-// `trusts_input`, a kind of objects that the input lacks is taken not to exist.
-Caveats suggest_caveats(const SuggestView& view, bool trusts_input);
+// Returns the text of steps.md. REQUIRES: the advice has routes.
+std::string steps_file(const SuggestView& view);
 
 // One screen, a page, a picture or a document.
 Answer suggest_report(const SuggestView& view, const OutputStyle& style);
 
 // For `validate --suggest`: the file of the best candidate, after comments with the results of all.
-Answer suggested_configuration(const SuggestionInput& input, const TodaysScheduler& today,
+Answer suggested_configuration(const PlacementCheck& check, const TodaysScheduler& today,
                                const Suggestion& suggestion);
 
 // Whether that is today's configuration, because no candidate does better.

@@ -4,7 +4,8 @@
 
 #include "report/crowding_text.hpp"
 #include "report/explain_words.hpp"
-#include "report/forecast/recommendation_words.hpp"
+#include "report/render/amount_text.hpp"
+#include "report/saving_words.hpp"
 #include "report/suggest/suggest_words.hpp"
 
 namespace tightfit {
@@ -21,12 +22,17 @@ std::string trouble_sentence(const SuggestView& view, const Risk& risk, std::siz
                                ? "The rollout of " + workloads + " stalls"
                                : fmt::format("All replicas of {} come to share one {}", workloads,
                                              risk.kind == kOnOneNode ? "node" : "zone");
-  return fmt::format(
-      "{} in {} of {}{} {}. {}", what, risk.runs, counted(static_cast<std::int64_t>(runs), "run"),
-      risk.workloads.size() > risk.most ? ". Over all runs, this happens to" : ":",
-      listed_names(risk.workloads, kNamedAtRisk),
-      risk.kind >= kOnOneNode ? "A topology spread constraint keeps replicas apart."
-                              : fmt::format("`{} compare` shows the cause.", view.program));
+  return fmt::format("{} in {} of {}{}{} {}. {}", what, risk.runs,
+                     counted(static_cast<std::int64_t>(runs), "run"),
+                     risk.unchanged_runs == 0 ? ""
+                     : risk.unchanged_runs < risk.runs
+                         ? fmt::format(" ({} if you change nothing)", risk.unchanged_runs)
+                         : " (fewer workloads if you change nothing)",
+                     risk.workloads.size() > risk.most ? ". Over all runs, this happens to" : ":",
+                     listed_names(risk.workloads, kNamedAtRisk),
+                     risk.kind >= kOnOneNode
+                         ? "A topology spread constraint keeps replicas apart."
+                         : fmt::format("`{} compare` shows the cause.", view.question.program));
 }
 
 void add_packing_risks(const PackingRisks& risks, std::vector<std::string>& all) {
@@ -59,7 +65,13 @@ std::vector<std::string> risk_sentences(const SuggestView& view, const Option& o
   const TriedCandidate& tried = view.tried(option);
   // Pods that lack room with either configuration get new nodes.
   if (tried.placement.loss.exists() && !tried.placement.is_too_full) {
-    all.push_back(fmt::format("{} {}.", policy_name(tried.candidate), loss_text(tried.placement)));
+    all.push_back(fmt::format("{} {}.", tried.candidate.short_name(), loss_text(tried.placement)));
+  }
+  const bool names_workloads =
+      !risks.troubles.empty() && risks.troubles.front().kind <= Risk::Kind::kStalled;
+  if (risks.may_harm && !names_workloads) {
+    all.push_back(fmt::format("The runs do not rule out harm: {}. --runs makes more runs.",
+                              harm_text(option.verdict)));
   }
   bool has_node_risk = false;
   for (const Risk& risk : risks.troubles) {
@@ -68,27 +80,21 @@ std::vector<std::string> risk_sentences(const SuggestView& view, const Option& o
     has_node_risk = risk.kind == Risk::Kind::kOnOneNode;
     all.push_back(trouble_sentence(view, risk, risks.runs));
   }
-  add_packing_risks(risks.packing, all);
-  if (!view.period()) return all;
-  if (option.changes.tunes_autoscaler && view.options.has_karpenter()) {
-    all.push_back(
-        fmt::format("Karpenter then evicts running pods in {}, also long jobs and pods with GPUs. "
-                    "The annotation "
-                    "karpenter.sh/do-not-disrupt protects a pod. You can also leave a NodePool as "
-                    "it is, and save less.",
-                    tuned_pools_text(view)));
+  for (const PlannedChange* each : option.changes.list) {
+    if (!each->traits.risk.empty()) all.push_back(each->traits.risk);
   }
   const std::vector<std::string>& single = risks.single_replicas;
-  if (!single.empty() && (option.changes.removes_nodes || option.changes.tunes_autoscaler)) {
+  if (!single.empty()) {
     all.push_back(
         fmt::format("An eviction takes down {} with one replica: {}. A second replica avoids that.",
                     counted(static_cast<std::int64_t>(single.size()), "workload"),
                     listed_names(single, kNamedAtRisk)));
   }
-  const bool has_autoscaler =
-      option.changes.removes_nodes || view.suggestion.baseline != Baseline::kTodaysNodes;
+  add_packing_risks(risks.packing, all);
+  const bool has_autoscaler = option.changes.has(ChangeRole::kRemoval) ||
+                              view.suggestion.baseline != Baseline::kTodaysNodes;
   // Placeholders wait for new nodes in place of other pods.
-  if (has_autoscaler && risks.longest_wait >= 60 && view.idle.placeholders.empty() &&
+  if (has_autoscaler && risks.waits_for_nodes && view.idle.placeholders.empty() &&
       !option.job_wait) {
     all.push_back(fmt::format(
         "With less room to spare, a new pod may wait {} for a node to boot. Placeholder pods of "

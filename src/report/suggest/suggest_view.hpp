@@ -7,62 +7,37 @@
 #include <string>
 #include <vector>
 
-#include "simulate/suggest/files.hpp"
-#include "simulate/suggest/idle_requests.hpp"
-#include "simulate/suggest/suggest.hpp"
+#include "report/render/answer.hpp"
+#include "report/suggest/shell_lines.hpp"
+#include "simulate/suggest/advice.hpp"
 
 namespace tightfit {
 
-struct CandidateFiles {
-  std::size_t candidate = 0;  // the place in Suggestion::tried
-  SuggestedFiles made;
-};
-
-// The release of our chart that runs already.
-struct RunningRelease {
-  ReleaseState state;
-  std::string policy;  // "" if its configuration is not known, or is no ready-made policy
-};
-
-// Refers to its first three members. The suggestion has no options if no saving can be given:
-// either the input lacks most pods, or the provider does not bill nodes.
-struct SuggestView {
-  const SuggestionInput& input;
-  const SuggestionOptions& options;
+// Refers to its first four members.
+struct SuggestView {  // NOLINT(bugprone-exception-escape): moving a Json does not throw
   const Suggestion& suggestion;
-  bool lacks_most_pods = false;
+  const Advice& advice;
+  const IdleRequests& idle;
+  const Prices& prices;
   // Why the provider is assumed, as a clause; "" if the nodes show none.
   std::string provider_evidence{};
-  Caveats own_caveats{};  // from suggest_caveats()
-  Caveats caveats{};      // these, and those that the program adds for the input
-  BlockedNodes blocked{};
-  IdleRequests idle{};
-  std::optional<RunningRelease> release{};
+  Caveats own_caveats{};  // those of the advice that the program does not add to every answer
   std::string cluster_name{};
-  std::vector<CandidateFiles> files{};  // of the chosen option and of the alternative
-  std::string folder{};                 // where they are; "": they are not written
-  // As words of a shell: the program, the value of -c if there is one, and the flags that `compare`
-  // shares.
-  std::string program{};
-  std::string today{};
-  std::string flags{};
-  // These flags without the files of the cluster, which a change outdates; and the further flags
-  // that ask `suggest` the same question.
-  std::string live_flags{};
-  std::string question_flags{};
-  // The values of --context and --kubeconfig; "" for kubectl's own choice.
-  std::string context{};
-  std::string kubeconfig{};
+  AskedQuestion question{};
+  // What every forecast over time says, from report/forecast.
+  std::vector<std::string> job_assumptions{};
+  std::vector<std::string> karpenter_assumptions{};
+  Json history{};
+
+  std::string folder{};                 // of the files; "": they are not written
+  std::vector<std::string> replaced{};  // those that had another content before
 
   bool has_options() const { return !suggestion.options.empty(); }
-  const Prices& prices() const { return input.measurer.prices(); }
-  const ProviderRules& provider() const { return provider_rules(options.provider); }
-  // REQUIRES, for the next three: has_options().
-  const std::optional<Period>& period() const { return suggestion.forecaster->scenario().period; }
+  const Situation& cluster() const { return *suggestion.situation; }
+  const ProviderRules& provider() const { return provider_rules(cluster().provider); }
+  const std::optional<ForecastSpan>& period() const { return suggestion.period; }
   const Option& option(std::size_t place) const { return suggestion.options[place]; }
-  const TriedCandidate& tried(const Option& option) const {
-    return suggestion.tried[option.changes.candidate];
-  }
+  const TriedCandidate& tried(const Option& option) const { return suggestion.tried_of(option); }
 };
 
 }  // namespace tightfit

@@ -7,15 +7,13 @@
 
 #include <algorithm>
 #include <cmath>
-#include <map>
 
 #include "base/shell_word.hpp"
 #include "base/time.hpp"
 #include "report/crowding_text.hpp"
 #include "report/explain_words.hpp"
-#include "report/forecast/job_words.hpp"
-#include "report/forecast/karpenter_words.hpp"
-#include "report/forecast/recommendation_words.hpp"
+#include "report/render/amount_text.hpp"
+#include "report/saving_words.hpp"
 #include "report/scale_down_report.hpp"
 
 namespace tightfit {
@@ -34,10 +32,10 @@ std::string provider_sentence(const SuggestView& view) {
           ? "The nodes show no provider, so this assumes a self-managed cluster (see --target)."
           : fmt::format("This is advice for {}, because {}.", rules.title, view.provider_evidence);
   if (view.has_options() && view.period() && !rules.allows_threshold &&
-      !view.options.has_karpenter()) {
+      view.cluster().autoscaling.has(NodeAutoscaler::kClusterAutoscaler)) {
     text += fmt::format(" {} does not let you set the autoscaler's threshold.", rules.title);
   }
-  if (is_too_old_for_configuration(view.input.scene.snapshot(), rules.provider)) {
+  if (is_too_old_for_configuration(*view.cluster().snapshot, rules.provider)) {
     text += fmt::format(" AKS takes a scheduler configuration only from Kubernetes {} on.",
                         kFirstConfigurableAks);
   }
@@ -46,18 +44,12 @@ std::string provider_sentence(const SuggestView& view) {
 
 // Returns "" if no node group is at its least size.
 std::string minimum_sentence(const SuggestView& view) {
-  const loop::ClusterState& state = view.input.cluster.state;
-  std::map<std::string, std::int64_t> sizes;
-  for (schedule::NodeId id = 0; id < state.nodes().size(); ++id) {
-    ++sizes[view.input.groups.group_of(id, state.nodes()[id])];
-  }
   std::vector<std::string> groups;
-  for (const auto& [group, least] : view.options.autoscaling.flags.min_sizes) {
-    if (least > 1 && sizes[group] > 0 && sizes[group] <= least) {
-      groups.push_back(fmt::format("{} ({} nodes)", group, least));
-    }
+  groups.reserve(view.suggestion.at_minimum.size());
+  for (const auto& [group, least] : view.suggestion.at_minimum) {
+    groups.push_back(fmt::format("{} ({} nodes)", group, least));
   }
-  if (groups.empty() || !view.period()) return "";
+  if (groups.empty()) return "";
   return fmt::format(
       "No option can shrink a node group that is at its minimum: {}. --autoscaler-flag "
       "nodes=MIN:MAX:GROUP tries a lower one.",
@@ -65,13 +57,13 @@ std::string minimum_sentence(const SuggestView& view) {
 }
 
 void withhold_saving(const SuggestView& view, SuggestWords& words) {
-  if (view.lacks_most_pods) {
+  if (view.suggestion.withheld == Withheld::kLacksPods) {
     words.headline = "No saving can be given, because the input lacks most of the cluster's pods.";
     words.qualifiers = {"Nodes whose pods are missing look empty, so any figure would be too high.",
                         "If no pod is missing, pass --assume-complete."};
     return;
   }
-  if (view.suggestion.needs_history) {
+  if (view.suggestion.withheld == Withheld::kNeedsHistory) {
     words.headline = "No saving can be given without a history of the jobs.";
     words.qualifiers = {
         "Packing usually pays in such a cluster, because nodes then run empty as their jobs end."};
@@ -86,13 +78,17 @@ void withhold_saving(const SuggestView& view, SuggestWords& words) {
   words.details = {provider_sentence(view)};
 }
 
-// Whether a gain rests only on the pods that today's scheduler would lose if all were placed
-// afresh.
-bool only_keeps_todays_pods(const PlacementVerdict& placement) {
-  constexpr double kHalf = 0.5;
-  return placement.places_more() &&
-         (!placement.devices || placement.devices->after < placement.devices->today + kHalf) &&
-         (!placement.pending || placement.pending->after > placement.pending->today - kHalf);
+std::string release_sentences(const SuggestView& view) {
+  const ChartRelease& release = *view.cluster().today.release;
+  const auto& [state, policy] = *view.advice.release;
+  const std::string runs = !state.is_ready  ? "has no Ready replica"
+                           : policy.empty() ? "runs already"
+                                            : "runs the policy " + policy;
+  return fmt::format(
+      "Our chart's release {} in the namespace {} {}. It has placed {} of {} so far. The baseline "
+      "includes that release.",
+      release.name, release.namespace_name, runs, state.placed_pods,
+      counted(static_cast<std::int64_t>(state.pods), "pod"));
 }
 
 // Fills in the words of an answer that has options. Refers to its arguments.
@@ -105,11 +101,12 @@ class OptionWriter {
     words_.rows = option_rows(view_);
     words_.baseline_cost = shown_saving(view_, {1, 1, 1}, suggestion_.baseline_monthly);
     write_headline();
-    if (view_.release) words_.qualifiers.push_back(release_sentences(view_));
+    if (view_.advice.release) words_.qualifiers.push_back(release_sentences(view_));
     write_job_wait();
     for (const ExceededLimit& limit : suggestion_.limits) {
       words_.qualifiers.push_back("Pods stay Pending because of a limit. " + limit_text(limit));
     }
+    write_left_out();
     write_margins();
     if (choice_.chosen != 0) write_alternative();
     write_baseline();
@@ -152,6 +149,7 @@ class OptionWriter {
   std::string unjudged_scheduler() const;
   void write_headline();
   void write_job_wait();
+  void write_left_out();
   void write_margins();
   void write_alternative();
   void write_baseline();
@@ -170,17 +168,17 @@ class OptionWriter {
 // Says which scheduler configuration could not be judged although it might pay; "" if there is no
 // such gap.
 std::string OptionWriter::unjudged_scheduler() const {
-  if (!suggestion_.scheduler_problem.empty()) {
+  if (view_.advice.unjudged == Unjudged::kSchedulerProblem) {
     return fmt::format("Another scheduler configuration could not be judged: {}.",
                        suggestion_.scheduler_problem);
   }
-  if (suggestion_.profile_to_try != 0) {
+  if (view_.advice.unjudged == Unjudged::kProviderProfile) {
     return fmt::format(
         "Try the profile {} of GKE first: it is one setting, and may save up to {}. It could not "
         "be judged, because Google does not publish its threshold.",
         view_.provider().packing_profile, percent_text(suggestion_.profile_with_threshold->mean));
   }
-  if (view_.options.today.source != Source::kReleaseAssumed) return "";
+  if (view_.advice.unjudged != Unjudged::kUnknownRelease) return "";
   return "Another scheduler configuration could not be judged, because the input lacks today's.";
 }
 
@@ -193,9 +191,8 @@ void OptionWriter::write_headline() {
                       ? " without doing harm"
                       : "");
   const std::string unjudged = unjudged_scheduler();
-  if (!is_certain(view_.caveats)) {
-    const bool is_one = std::ranges::count_if(view_.caveats, &Caveat::decides) == 1;
-    words_.outcome = chosen != 0 ? SuggestOutcome::kNotSure : SuggestOutcome::kNotJudged;
+  if (!is_certain(view_.advice.caveats)) {
+    const bool is_one = std::ranges::count_if(view_.advice.caveats, &Caveat::decides) == 1;
     words_.headline =
         fmt::format("{}, because the {} above could reverse the result.",
                     chosen != 0 ? "No option is recommended" : "The options could not be judged",
@@ -204,8 +201,7 @@ void OptionWriter::write_headline() {
                                     ? fmt::format("In the forecast, the best choice is to {}: {}.",
                                                   row(chosen).action, gain(chosen))
                                     : fmt::format("In the forecast, {}.", nothing_pays));
-  } else if (chosen != 0) {
-    words_.outcome = SuggestOutcome::kChange;
+  } else if (view_.advice.outcome == SuggestOutcome::kChange) {
     Statement advice = with_clause(with_capital(row(chosen).action), gain(chosen));
     // An action can name many NodePools.
     if (!is_short(advice.sentence)) {
@@ -213,16 +209,13 @@ void OptionWriter::write_headline() {
     }
     words_.headline = advice.sentence;
     if (!advice.rest.empty()) words_.qualifiers.push_back(advice.rest);
-  } else if (!unjudged.empty() || (runs_disagree(choice_.marginal) &&
-                                   row(choice_.marginal).saving.percent >= kWorthwhile * 100)) {
+  } else if (view_.advice.outcome == SuggestOutcome::kNotJudged) {
     words_.headline = "No option is recommended, but not all options could be judged.";
-  } else if (view_.options.today.source == Source::kPackingProfile && words_.rows.size() == 1) {
-    words_.outcome = SuggestOutcome::kChangeNothing;
+  } else if (view_.cluster().today.source == Source::kPackingProfile && words_.rows.size() == 1) {
     words_.headline =
         fmt::format("Change nothing: the profile {} is on, and {} allows no other option.",
                     view_.provider().packing_profile, view_.provider().title);
   } else {
-    words_.outcome = SuggestOutcome::kChangeNothing;
     words_.headline = fmt::format("Change nothing: {}.", nothing_pays);
   }
   if (!unjudged.empty()) words_.qualifiers.push_back(unjudged);
@@ -235,9 +228,26 @@ void OptionWriter::write_job_wait() {
       fmt::format("With this change, {}.", wait_change_text(*view_.option(0).job_wait, *then)));
 }
 
+void OptionWriter::write_left_out() {
+  std::vector<std::string> titles;
+  for (const ListedWorkload* each : left_out_workloads(view_)) titles.push_back(each->title);
+  if (titles.empty()) return;
+  const std::string workloads =
+      fmt::format("{} that cannot be restarted safely: {}", counted_size(titles.size(), "workload"),
+                  listed_names(titles, 2));
+  if (!view_.period()) {
+    words_.qualifiers.push_back(fmt::format("No option moves {}.", workloads));
+  } else if (suggestion_.without_left_out) {
+    words_.qualifiers.push_back(
+        fmt::format("The saving is only {} without your own rollouts of {}.",
+                    percent_text(suggestion_.without_left_out->mean), workloads));
+  } else {
+    words_.left_out = fmt::format("The steps leave out {}.", workloads);
+  }
+}
+
 void OptionWriter::write_margins() {
   const std::size_t marginal = choice_.marginal;
-  words_.is_marginal = marginal != 0 || choice_.close_rival != 0;
   if (runs_disagree(marginal)) {
     words_.qualifiers.push_back(
         fmt::format("The result for the {} is marginal, because the runs disagree: it saves {}. "
@@ -248,10 +258,9 @@ void OptionWriter::write_margins() {
         "The saving of the {} is marginal: it is {}, and a change is worth making from {} on.",
         named(marginal), row(marginal).saving.with_range(), percent_text(kWorthwhile)));
   }
-  if (only_keeps_todays_pods(view_.tried(suggestion_.chosen()).placement)) {
+  if (view_.advice.only_keeps_todays_pods) {
     words_.qualifiers.emplace_back(
         "The gain in placed pods is marginal, because the cluster has placed as many today.");
-    words_.is_marginal = true;
   }
   if (const std::size_t rival = choice_.close_rival; rival != 0) {
     words_.qualifiers.push_back(
@@ -264,10 +273,11 @@ void OptionWriter::write_alternative() {
   const std::size_t other = choice_.alternative;
   if (other == 0 || !view_.option(other).is_as_good) return;
   const Option& option = view_.option(other);
-  std::string text =
-      fmt::format("Another option is as good{}: {}.",
-                  option.effort > suggestion_.chosen().effort ? ", but takes more effort" : "",
-                  row(other).action);
+  std::string text = fmt::format("Another option is as good{}: {}.",
+                                 option.changes.effort() > suggestion_.chosen().changes.effort()
+                                     ? ", but takes more effort"
+                                     : "",
+                                 row(other).action);
   if (!only_places_more(other) && !only_evicts_fewer(other) && other != choice_.close_rival) {
     text += fmt::format(" It saves about {}.", row(other).saving.percent_text());
   }
@@ -282,38 +292,38 @@ void OptionWriter::write_alternative() {
 void OptionWriter::write_baseline() {
   const Estimate& drift = suggestion_.with_todays_settings;
   if (suggestion_.baseline == Baseline::kTodaysNodes || std::abs(drift.mean) < kWorthwhile) return;
-  if (view_.options.trace) {
+  if (view_.period()->has_trace) {
     words_.baseline = fmt::format(
         "If you change nothing, the cluster has {} nodes on average during the trace. Today it has "
         "{}. All savings are measured from that average.",
-        row(0).nodes_text(), view_.input.scene.node_count());
+        row(0).nodes_text(), view_.suggestion.nodes);
     return;
   }
   const bool grows = drift.mean < 0;
-  const std::int64_t pending = view_.input.cluster.state.counts().waiting;
-  const std::string does = !grows        ? view_.options.has_karpenter()
-                                               ? "should still remove or replace nodes"
-                                               : "should still remove nodes"
+  const std::int64_t pending = suggestion_.pending;
+  const std::string does = !grows ? view_.cluster().autoscaling.has(NodeAutoscaler::kKarpenter)
+                                        ? "should still remove or replace nodes"
+                                        : "should still remove nodes"
                            : pending > 0 ? "adds nodes for " + counted(pending, "Pending pod")
                                          : "adds nodes for rollouts";
   const double share = std::abs(drift.mean);
   words_.baseline = fmt::format(
       "Even if you change nothing, {} {}. The cluster then has {} nodes on average instead of "
       "today's {}, and costs {} {} than today. All savings are measured from there.",
-      node_autoscaler_name(view_), does, row(0).nodes_text(), view_.input.scene.node_count(),
+      node_autoscaler_name(view_), does, row(0).nodes_text(), view_.suggestion.nodes,
       shown_saving(view_, {share, share, share}, static_cast<double>(suggestion_.monthly))
           .with_money(),
       grows ? "more" : "less");
   if (grows) return;
   words_.baseline +=
-      fmt::format(" If the nodes stay, `{} explain node/NAME` says why.", view_.program);
+      fmt::format(" If the nodes stay, `{} explain node/NAME` says why.", view_.question.program);
 }
 
 // What the user has to know about the scheduler configuration of an option that is offered.
 std::string OptionWriter::candidate_detail(std::size_t option) const {
   const TriedCandidate& tried = view_.tried(view_.option(option));
   const Candidate& candidate = tried.candidate;
-  const std::string policy = policy_name(candidate);
+  const std::string policy = candidate.short_name();
   std::vector<std::string> sentences;
   if (candidate.needs_plugin) {
     sentences.push_back(fmt::format("{} needs our plugin, which tightfit-scheduler has.", policy));
@@ -345,18 +355,23 @@ std::string OptionWriter::candidate_detail(std::size_t option) const {
 
 std::string OptionWriter::row_detail(std::size_t option) const {
   const Option& own = view_.option(option);
+  if (own.harmful_part != 0) {
+    return fmt::format("The {} is ruled out, because its steps lead through the {}.", named(option),
+                       named(own.harmful_part));
+  }
   if (own.verdict.is_harmful()) {
     return fmt::format("The {} is ruled out, because it does harm: {}.", named(option),
                        harm_text(own.verdict));
   }
-  if (own.changes.candidate == 0) return "";
+  if (own.changes.candidate() == 0) return "";
   const bool is_offered = option == choice_.chosen || (option == choice_.alternative &&
-                                                       own.changes.candidate != suggestion_.best);
+                                                       own.changes.candidate() != suggestion_.best);
   std::string text = is_offered ? candidate_detail(option) : "";
   const Candidate& candidate = view_.tried(own).candidate;
-  if (candidate.route != Route::kPackingProfile || own.changes.tunes_autoscaler) return text;
+  if (candidate.route != Route::kPackingProfile || own.changes.has(ChangeRole::kTuning))
+    return text;
   if (!text.empty()) text += ' ';
-  if (view_.options.provider == Provider::kOpenShift) {
+  if (view_.cluster().provider == Provider::kOpenShift) {
     return fmt::format("{}The input does not show whether {} is on. If it is, pass -c pack-nodes.",
                        text, candidate.policy);
   }
@@ -371,44 +386,54 @@ std::string OptionWriter::row_detail(std::size_t option) const {
 
 void OptionWriter::write_details() {
   std::vector<std::string>& details = words_.details;
-  details = node_pool_sentences(view_);
+  // The short answer shows the first ones.
+  for (const bool harms : {true, false}) {
+    for (std::size_t option = 0; option < words_.rows.size(); ++option) {
+      if (view_.option(option).verdict.is_harmful() != harms) continue;
+      details.push_back(words_.row_details[option]);
+    }
+  }
+  if (!view_.advice.chart_problem.empty()) {
+    details.push_back(
+        fmt::format("A second scheduler is no option, because {}.", view_.advice.chart_problem));
+  }
+  details.push_back(words_.left_out);
+  if (!suggestion_.stalled_anyway.empty()) {
+    details.push_back(fmt::format("Rollouts of {} stall even if you change nothing.",
+                                  listed_names(suggestion_.stalled_anyway, 3)));
+  }
+  for (std::string& each : node_pool_sentences(view_)) details.push_back(std::move(each));
   details.insert(details.end(), {minimum_sentence(view_), provider_sentence(view_)});
-  const TodaysScheduler& today = view_.options.today;
-  if (today.source == Source::kAssumed && view_.options.provider != Provider::kGke) {
+  const TodaysScheduler& today = view_.cluster().today;
+  if (today.source == Source::kAssumed && view_.cluster().provider != Provider::kGke) {
     details.emplace_back(
         "This assumes that the scheduler has its default configuration. If yours has another, "
         "pass it with -c.");
   }
   if (const std::string sign =
-          packing_profile_evidence(view_.input.scene.snapshot(), view_.options.provider);
+          packing_profile_evidence(*view_.cluster().snapshot, view_.cluster().provider);
       !sign.empty()) {
     details.push_back(
         fmt::format("The profile {} is on already: {}.", view_.provider().packing_profile, sign));
   }
-  if (view_.period() && !view_.options.trace && suggestion_.baseline != Baseline::kAutoscaler) {
+  if (view_.period() && !view_.period()->has_trace &&
+      suggestion_.baseline != Baseline::kAutoscaler) {
     details.push_back(fmt::format(
         "The input shows no node autoscaler{}. If your provider runs one, pass --autoscaler "
         "cluster-autoscaler. If none can run, pass --fixed-nodes.",
         suggestion_.baseline == Baseline::kTodaysNodes ? ", so you have to start one to save"
                                                        : ""));
   }
-  details.insert(details.end(), words_.row_details.begin(), words_.row_details.end());
   for (const std::size_t lead : suggestion_.leads) details.push_back(why_no_option(view_, lead));
   std::erase(details, "");
 }
 
 void OptionWriter::write_bounds() {
   constexpr std::size_t kNamed = 3;
-  const auto nodes = static_cast<double>(view_.input.scene.node_count());
-  const auto today = static_cast<double>(suggestion_.monthly);
-  const double left = (today > 0 ? suggestion_.baseline_monthly / today : 1) *
-                      (1 - suggestion_.chosen().verdict.saving.share.mean);
-  // One node has to stay.
-  const auto bound = [&](double share) {
-    const double most = std::max(0.0, std::min(share, left - 1 / nodes));
-    return shown_saving(view_, {most, 0, most}, today);
+  const auto bound = [&](double most) {
+    return shown_saving(view_, {most, 0, most}, static_cast<double>(suggestion_.monthly));
   };
-  const BlockedNodes& blocked = view_.blocked;
+  const BlockedNodes& blocked = view_.suggestion.blocked;
   if (!blocked.workloads.empty()) {
     std::vector<std::string> names;
     names.reserve(blocked.workloads.size());
@@ -416,18 +441,18 @@ void OptionWriter::write_bounds() {
       names.push_back(fmt::format("{} ({}, {})", each.name, counted_size(each.nodes.size(), "node"),
                                   each.example.rule));
     }
-    const ShownSaving saving = bound(blocked.share);
+    const ShownSaving saving = bound(view_.advice.by_unblocking);
     words_.bounds.push_back(
         {"BlockingWorkloads", "unblock " + counted_size(names.size(), "workload"), saving,
          fmt::format("Workloads keep the autoscaler from removing {}: {}. To unblock them saves up "
                      "to {} of today's cost. `{} explain {}` has the remedy.",
                      counted_size(blocked.nodes, "node"), listed_names(names, kNamed),
-                     saving.with_money(), view_.program,
+                     saving.with_money(), view_.question.program,
                      shell_word("node/" + blocked.workloads.front().nodes.front()->name))});
   }
   const IdleRequests& idle = view_.idle;
   if (idle.workloads.empty()) return;
-  const ShownSaving saving = bound(left * idle.share);
+  const ShownSaving saving = bound(view_.advice.by_lower_requests);
   words_.bounds.push_back(
       {"IdleRequests", "lower idle requests", saving,
        fmt::format(
@@ -447,41 +472,41 @@ void OptionWriter::write_assumptions() {
   if (fewest.costs.size() < most.costs.size()) {
     runs = fmt::format("{} to {}", fewest.costs.size(), runs);
   }
-  const std::optional<Period>& period = view_.period();
+  const std::optional<ForecastSpan>& period = view_.period();
   words_.basis = fmt::format(
       "Each option is a whole plan, and its saving is a share of the {} of the first row. The "
       "figures are means of {}. A range is the 90% interval of such a mean, and the model's own "
       "error comes on top.",
-      view_.prices().empty() ? "capacity (a core counts as 7.5 GiB, a GPU as 30 cores)" : "cost",
-      period ? fmt::format("{} of {}, in which each workload rolls out every {}", runs, span(),
-                           spelled_period(period->rollout_interval))
-             : fmt::format("{}, in which all workloads restart {} times without a node autoscaler",
-                           runs, suggestion_.forecaster->scenario().restarts.rounds));
+      view_.prices.empty() ? "capacity (a core counts as 7.5 GiB, a GPU as 30 cores)" : "cost",
+      !period ? fmt::format("{}, in which workloads restart {} times without a node autoscaler",
+                            runs, kRestartRounds)
+      : period->rollout_interval == 0
+          ? fmt::format("{} of {}, without rollouts", runs, span())
+          : fmt::format("{} of {}, in which each workload rolls out every {} (--rollout-interval)",
+                        runs, span(), spelled_period(period->rollout_interval)));
   std::vector<std::string>& all = words_.assumptions;
-  all = {
-      words_.basis,
-      fmt::format("An option is worth a change if it saves {} or more, or places more pods. The "
-                  "one with the least effort is chosen, unless the best one is clearly better.",
-                  percent_text(kWorthwhile)),
-      fmt::format("Today's scheduler configuration is {}.", view_.options.today.configuration.name),
-      view_.options.trace && period->history() == nullptr
-          ? "Replicas follow the trace, and requests stay as they are."
-          : "Replicas and requests stay as they are."};
+  all = {words_.basis,
+         fmt::format("An option is worth a change if it saves {} or more, or places more pods. The "
+                     "one with the least effort is chosen, unless the best one is clearly better.",
+                     percent_text(kWorthwhile)),
+         fmt::format("Today's scheduler configuration is {}.",
+                     view_.cluster().today.configuration.name),
+         period && period->has_trace && !period->has_history
+             ? "Replicas follow the trace, and requests stay as they are."
+             : "Replicas and requests stay as they are."};
   if (!period) return;
-  for (std::string& each : job_assumptions(view_.input.scene.snapshot(), *period)) {
-    (period->history() != nullptr ? words_.details : all).push_back(std::move(each));
+  for (const std::string& each : view_.job_assumptions) {
+    (period->has_history ? words_.details : all).push_back(each);
   }
-  if (period->autoscaling.has(NodeAutoscaler::kClusterAutoscaler)) {
-    const bool has_limits = !period->autoscaling.flags.max_sizes.empty();
+  if (view_.cluster().autoscaling.has(NodeAutoscaler::kClusterAutoscaler)) {
+    const bool has_limits = !view_.cluster().autoscaling.flags.max_sizes.empty();
     all.push_back(fmt::format(
         "Node groups {}. A node boots in {}.",
         has_limits ? "keep their known limits" : "may shrink to 0 and grow without limit",
         spelled_period(period->boot)));
   }
-  if (period->autoscaling.has(NodeAutoscaler::kKarpenter)) {
-    for (std::string& each : karpenter_assumptions(*period)) all.push_back(std::move(each));
-  }
-  if (!view_.prices().empty()) {
+  all.insert(all.end(), view_.karpenter_assumptions.begin(), view_.karpenter_assumptions.end());
+  if (!view_.prices.empty()) {
     all.push_back(fmt::format("A month is 730 hours at the mean rate of the first {}.", span()));
   }
 }
@@ -509,16 +534,27 @@ void describe_idle_requests(const IdleRequests& idle, SuggestWords& words) {
 
 }  // namespace
 
+std::vector<const ListedWorkload*> left_out_workloads(const SuggestView& view) {
+  std::vector<const ListedWorkload*> all;
+  if (!view.has_options() || (view.period() && view.suggestion.best == 0)) return all;
+  for (const ListedWorkload& each : view.suggestion.tried[view.suggestion.best].restarts) {
+    if (each.is_left_out()) all.push_back(&each);
+  }
+  return all;
+}
+
 std::string why_no_option(const SuggestView& view, std::size_t candidate) {
-  if (view.suggestion.find(candidate, false) != nullptr) return "";
+  if (view.suggestion.find(candidate) != nullptr) return "";
   const TriedCandidate& tried = view.suggestion.tried[candidate];
   const PlacementVerdict& placement = tried.placement;
   const std::string reason =
       placement.loses_pods ? loss_text(placement)
+      : placement.may_place_more
+          ? "frees no node, and its gain in placed pods is too small to tell from chance"
       : placement.device.empty()
           ? "frees no node, not even if all pods are placed again"
           : fmt::format("frees no node and allocates no more {} to today's pods", placement.device);
-  return fmt::format("{} is no option, because it {}.", policy_name(tried.candidate), reason);
+  return fmt::format("{} is no option, because it {}.", tried.candidate.short_name(), reason);
 }
 
 SuggestWords::SuggestWords(const SuggestView& view) {
@@ -527,12 +563,11 @@ SuggestWords::SuggestWords(const SuggestView& view) {
   } else {
     withhold_saving(view, *this);
   }
-  if (!view.lacks_most_pods) describe_idle_requests(view.idle, *this);
-  add_next_steps(view, *this);
-  const loop::LoadedCluster& cluster = view.input.cluster;
-  facts = fmt::format("{} and {}", counted_size(cluster.state.nodes().size(), "node"),
-                      counted_size(cluster.state.pods().size(), "pod"));
-  if (cluster.taken > 0) facts += ", as of " + time_text(cluster.taken * 1000).substr(0, 10);
+  if (!view.cluster().lacks_most_pods) describe_idle_requests(view.idle, *this);
+  const Suggestion& found = view.suggestion;
+  facts =
+      fmt::format("{} and {}", counted_size(found.nodes, "node"), counted_size(found.pods, "pod"));
+  if (found.taken > 0) facts += ", as of " + time_text(found.taken * 1000).substr(0, 10);
 }
 
 std::string SuggestWords::verdict() const {

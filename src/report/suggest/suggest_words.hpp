@@ -12,13 +12,6 @@
 
 namespace tightfit {
 
-enum class SuggestOutcome : std::uint8_t {
-  kChange,         // an option is recommended
-  kChangeNothing,  // the options were judged, and none is worth a change
-  kNotSure,        // an option is chosen, but a caveat could reverse that
-  kNotJudged,      // there is no forecast, or one that may have missed the option that pays
-};
-
 // A saving that no option has, because it takes changes to workloads. It is an upper bound.
 struct SavingBound {
   std::string kind;  // in documents: "IdleRequests"
@@ -30,10 +23,9 @@ struct SavingBound {
 struct SuggestWords {
   explicit SuggestWords(const SuggestView& view);
 
-  SuggestOutcome outcome = SuggestOutcome::kNotJudged;
-  bool is_marginal = false;
   std::string headline;                 // one sentence
   std::vector<std::string> qualifiers;  // the sentences that follow it
+  std::string left_out;                 // which workloads are not restarted; may be ""
   std::string baseline;                 // how "change nothing" differs from today; may be ""
   ShownSaving baseline_cost;            // all of it
   std::vector<OptionRow> rows;          // by option, as are the next two
@@ -46,17 +38,13 @@ struct SuggestWords {
   std::string facts;                    // about the cluster
   std::string basis;                    // how the figures were made
   std::vector<std::string> assumptions;
-  std::string lines_to_add;       // to a scheduler configuration that the input lacks
-  std::string lines_heading;      // it names the option that needs them
-  std::vector<std::string> next;  // lines of a shell; none if nothing is to be done
-  std::vector<std::string> undo;  // the same, to take back what `next` does with the chart
 
   // The headline with its qualifiers.
   std::string verdict() const;
-  bool recommends() const {
-    return outcome == SuggestOutcome::kChange || outcome == SuggestOutcome::kChangeNothing;
-  }
 };
+
+// Returns the workloads whose restart the advice does without, because it would do harm.
+std::vector<const ListedWorkload*> left_out_workloads(const SuggestView& view);
 
 // Why a candidate is no option, or "" if it is one. In suggest_words.cpp.
 std::string why_no_option(const SuggestView& view, std::size_t candidate);
@@ -65,15 +53,8 @@ std::string why_no_option(const SuggestView& view, std::size_t candidate);
 // suggest_node_pools.cpp.
 std::vector<std::string> node_pool_sentences(const SuggestView& view);
 
-// What the release of our chart runs, and how many pods it has placed. In chart_steps.cpp.
-// REQUIRES: the view has a release.
-std::string release_sentences(const SuggestView& view);
-
 // Each risk with its remedy. In suggest_risks.cpp.
 std::vector<std::string> risk_sentences(const SuggestView& view, const Option& option);
-
-// Fills in `next`, `undo`, `lines_to_add` and `lines_heading`. In suggest_next.cpp.
-void add_next_steps(const SuggestView& view, SuggestWords& words);
 
 // In suggest_document.cpp.
 Json suggestion_json(const SuggestView& view, const SuggestWords& words);

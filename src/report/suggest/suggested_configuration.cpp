@@ -56,7 +56,7 @@ Table candidates_table(const Measurer& measurer, const Suggestion& suggestion) {
                range(MeasureId::kPodsLost),
                {&one == &written                        ? "suggested"
                 : one.placement.loses_pods || one.harms ? "loses pods"
-                : is_default                            ? "no gain"
+                : is_default                            ? "no clear gain"
                                                         : "-"}});
   }
   return table;
@@ -64,9 +64,9 @@ Table candidates_table(const Measurer& measurer, const Suggestion& suggestion) {
 
 }  // namespace
 
-Answer suggested_configuration(const SuggestionInput& input, const TodaysScheduler& today,
+Answer suggested_configuration(const PlacementCheck& check, const TodaysScheduler& today,
                                const Suggestion& suggestion) {
-  const Measurer& measurer = input.placement.measurer();
+  const Measurer& measurer = check.measurer();
   const Scene& scene = measurer.scene();
   const std::size_t written = written_candidate(suggestion);
   const TriedCandidate& chosen = suggestion.tried[written];
@@ -79,11 +79,12 @@ Answer suggested_configuration(const SuggestionInput& input, const TodaysSchedul
   }
   if (!is_simulated) out.say("Not simulated: the input has no pods to place.");
   out.say(is_simulated && written == 0
-              ? candidate.name() + ": no policy does better on this cluster without losing pods"
+              ? candidate.name() +
+                    ": no policy does clearly better on this cluster without losing pods"
               : candidate.name() + ": " + suggestion.by_nodes.reason);
   if (is_simulated) {
-    if (!input.placement.sets().empty()) out.put("\n");
-    out.say(sets_text(input.placement.sets()));
+    if (!check.sets().empty()) out.put("\n");
+    out.say(sets_text(check.sets()));
     out.add_section(candidates_table(measurer, suggestion));
     out.put("\n");
     out.say(fmt::format(

@@ -9,6 +9,7 @@
 
 #include "simulate/comparison.hpp"
 #include "simulate/forecast/restarts.hpp"
+#include "simulate/judgement.hpp"
 #include "simulate/placement_check.hpp"
 
 namespace tightfit {
@@ -28,26 +29,6 @@ Money capacity_of_run(const Scenario& scenario, const loop::ClusterState& state,
 // Returns where a run has what it costs; nothing if the scenario saves nothing.
 std::optional<std::size_t> cost_place(const Forecaster& forecaster);
 
-struct Recommendation {
-  enum class Reason : std::uint8_t {
-    kCrowdsOut,  // placed afresh, pods lose their node
-    kHarms,      // in the forecast, pods lose their node or rollouts stall
-    kNoGain,
-    kUnclear,
-    kEvictsFewer,  // Karpenter does, and the bill stays
-    kPlacesMore,
-    kSaves,
-  };
-  Reason reason = Reason::kNoGain;
-  Saving saving{};
-  // The worst of podsLost, rolloutsStalled and podsWaiting, also if it is too rare to decide.
-  MeasureId harmed = MeasureId::kPodsLost;
-  Excess harm{};
-
-  bool is_chosen() const { return reason >= Reason::kEvictsFewer; }
-  bool is_harmful() const { return reason <= Reason::kHarms; }
-};
-
 // Whether the runs have significantly less of a measure than the other ones, and at least a fifth
 // less.
 bool has_clearly_less(const std::vector<std::int64_t>& own, const std::vector<std::int64_t>& other);
@@ -61,11 +42,6 @@ Recommendation recommend(const Forecaster& forecaster, const ComparedConfigurati
 std::vector<PlacementVerdict> check_placements(const Forecaster& forecaster,
                                                const std::vector<Configuration>& configurations);
 
-// How long the pods of a history wait for a node, in seconds.
-struct JobWait {
-  std::int64_t mean = 0;
-  std::int64_t p95 = 0;
-};
 // Returns the means over the runs. REQUIRES: the scenario has a history.
 JobWait job_wait_of(const Forecaster& forecaster, const ComparedConfiguration& runs);
 

@@ -55,9 +55,11 @@ std::vector<WorkloadIndex> restartable_workloads(const loop::ClusterState& state
   return workloads;
 }
 
-std::vector<Sample> restart_all(loop::EventLoop& events, const Restarts& restarts) {
+std::vector<Sample> restart_all(loop::EventLoop& events, const Restarts& restarts,
+                                const std::set<WorkloadIndex>& exempt) {
   loop::ClusterState& state = events.state();
-  const std::vector<WorkloadIndex> workloads = restartable_workloads(state, events.configuration());
+  std::vector<WorkloadIndex> workloads = restartable_workloads(state, events.configuration());
+  std::erase_if(workloads, [&](WorkloadIndex each) { return exempt.contains(each); });
   const std::int64_t all = restarts.rounds * std::ssize(workloads);
   std::int64_t done = 0;
   std::vector<Sample> samples;
@@ -94,7 +96,7 @@ std::vector<Sample> restart_all(loop::EventLoop& events, const Restarts& restart
 }
 
 PeriodResult run_period(loop::EventLoop& events, const loop::NodeGroups& groups,
-                        const Period& period, const std::vector<WorkloadIndex>& exempt) {
+                        const Period& period, const std::set<WorkloadIndex>& exempt) {
   loop::ClusterState& state = events.state();
   if (events.is_halted()) return idle_period(state, period.duration);
   JobStarts jobs(state, period);
@@ -106,7 +108,7 @@ PeriodResult run_period(loop::EventLoop& events, const loop::NodeGroups& groups,
   using Rollout = std::pair<Millis, WorkloadIndex>;
   std::priority_queue<Rollout, std::vector<Rollout>, std::greater<>> rollouts;
   for (const WorkloadIndex workload : restartable_workloads(state, events.configuration())) {
-    if (period.rollout_interval == 0 || std::ranges::count(exempt, workload) > 0) continue;
+    if (period.rollout_interval == 0 || exempt.contains(workload)) continue;
     // Not from the state's series, so that all configurations meet the same rollouts.
     const std::uint64_t draw = schedule::mix(schedule::mix(state.seed(), workload), workload);
     rollouts.emplace(draw % static_cast<std::uint64_t>(period.rollout_interval), workload);

@@ -61,6 +61,8 @@ struct Scenario {
   // If not set: all, unless some manifest shows a change.
   std::optional<std::set<std::size_t>> hidden_changes;
   Restarts restarts;
+  // Neither the restarts nor the period roll these workloads out.
+  std::set<loop::WorkloadIndex> spared;
   NodeLoss loss;
   std::optional<Period> period;
 

@@ -227,17 +227,19 @@ void ScenarioRun::judge_update(std::size_t update) {
 void ScenarioRun::run(bool for_details) {
   const Scenario& scenario = forecaster_.scenario();
   if (!begins_with_loss(forecaster_)) apply_manifests();
-  std::vector<loop::WorkloadIndex> updated;
+  std::set<loop::WorkloadIndex> exempt = scenario.spared;
   for (std::size_t update = 0; update < before_.size(); ++update) {
     judge_update(update);
-    updated.push_back(forecaster_.updates()[update].manifest.workload);
+    exempt.insert(forecaster_.updates()[update].manifest.workload);
   }
-  if (scenario.restarts.rounds > 0) details_.samples = restart_all(events_, scenario.restarts);
+  if (scenario.restarts.rounds > 0) {
+    details_.samples = restart_all(events_, scenario.restarts, scenario.spared);
+  }
   if (scenario.loss.kind != NodeLoss::Kind::kNone) {
     details_.loss = lose_nodes(events_, scenario.loss, for_details);
   }
   if (!scenario.period) return;
-  PeriodResult period = run_period(events_, forecaster_.groups(), *scenario.period, updated);
+  PeriodResult period = run_period(events_, forecaster_.groups(), *scenario.period, exempt);
   bill_ = period.bill;
   details_.samples = std::move(period.samples);
   // New nodes may have let them finish.

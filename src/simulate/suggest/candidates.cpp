@@ -7,6 +7,7 @@
 #include <string_view>
 #include <utility>
 
+#include "base/text.hpp"
 #include "cluster/predicates.hpp"
 #include "cluster/scheduler_names.hpp"
 #include "cluster/unlisted_resources.hpp"
@@ -73,6 +74,20 @@ bool filter_alike(const schedule::Profile& a, const schedule::Profile& b) {
          a.sets_deletion_cost == b.sets_deletion_cost;
 }
 
+bool names_own_host(std::string_view url) {
+  if (const std::size_t scheme = url.find("://"); scheme != url.npos) url.remove_prefix(scheme + 3);
+  url = url.substr(0, url.find('/'));
+  url.remove_prefix(url.rfind('@') + 1);
+  const std::string host = lower_case(url.substr(0, url.find(url.starts_with('[') ? ']' : ':')));
+  return host.empty() || host.starts_with("127.") || host == "0.0.0.0" || host == "localhost" ||
+         host.starts_with("localhost.") || host.ends_with(".localhost") || host == "[::1" ||
+         host == "[::";
+}
+
+std::string text_member(const Tree& map, const char* key) {
+  return map.contains(key) && map[key].is_string() ? map[key].get<std::string>() : "";
+}
+
 // Refers to its arguments.
 class CandidateMaker {
  public:
@@ -114,6 +129,10 @@ class CandidateMaker {
     }
     made.text = route_ == Route::kEksSetting ? eks_setting_of(wanted) : *text;
     set_profiles(loaded, wanted, made);
+    // A second scheduler cannot serve the names that the first one serves.
+    made.has_chart = route_ == Route::kRelease || route_ == Route::kSecondScheduler ||
+                     (route_ == Route::kFileOrChart && profiles_.size() == 1 &&
+                      why_no_chart(today_, semantics_).empty());
     if (!today_.has_file() && route_ != Route::kEksSetting && route_ != Route::kPackingProfile &&
         route_ != Route::kSecondScheduler) {
       wanted.erase("apiVersion");
@@ -228,6 +247,26 @@ std::vector<Route> allowed_routes(Provider provider, const TodaysScheduler& toda
   return routes;
 }
 
+std::string why_no_chart(const TodaysScheduler& today, Semantics semantics) {
+  if (today.source != TodaysScheduler::Source::kFile) return "";
+  const TodaysText old(today);
+  for (const Tree& extender : old.tree.value("extenders", Tree())) {
+    const std::string url = text_member(extender, "urlPrefix");
+    if (names_own_host(url)) return "the chart's pod cannot reach the extender at " + url;
+    for (const char* key : {"certFile", "keyFile", "caFile"}) {
+      const std::string file = text_member(extender.value("tlsConfig", Tree()), key);
+      if (!file.empty()) return fmt::format("the chart's pod lacks the extender's file {}", file);
+    }
+  }
+  LintOptions options;
+  options.target.semantics = semantics;
+  for (const Finding& each : judge_configuration(old.text, options).problems) {
+    if (each.rule == &rules::kUnknownPlugin)
+      return "the chart's image lacks the plugin at " + each.field;
+  }
+  return "";
+}
+
 Candidate unchanged_candidate(const TodaysScheduler& today, Route route) {
   const TodaysText old(today);
   Candidate made{today.configuration.name, "",
@@ -255,6 +294,9 @@ Result<std::vector<std::vector<Candidate>>, std::string> make_candidates(
     const Snapshot& snapshot, const PolicySuggestion& suggestion,
     const std::vector<RequiredNodes>& sets, const TodaysScheduler& today, Route route,
     Semantics semantics) {
+  if (route == Route::kSecondScheduler) {
+    if (std::string problem = why_no_chart(today, semantics); !problem.empty()) return problem;
+  }
   const CandidateMaker maker(snapshot, suggestion, today, route, semantics);
   std::vector<std::vector<Candidate>> all;
   for (const auto& variants : policy_variants(suggestion, sets, route, today.provider)) {

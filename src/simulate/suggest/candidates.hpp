@@ -59,6 +59,9 @@ enum class Route : std::uint8_t {
 std::vector<Route> allowed_routes(Provider provider, const TodaysScheduler& today,
                                   bool only_in_tree = false);
 
+// Returns a clause on why a new release of the chart cannot run today's configuration, or "".
+std::string why_no_chart(const TodaysScheduler& today, Semantics semantics);
+
 struct Candidate {
   std::string policy;    // "pack-nodes", "default"
   std::string addition;  // the field that keeps required nodes free; "": none
@@ -73,8 +76,11 @@ struct Candidate {
   std::string lines_to_add{};
   // Today's file with `text` in it, if that file embeds its configuration; else "".
   std::string outer_file{};
+  bool has_chart = false;  // a release of the chart can run it
 
   std::string name() const { return addition.empty() ? policy : policy + " + " + addition; }
+  // The policy alone, since a table has no room for its addition.
+  std::string short_name() const { return policy == "default" ? name() : policy; }
 };
 
 // From this pressure on, in percent, a set of nodes is worth keeping free even where a simulation

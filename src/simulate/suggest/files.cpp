@@ -8,7 +8,6 @@
 
 #include "base/text.hpp"
 #include "lint/scoring_change.hpp"
-#include "simulate/suggest/restarts.hpp"
 #include "simulate/suggest/shipped_files.hpp"
 
 namespace tightfit {
@@ -154,23 +153,11 @@ std::vector<SuggestedFile> configuration_files(const Candidate& candidate,
   std::vector<SuggestedFile> files = {{"scheduler.yaml", candidate.outer_file.empty()
                                                              ? own_head + candidate.text
                                                              : candidate.outer_file}};
-  // A second scheduler cannot serve the names that the first one serves.
-  const bool has_one_profile =
-      candidate.changed_profiles.size() + candidate.kept_profiles.size() == 1;
-  if (route != Route::kSchedulerFile && (route != Route::kFileOrChart || has_one_profile)) {
+  if (candidate.has_chart) {
     files.push_back(
         {"values.yaml", head + chart_values(candidate, today, semantics, snapshot, made)});
   }
   return files;
-}
-
-std::string restart_list(const std::vector<WorkloadName>& workloads) {
-  std::string text =
-      fmt::format("# The workloads that {} restarts, in this order.\n", kRestartScript);
-  for (const auto& [namespace_name, kind, name] : workloads) {
-    text += visible_text(fmt::format("{} {}/{}", namespace_name, lower_case(kind), name)) + "\n";
-  }
-  return text;
 }
 
 }  // namespace
@@ -179,19 +166,23 @@ SuggestedFiles suggested_files(const Candidate& candidate, const TodaysScheduler
                                Semantics semantics, const Snapshot& snapshot) {
   SuggestedFiles made;
   made.files = configuration_files(candidate, today, semantics, snapshot, made);
-  const std::vector<WorkloadName> workloads =
-      workloads_to_restart(snapshot, candidate, made.chart ? made.chart->unrouted : UnroutedPods());
-  made.restarts = workloads.size();
   if (made.chart) {
     for (const ShippedFile& file : chart_files()) {
       made.tools.push_back({fmt::format("{}/{}", kChartFolder, file.path), std::string(file.text)});
     }
   }
-  if (!workloads.empty()) {
-    made.tools.push_back({std::string(kRestartScript), std::string(restart_script())});
-    made.tools.push_back({std::string(kRestartList), restart_list(workloads)});
+  if (candidate.route == Route::kAksObject && today.has_file()) {
+    const Candidate old = unchanged_candidate(today, candidate.route);
+    made.tools.push_back({std::string(kTodaysAksObject),
+                          configuration_files(old, today, semantics, snapshot, made).front().text});
   }
   return made;
+}
+
+void add_restart_files(const RestartList& list, const Snapshot& snapshot, SuggestedFiles& made) {
+  if (std::ranges::none_of(list, &ListedWorkload::is_restarted)) return;
+  made.tools.push_back({std::string(kRestartScript), std::string(restart_script())});
+  made.tools.push_back({std::string(kRestartList), restart_list_text(list, snapshot)});
 }
 
 }  // namespace tightfit

@@ -10,6 +10,7 @@
 
 #include "simulate/suggest/candidates.hpp"
 #include "simulate/suggest/chart_plan.hpp"
+#include "simulate/suggest/restart_list.hpp"
 
 namespace tightfit {
 
@@ -22,6 +23,8 @@ struct SuggestedFile {
 inline constexpr std::string_view kChartFolder = ".chart";
 inline constexpr std::string_view kRestartScript = "restart.sh";
 inline constexpr std::string_view kRestartList = "workloads.txt";
+inline constexpr std::string_view kTodaysAksObject = "aks-today.yaml";
+inline constexpr std::string_view kStepsFile = "steps.md";
 
 struct SuggestedFiles {
   // The configuration in the forms that the candidate's route takes; a provider's packing profile
@@ -30,11 +33,13 @@ struct SuggestedFiles {
   std::optional<ChartPlan> chart{};  // set if the last of these has the values of the chart
   // The chart, the script for the restarts and its list, as far as the steps need them.
   std::vector<SuggestedFile> tools{};
-  std::size_t restarts = 0;  // workloads in that list
 };
 
 // REQUIRES: the candidate is of make_candidates() for `today`.
 SuggestedFiles suggested_files(const Candidate& candidate, const TodaysScheduler& today,
                                Semantics semantics, const Snapshot& snapshot);
+
+// Adds the script and its list, unless no workload is restarted.
+void add_restart_files(const RestartList& list, const Snapshot& snapshot, SuggestedFiles& made);
 
 }  // namespace tightfit

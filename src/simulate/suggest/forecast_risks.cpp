@@ -2,6 +2,7 @@
 #include "simulate/suggest/forecast_risks.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <map>
 #include <utility>
 
@@ -12,49 +13,97 @@
 namespace tightfit {
 namespace {
 
-Risk count_trouble(const Plan& plan, const Troubles& today, Risk::Kind kind,
-                   Troubles::Workloads Troubles::*member) {
+// For each workload and run: 1 if the workload has the trouble then, and not today.
+using TroubleRuns = std::map<loop::WorkloadIndex, std::vector<std::int64_t>>;
+
+TroubleRuns trouble_runs(const Plan& plan, Troubles::Workloads Troubles::*member,
+                         std::size_t runs) {
   const loop::ClusterState& state = plan.forecaster->cluster().state;
-  Risk risk{kind, {}, 0, 0};
-  std::map<loop::WorkloadIndex, int> counts;
-  for (const Troubles& run : plan.troubles) {
-    std::size_t hit = 0;
-    for (const loop::WorkloadIndex index : run.*member) {
+  const Troubles today(state);
+  TroubleRuns all;
+  for (std::size_t run = 0; run < runs; ++run) {
+    for (const loop::WorkloadIndex index : plan.troubles[run].*member) {
+      if (index >= state.workloads().size()) continue;  // a job of the history
       // A workload that cannot roll out today has Pending pods already.
       const loop::LiveWorkload& workload = state.workload(index);
       if ((today.*member).contains(index) ||
           is_placeholder(*workload.revisions[workload.current].source) ||
-          (kind == Risk::Kind::kStalled && workload.running < workload.replicas)) {
+          (member == &Troubles::stalled && workload.running < workload.replicas)) {
         continue;
       }
-      ++counts[index];
-      ++hit;
+      all.try_emplace(index, runs).first->second[run] = 1;
     }
-    risk.most = std::max(risk.most, hit);
-    risk.runs += hit > 0 ? 1 : 0;
   }
-  std::vector<std::pair<loop::WorkloadIndex, int>> ranked(counts.begin(), counts.end());
-  std::ranges::stable_sort(ranked, {}, [](const auto& each) { return -each.second; });
-  risk.workloads.reserve(ranked.size());
-  for (const auto& each : ranked) risk.workloads.push_back(state.workload(each.first).facts->title);
+  return all;
+}
+
+std::vector<std::int64_t> troubled_by_run(const TroubleRuns& all, std::size_t runs) {
+  std::vector<std::int64_t> sums(runs);
+  for (const auto& each : all) std::ranges::transform(sums, each.second, sums.begin(), std::plus());
+  return sums;
+}
+
+Risk added_trouble(const Plan& unchanged, const Plan& plan, Risk::Kind kind,
+                   Troubles::Workloads Troubles::*member) {
+  const std::size_t runs = std::min(unchanged.runs(), plan.runs());
+  TroubleRuns before = trouble_runs(unchanged, member, runs);
+  TroubleRuns after = trouble_runs(plan, member, runs);
+  // Among many workloads, some have bad luck. So one counts alone only if that is beyond doubt.
+  const bool adds_in_all =
+      excess_of(troubled_by_run(before, runs), troubled_by_run(after, runs)).is_added();
+  std::erase_if(after, [&](const auto& each) {
+    const Excess excess =
+        excess_of(before.try_emplace(each.first, runs).first->second, each.second);
+    return adds_in_all ? !excess.exists() : excess.chance() >= kBeyondChance;
+  });
+  std::erase_if(before, [&](const auto& each) { return !after.contains(each.first); });
+  const auto runs_with_any = [&](const TroubleRuns& all) {
+    return runs - static_cast<std::size_t>(std::ranges::count(troubled_by_run(all, runs), 0));
+  };
+  Risk risk{kind,
+            {},
+            static_cast<std::size_t>(std::ranges::max(troubled_by_run(after, runs))),
+            runs_with_any(after),
+            runs_with_any(before)};
+  std::multimap<double, loop::WorkloadIndex> ranked;
+  for (const auto& [index, own] : after)
+    ranked.emplace(mean_of(before[index]) - mean_of(own), index);
+  for (const auto& each : ranked) {
+    risk.workloads.push_back(plan.forecaster->cluster().state.workload(each.second).facts->title);
+  }
   return risk;
 }
 
 }  // namespace
 
-OptionRisks find_forecast_risks(const Plan& plan) {
+std::vector<std::string> usually_troubled(const Plan& plan,
+                                          Troubles::Workloads Troubles::*trouble) {
+  std::vector<std::string> titles;
+  for (const auto& [index, runs] : trouble_runs(plan, trouble, plan.runs())) {
+    if (2 * mean_of(runs) <= 1) continue;
+    titles.push_back(plan.forecaster->cluster().state.workload(index).facts->title);
+  }
+  return titles;
+}
+
+OptionRisks find_forecast_risks(const Plan& unchanged, const Plan& plan, bool starts_evicting) {
   const loop::ClusterState& state = plan.forecaster->cluster().state;
-  OptionRisks risks{plan.runs()};
-  const Troubles today(state);
+  OptionRisks risks{.runs = std::min(unchanged.runs(), plan.runs()),
+                    .stopping = usually_troubled(plan, &Troubles::short_of_pods)};
   for (const auto& [kind, member] : {std::pair(Risk::Kind::kShortOfPods, &Troubles::short_of_pods),
                                      std::pair(Risk::Kind::kStalled, &Troubles::stalled),
                                      std::pair(Risk::Kind::kOnOneNode, &Troubles::on_one_node),
                                      std::pair(Risk::Kind::kInOneZone, &Troubles::in_one_zone)}) {
-    Risk risk = count_trouble(plan, today, kind, member);
+    Risk risk = added_trouble(unchanged, plan, kind, member);
     if (risk.runs > 0) risks.troubles.push_back(std::move(risk));
   }
   if (!plan.forecaster->scenario().period) return risks;
-  risks.longest_wait = std::ranges::max(plan.values(MeasureId::kLongestWaitSeconds));
+  const auto adds = [&](MeasureId id) {
+    return excess_of(unchanged.values(id), plan.values(id)).is_added();
+  };
+  risks.waits_for_nodes = adds(MeasureId::kWaitMinutes) &&
+                          std::ranges::max(plan.values(MeasureId::kLongestWaitSeconds)) >= 60;
+  if (!starts_evicting && !adds(MeasureId::kEvictions)) return risks;
   const Budgets budgets(state.scene().snapshot());
   for (const loop::WorkloadIndex index : restartable_workloads(state, *plan.configuration)) {
     const loop::LiveWorkload& workload = state.workload(index);

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <numeric>
 #include <tuple>
 #include <utility>
 
@@ -22,17 +23,19 @@ bool is_marginal(const Estimate& saving) {
          std::abs(saving.mean - kWorthwhile) < kWorthwhile / 2;
 }
 
-OptionJudge::OptionJudge(Plans& plans, Plan& reference, std::optional<std::int64_t> todays_cost,
-                         Placing placing)
+OptionJudge::OptionJudge(Plans& plans, const Baselines& baselines, Placing placing)
     : plans_(plans),
-      reference_(reference),
-      todays_cost_(todays_cost),
-      placing_(std::move(placing)) {
-  add({}, 0, reference);
-}
+      unchanged_(baselines.unchanged),
+      reference_(baselines.reference),
+      removal_(baselines.removal),
+      todays_cost_(baselines.todays_cost),
+      placing_(std::move(placing)),
+      options_(1),
+      plans_of_{&unchanged_} {}
 
-void OptionJudge::add(OptionChanges changes, int effort, Plan& plan) {
-  options_.push_back({changes, effort});
+void OptionJudge::add(const OptionChanges& changes, Plan& plan) {
+  if (std::find(plans_of_.begin() + 1, plans_of_.end(), &plan) != plans_of_.end()) return;
+  options_.push_back({changes});
   plans_of_.push_back(&plan);
 }
 
@@ -48,15 +51,20 @@ void OptionJudge::assess(std::size_t option) {
   using enum Recommendation::Reason;
   Option& own = options_[option];
   Plan& plan = *plans_of_[option];
-  const std::size_t candidate = own.changes.candidate;
+  const std::size_t candidate = own.changes.candidate();
   const PlacementVerdict placement = candidate == 0 ? PlacementVerdict() : placing_(0, candidate);
-  if (&plan != &reference_) own.verdict = plans_.judge(reference_, plan, placement);
-  own.scheduler_pays = candidate != 0 && !own.changes.tunes_autoscaler && own.verdict.is_chosen();
+  const bool is_baseline = &plan == &reference_ || &plan == &unchanged_;
+  own.verdict = is_baseline ? Recommendation() : plans_.judge(reference_, plan, placement);
+  own.scheduler_pays =
+      candidate != 0 && !own.changes.has(ChangeRole::kTuning) && own.verdict.is_chosen();
   if (!todays_cost_) return;
 
+  if (&plan != &unchanged_ && own.verdict.reason != kCrowdsOut) {
+    own.verdict = plans_.judge(unchanged_, plan, placement);
+  }
   const bool only_places_more = own.scheduler_pays && placement.places_more();
   own.verdict.saving = plans_.weigh(*todays_cost_, plan);
-  own.changes.removes_nodes = true;
+  own.changes = own.changes.with(removal_);
   if (own.verdict.is_harmful()) return;
   const Saving::Verdict saving = own.verdict.saving.verdict;
   own.verdict.reason = saving == Saving::Verdict::kSaves     ? kSaves
@@ -65,14 +73,45 @@ void OptionJudge::assess(std::size_t option) {
                                                              : kNoGain;
   if (own.verdict.reason != kPlacesMore) return;
   // More pods fit on today's nodes, so nobody has to remove any.
-  own.changes.removes_nodes = false;
+  own.changes = own.changes.without(ChangeRole::kRemoval);
   own.verdict.saving = {.runs = plan.runs()};
+}
+
+// Returns a harmful option that the cluster is in after some but not all of the changes, or 0.
+std::size_t OptionJudge::harmful_start(const OptionChanges& changes) const {
+  OptionChanges done;
+  for (const PlannedChange* each : changes.list) {
+    done.list.push_back(each);
+    for (std::size_t part = 1; part < options_.size() && !done.is_like(changes); ++part) {
+      if (options_[part].changes.is_like(done) && options_[part].verdict.is_harmful()) return part;
+    }
+  }
+  return 0;
+}
+
+// The user may stop after any change, and the undo passes through the same states.
+void OptionJudge::order_changes(Option& option) {
+  option.harmful_part = 0;
+  if (option.verdict.is_harmful()) return;
+  const OptionChanges free = option.changes.without(ChangeRole::kRemoval);
+  std::vector<std::size_t> order(free.list.size());
+  std::iota(order.begin(), order.end(), 0);
+  do {
+    OptionChanges tried;
+    for (const std::size_t each : order) tried.list.push_back(free.list[each]);
+    tried = tried.with(option.changes.find(ChangeRole::kRemoval));
+    if (harmful_start(tried) != 0) continue;
+    option.changes = tried;
+    return;
+  } while (std::ranges::next_permutation(order).found);
+  option.harmful_part = harmful_start(option.changes);
+  option.verdict.reason = Recommendation::Reason::kHarms;
 }
 
 void OptionJudge::measure(std::size_t option) {
   Option& own = options_[option];
   const Plan& plan = *plans_of_[option];
-  if (todays_cost_ && !own.changes.removes_nodes) {
+  if (todays_cost_ && !own.changes.has(ChangeRole::kRemoval)) {
     own.costs.assign(plan.runs(), *todays_cost_);
     own.nodes = static_cast<double>(plan.forecaster->measurer().scene().node_count());
     own.evictions = 0;
@@ -97,15 +136,15 @@ void OptionJudge::measure(std::size_t option) {
 }
 
 bool OptionJudge::places_more(std::size_t option, std::size_t than) const {
-  const std::size_t own = options_[option].changes.candidate;
-  const std::size_t other = options_[than].changes.candidate;
+  const std::size_t own = options_[option].changes.candidate();
+  const std::size_t other = options_[than].changes.candidate();
   return own != 0 && own != other && placing_(0, own).places_more() &&
          placing_(other, own).places_more();
 }
 
 Saving OptionJudge::saving_between(std::size_t before, std::size_t after) {
   const auto keeps_nodes = [&](std::size_t option) {
-    return todays_cost_ && !options_[option].changes.removes_nodes;
+    return todays_cost_ && !options_[option].changes.has(ChangeRole::kRemoval);
   };
   if (keeps_nodes(after)) return {};
   if (keeps_nodes(before)) return options_[after].verdict.saving;
@@ -135,10 +174,9 @@ bool OptionJudge::is_clearly_better(std::size_t option, std::size_t than) {
 bool OptionJudge::keeps_up(std::size_t option, std::size_t best) {
   if (is_clearly_better(best, option)) return false;
   const OptionChanges& changes = options_[option].changes;
-  for (std::size_t part = 1; part < options_.size() && changes.candidate != 0; ++part) {
-    const OptionChanges& without = options_[part].changes;
-    if (without.candidate != 0 || without.tunes_autoscaler != changes.tunes_autoscaler ||
-        part == best) {
+  for (std::size_t part = 1; part < options_.size() && changes.candidate() != 0; ++part) {
+    if (!options_[part].changes.is_like(changes.without(ChangeRole::kPlacement)) || part == best ||
+        options_[part].verdict.is_harmful()) {
       continue;
     }
     if (is_clearly_better(best, part) && !is_clearly_better(option, part)) return false;
@@ -150,7 +188,7 @@ void OptionJudge::compare_with_chosen(OptionChoice& choice) {
   const Option& chosen = options_[choice.chosen];
   const auto rank = [&](std::size_t option) {
     const Option& own = options_[option];
-    return std::tuple(!own.is_as_good, own.changes.includes(chosen.changes), own.effort);
+    return std::tuple(!own.is_as_good, own.changes.includes(chosen.changes), own.changes.effort());
   };
   for (std::size_t option = 1; option < options_.size(); ++option) {
     Option& own = options_[option];
@@ -162,7 +200,8 @@ void OptionJudge::compare_with_chosen(OptionChoice& choice) {
         own.changes.includes(chosen.changes)
             ? own.is_as_good && (own.evicts_fewer || own.exposes_fewer)
             : own.is_as_good || (own.scheduler_pays && !chosen.changes.includes(own.changes) &&
-                                 (chosen.changes.candidate == 0 || own.effort < chosen.effort));
+                                 (chosen.changes.candidate() == 0 ||
+                                  own.changes.effort() < chosen.changes.effort()));
     if (has_a_use && (choice.alternative == 0 || rank(option) < rank(choice.alternative))) {
       choice.alternative = option;
     }
@@ -185,8 +224,8 @@ void OptionJudge::find_margins(std::size_t best, OptionChoice& choice) {
       if (is_close && (choice.marginal == 0 || share(option).mean > share(choice.marginal).mean)) {
         choice.marginal = option;
       }
-    } else if (choice.close_rival == 0 && own.effort <= chosen.effort && option != best &&
-               !places_more(best, option)) {
+    } else if (choice.close_rival == 0 && own.changes.effort() <= chosen.changes.effort() &&
+               option != best && !places_more(best, option)) {
       // With a little more saving, this option would have been as good as the best.
       const Saving lead = saving_between(option, best);
       const bool may_be_worth_it = own.verdict.is_chosen() || is_marginal(share(option));
@@ -203,12 +242,14 @@ void OptionJudge::find_margins(std::size_t best, OptionChoice& choice) {
 
 OptionChoice OptionJudge::choose_once() {
   for (std::size_t option = 1; option < options_.size(); ++option) assess(option);
+  for (Option& option : options_) order_changes(option);
   const std::size_t best = find_best();
   OptionChoice choice;
   for (std::size_t option = 1; option < options_.size(); ++option) {
     Option& own = options_[option];
     own.is_as_good = own.verdict.is_chosen() && (option == best || keeps_up(option, best));
-    if (own.is_as_good && (choice.chosen == 0 || own.effort < options_[choice.chosen].effort)) {
+    if (own.is_as_good &&
+        (choice.chosen == 0 || own.changes.effort() < options_[choice.chosen].changes.effort())) {
       choice.chosen = option;
     }
   }

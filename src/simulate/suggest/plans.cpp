@@ -37,7 +37,11 @@ Plan& Plans::of(const Forecaster& forecaster, const Configuration& configuration
 }
 
 void Plans::extend(const std::vector<Plan*>& plans, std::size_t runs) {
-  ComparisonOptions options{std::min(runs, most_runs_)};
+  make_runs(plans, std::min(runs, most_runs_));
+}
+
+void Plans::make_runs(const std::vector<Plan*>& plans, std::size_t runs) {
+  ComparisonOptions options{runs};
   std::vector<Plan*> short_ones;
   for (Plan* const plan : plans) {
     if (plan->runs() >= options.orders || std::ranges::count(short_ones, plan) > 0) continue;
@@ -62,12 +66,21 @@ void Plans::extend(const std::vector<Plan*>& plans, std::size_t runs) {
 }
 
 Recommendation Plans::judge(Plan& before, Plan& after, const PlacementVerdict& placement) {
-  for (std::size_t runs = next_look(0);; runs = next_look(runs)) {
-    extend({&before, &after}, runs);
+  for (std::size_t runs = std::min(next_look(0), most_runs_);;) {
+    make_runs({&before, &after}, runs);
     const Recommendation made = recommend(*before.forecaster, before.made, after.made, placement);
-    // A harm in one of few runs may turn out to be rare.
-    const bool is_open = made.harm.exists() && !made.harm.is_significant;
-    if (runs >= most_runs_ || (made.saving.is_settled && !is_open)) return made;
+    const Excess& harm = made.harm;
+    runs = std::min(before.runs(), after.runs());
+    const bool is_open = harm.exists() && harm.chance() >= kBeyondChance;
+    const bool may_turn = made.reason == Recommendation::Reason::kHarms ||
+                          (made.is_chosen() && harm.chance() < kLikelyLuck);
+    if (runs < most_runs_ && (!made.saving.is_settled || (is_open && !harm.is_significant))) {
+      runs = std::min(next_look(runs), most_runs_);
+    } else if (runs < runs_for_harm_ && is_open && may_turn) {
+      runs = std::min(next_look(runs), runs_for_harm_);
+    } else {
+      return made;
+    }
   }
 }
 

@@ -12,6 +12,11 @@
 
 namespace tightfit {
 
+// Below this Excess::chance(), further runs are not needed to rule out luck.
+inline constexpr double kBeyondChance = 0.01;
+// From this one on, a harm that rules nothing out is taken for luck.
+inline constexpr double kLikelyLuck = 0.3;
+
 // The workloads that are in some trouble at one moment.
 struct Troubles {
   explicit Troubles(const loop::ClusterState& state);
@@ -42,22 +47,26 @@ struct Plan {
 // Not thread-safe, but makes its runs on all processors.
 class Plans {
  public:
-  // `progress` counts runs, and may be null.
-  Plans(std::size_t most_runs, Progress* progress) : most_runs_(most_runs), progress_(progress) {}
+  // A harm that may be chance gets up to `runs_for_harm`. `progress` counts runs, and may be null.
+  Plans(std::size_t most_runs, std::size_t runs_for_harm, Progress* progress)
+      : most_runs_(most_runs), runs_for_harm_(runs_for_harm), progress_(progress) {}
 
   std::size_t most_runs() const { return most_runs_; }
   // Both arguments must outlive this. The reference stays valid.
   Plan& of(const Forecaster& forecaster, const Configuration& configuration);
   // Gives each plan so many runs, or most_runs(). They are the runs that `compare` makes.
   void extend(const std::vector<Plan*>& plans, std::size_t runs);
-  // Makes runs until the verdict is settled, or most_runs() are made.
+  // Makes runs until the verdict is settled, or no more are allowed.
   Recommendation judge(Plan& before, Plan& after, const PlacementVerdict& placement = {});
   // The same for the costs alone. `before` is a plan, or a cost that is the same in every run.
   Saving weigh(Plan& before, Plan& after);
   Saving weigh(std::int64_t before, Plan& after);
 
  private:
+  void make_runs(const std::vector<Plan*>& plans, std::size_t runs);
+
   std::size_t most_runs_;
+  std::size_t runs_for_harm_;
   Progress* progress_;
   std::deque<Plan> plans_;
 };

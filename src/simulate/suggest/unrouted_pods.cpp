@@ -7,6 +7,7 @@
 
 #include "cluster/chart_release.hpp"
 #include "cluster/predicates.hpp"
+#include "cluster/provider.hpp"
 #include "cluster/scheduler_names.hpp"
 #include "cluster/workloads.hpp"
 
@@ -22,7 +23,7 @@ std::set<std::string> extended_requests_of(const SnapshotPod& pod) {
 }
 
 bool could_be_routed(const SnapshotPod& pod) {
-  return is_reschedulable(pod) && pod.namespace_name != "kube-system";
+  return is_reschedulable(pod) && !is_provider_namespace(pod.namespace_name);
 }
 
 // What routing is meant to get, and the templates that tell what a pod named before admission.

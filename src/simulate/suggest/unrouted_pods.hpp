@@ -23,6 +23,8 @@ struct UnroutedPods {
   std::set<std::string> doubtful{};
 
   bool includes(const SnapshotPod& pod) const;
+  // Whether the bystanders are so many that the chart may miss the saving.
+  bool are_many_of(std::size_t pods) const { return 10 * bystanders > pods; }
 };
 
 // A pod whose scheduler differs from that of its template shows a webhook. Thread-safe.

@@ -48,8 +48,7 @@ const std::vector<std::set<std::string>> kLayers = {
     {"simulate/suggest"},
     {"report/render"},
     {"report"},
-    {"report/forecast"},
-    {"report/suggest"},
+    {"report/forecast", "report/suggest"},
     {"cli"},
 };
 
@@ -140,6 +139,22 @@ TEST(Layering, IncludesPointDown) {
     EXPECT_EQ(wrong, "") << "src/" << include.from << ":" << include.line << ": includes "
                          << include.target << ": " << wrong;
   }
+}
+
+// Whoever can run a forecast could also decide the verdict while wording it.
+TEST(Layering, TheWordsOfSuggestReachNoForecast) {
+  const auto includes = includes_below(tightfit::testing::repository() / "src");
+  std::set<std::string> reached;
+  for (bool has_grown = true; has_grown;) {
+    has_grown = false;
+    for (const Include& each : includes) {
+      if (folder_of(each.from) != "report/suggest" && !reached.contains(each.from)) continue;
+      has_grown |= reached.insert(each.target).second;
+      ASSERT_NE(folder_of(each.target), "simulate/loop") << each.from;
+      ASSERT_NE(folder_of(each.target), "simulate/forecast") << each.from;
+    }
+  }
+  EXPECT_TRUE(reached.contains("simulate/suggest/advice.hpp"));
 }
 
 // printf takes the decimal point from the locale: base/text.hpp does not.

@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "report/saving_words.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <cmath>
+#include <vector>
+
+#include "explain/phrases.hpp"
+
+namespace tightfit {
+
+std::int64_t whole_percent(double share) {
+  return std::llround(std::clamp(share, -1e6, 1e6) * 100);
+}
+
+std::string percent_text(double share) { return fmt::format("{}%", whole_percent(share)); }
+
+std::string interval_text(const Estimate& share) {
+  if (whole_percent(share.low) == whole_percent(share.high)) return percent_text(share.mean);
+  return fmt::format("{} to {}", whole_percent(share.low), percent_text(share.high));
+}
+
+std::string estimate_text(const Estimate& share) {
+  const std::string mean = percent_text(share.mean);
+  const std::string interval = interval_text(share);
+  return interval == mean ? mean : fmt::format("{} ({})", mean, interval);
+}
+
+std::string rough_money(double money, const std::string& currency) {
+  const double amount = money / 1e6;
+  double unit = 0.01;
+  while (std::abs(amount) >= 100 * unit) unit *= 10;
+  // Adding 0 turns a negative zero into a plain one.
+  const double rounded = std::round(amount / unit) * unit + 0.0;
+  return fmt::format("{:.{}f}{}{}", rounded, unit < 0.5 && rounded != 0 ? 2 : 0,
+                     currency.empty() ? "" : " ", currency);
+}
+
+std::string harm_text(const Recommendation& verdict) {
+  const std::int64_t most = verdict.harm.most;
+  const auto up_to = [&](const std::string& what, const char* one, const char* many) {
+    return fmt::format("up to {} {}, in {} of {}", counted(most, "more " + what),
+                       most == 1 ? one : many, verdict.harm.higher,
+                       counted(static_cast<std::int64_t>(verdict.harm.runs), "run"));
+  };
+  if (verdict.harmed == MeasureId::kPodsLost) {
+    return up_to("running pod", "loses its node", "lose their node");
+  }
+  if (verdict.harmed == MeasureId::kRolloutsStalled) return up_to("rollout", "stalls", "stall");
+  return up_to("pod", "is unschedulable", "are unschedulable");
+}
+
+std::string gain_text(const PlacementVerdict& placement) {
+  const auto figures = [](const PlacementVerdict::Gain& gain) {
+    const int digits = std::llround(gain.before) == std::llround(gain.after) ? 1 : 0;
+    return fmt::format("from {1:.{0}f} to {2:.{0}f} (today: {3:.0f})", digits, gain.before,
+                       gain.after, gain.today);
+  };
+  std::vector<std::string> gains;
+  if (placement.devices) {
+    gains.push_back(
+        fmt::format("allocated {} go {}", placement.device, figures(*placement.devices)));
+  }
+  if (placement.pending) {
+    gains.push_back(
+        fmt::format("Pending pods {}{}", gains.empty() ? "go " : "", figures(*placement.pending)));
+  }
+  return fmt::format("with all pods placed again, {}", fmt::join(gains, ", and "));
+}
+
+std::string fewer_evictions_text(std::int64_t before, std::int64_t after, std::int64_t duration) {
+  return fmt::format("the bill stays the same, but Karpenter evicts about {} instead of {} in {}",
+                     counted(after, "pod"), before, rough_period(duration));
+}
+
+std::string wait_change_text(const JobWait& before, const JobWait& after) {
+  return fmt::format(
+      "jobs wait {} for a node on average instead of {}, and the 95th percentile is {} instead of "
+      "{}",
+      counted(after.mean, "second"), before.mean, counted(after.p95, "second"), before.p95);
+}
+
+}  // namespace tightfit

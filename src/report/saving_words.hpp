@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+// The words for savings, gains and harm, which `compare` and `suggest` share. Durations are in
+// milliseconds. All functions only read.
+#pragma once
+
+#include <cstdint>
+#include <string>
+
+#include "simulate/judgement.hpp"
+#include "simulate/placement_check.hpp"
+
+namespace tightfit {
+
+std::int64_t whole_percent(double share);
+
+// In whole percent: "7%", "5 to 9%", and "7% (5 to 9%)" without a range that says nothing more.
+std::string percent_text(double share);
+std::string interval_text(const Estimate& share);
+std::string estimate_text(const Estimate& share);
+
+// With two significant digits, which is as much as the model can tell: "1200 USD".
+std::string rough_money(double money, const std::string& currency = "");
+
+// "up to 2 more rollouts stall, in 3 of 11 runs". REQUIRES: the harm exists.
+std::string harm_text(const Recommendation& verdict);
+
+// "with all pods placed again, Pending pods go from 4 to 1 (today: 3)"
+// REQUIRES: it places more.
+std::string gain_text(const PlacementVerdict& placement);
+
+// The gain of Recommendation::Reason::kEvictsFewer, as a clause.
+std::string fewer_evictions_text(std::int64_t before, std::int64_t after, std::int64_t duration);
+
+// "jobs wait 38 seconds for a node on average instead of 19, and ..."
+std::string wait_change_text(const JobWait& before, const JobWait& after);
+
+}  // namespace tightfit

@@ -1,0 +1,184 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "report/suggest/suggest_steps.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
+#include "base/text.hpp"
+#include "report/render/page.hpp"
+#include "report/suggest/suggest_report.hpp"
+
+namespace tightfit {
+namespace {
+
+std::vector<std::string> yaml_lines(std::string_view rest) {
+  std::vector<std::string> lines;
+  while (!rest.empty()) {
+    const std::size_t end = std::min(rest.find('\n'), rest.size());
+    lines.push_back(visible_text(rest.substr(0, end)));
+    rest.remove_prefix(std::min(end + 1, rest.size()));
+  }
+  return lines;
+}
+
+struct CodeBlock {
+  std::string_view language;
+  std::vector<std::string> lines;
+};
+
+std::vector<CodeBlock> code_of(const SuggestView& view, const StepSection& section,
+                               const UserStep& step) {
+  std::vector<CodeBlock> blocks = {{"sh", {}}, {"yaml", yaml_lines(step.yaml)}};
+  for (const ToolCall& call : step.calls) {
+    std::ranges::copy(command_lines(call, view.question, section.folder),
+                      std::back_inserter(blocks.front().lines));
+  }
+  std::erase_if(blocks, [](const CodeBlock& each) { return each.lines.empty(); });
+  return blocks;
+}
+
+bool has_placeholders(const UserStep& step) {
+  return std::ranges::any_of(step.calls, [](const ToolCall& call) {
+    return call.tool == Tool::kAws || call.tool == Tool::kAz || call.tool == Tool::kGcloud;
+  });
+}
+
+std::string route_lead(const SuggestView& view, const AdvisedRoute& route) {
+  std::vector<std::string_view> sentences;
+  if (&route != &view.advice.routes.front()) {
+    sentences.emplace_back("Take these steps instead of those of the other routes.");
+  }
+  if (!is_certain(view.advice.caveats)) {
+    sentences.emplace_back("Take the steps only if the doubts of the answer do not apply.");
+  }
+  if (route.option == view.suggestion.profile_to_try) {
+    sentences.emplace_back(
+        "The profile needs the autoscaler on each node pool. If it saves too little, undo it.");
+  }
+  if (view.folder.empty() && view.option(route.option).changes.has(ChangeRole::kPlacement)) {
+    sentences.emplace_back("Run suggest without --no-files to get the files.");
+  }
+  if (std::ranges::any_of(route.procedure.steps, has_placeholders)) {
+    sentences.emplace_back("Replace CLUSTER and the other words in capitals with your own names.");
+  }
+  if (route.procedure.steps.size() > 1) {
+    sentences.emplace_back("Take a step only when the one before it has succeeded.");
+  }
+  return fmt::format("{}", fmt::join(sentences, " "));
+}
+
+// Names from the input must not become markup.
+std::string markdown_text(std::string_view text) {
+  std::string escaped;
+  for (const char c : text) {
+    if (std::string_view("\\`*[<").find(c) != std::string_view::npos) escaped += '\\';
+    escaped += c;
+  }
+  return escaped;
+}
+
+}  // namespace
+
+StepSection request_section(const SuggestView& view) { return {"Next", "", view.advice.requests}; }
+
+std::vector<StepSection> route_sections(const SuggestView& view) {
+  constexpr const char* kMeans[] = {"", ", with a second scheduler",
+                                    ", with the cluster's own scheduler"};
+  const std::vector<OptionRow> rows = option_rows(view);
+  std::string folder = view.folder.starts_with('-') ? "./" + view.folder : view.folder;
+  if (!folder.empty() && !folder.ends_with('/')) folder += '/';
+  std::vector<StepSection> sections;
+  std::size_t number = 0;
+  for (const AdvisedRoute& route : view.advice.routes) {
+    ++number;
+    sections.push_back({fmt::format("Route {} applies the option \"{}\"{}", number,
+                                    rows[route.option].name, kMeans[static_cast<int>(route.means)]),
+                        route_lead(view, route), route.procedure.steps, folder + route.subfolder});
+    sections.push_back(
+        {fmt::format("To undo route {}", number),
+         route.procedure.undo.size() > 1 ? "Keep this order, and skip what you have not done." : "",
+         route.procedure.undo, folder + route.subfolder});
+  }
+  return sections;
+}
+
+void add_steps_as_text(const SuggestView& view, const StepSection& section, Answer& out) {
+  if (section.steps.empty()) return;
+  out.put("\n");
+  out.say(section.heading + ":");
+  out.say(section.lead);
+  std::size_t number = 0;
+  for (const UserStep& step : section.steps) {
+    out.say(step.text, fmt::format("{}. ", ++number));
+    for (const CodeBlock& code : code_of(view, section, step)) {
+      out.put(fmt::format("     {}\n", fmt::join(code.lines, "\n     ")));
+    }
+  }
+}
+
+void add_steps_to_page(const SuggestView& view, const StepSection& section, Answer& out) {
+  if (section.steps.empty()) return;
+  out.add(Heading{section.heading});
+  out.say(section.lead);
+  std::size_t number = 0;
+  for (const UserStep& step : section.steps) {
+    out.say(fmt::format("{}. {}", ++number, step.text));
+    for (const CodeBlock& code : code_of(view, section, step)) {
+      std::string html;
+      for (const std::string& line : code.lines) html += element("code", line) + "\n";
+      out.add(Markup{fmt::format("<pre>{}</pre>\n", html)});
+    }
+  }
+}
+
+std::vector<std::string> script_lines(const SuggestView& view, const StepSection& section) {
+  std::vector<std::string> lines;
+  const auto comment = [&](const std::string& text) {
+    constexpr std::size_t kWidth = 76;
+    for (const std::string& line : folded(visible_text(text), kWidth, " ")) {
+      lines.push_back("# " + line);
+    }
+  };
+  if (!section.lead.empty()) comment(section.lead);
+  for (const UserStep& step : section.steps) {
+    comment(step.text);
+    for (const std::string& line : yaml_lines(step.yaml)) lines.push_back("#   " + line);
+    for (const ToolCall& call : step.calls) {
+      lines.push_back(command_line(call, view.question, section.folder));
+    }
+  }
+  return lines;
+}
+
+std::string steps_file(const SuggestView& view) {
+  const auto paragraph = [](const std::string& text) {
+    return text.empty() ? "" : "\n" + wrapped("", markdown_text(text), 0);
+  };
+  std::string text = "# The steps of tightfit suggest\n";
+  for (const Caveat& each : view.advice.caveats) {
+    if (each.decides())
+      text += paragraph(fmt::format("Not sure: {}.", caveat_sentences({each}).front()));
+  }
+  const bool has_context =
+      std::ranges::count(view.question.flags, "--context", &AskedQuestion::Flag::name) > 0;
+  text += paragraph(fmt::format(
+      "Paste the commands into bash or zsh, in the folder where you ran suggest.{}",
+      has_context
+          ? ""
+          : " They go to kubectl's current context, so check that it is the right cluster."));
+  for (const StepSection& section : route_sections(view)) {
+    text += fmt::format("\n## {}\n{}", section.heading, paragraph(section.lead));
+    std::size_t number = 0;
+    for (const UserStep& step : section.steps) {
+      text += paragraph(fmt::format("Step {}. {}", ++number, step.text));
+      for (const CodeBlock& code : code_of(view, section, step)) {
+        text += fmt::format("\n```{}\n{}\n```\n", code.language, fmt::join(code.lines, "\n"));
+      }
+    }
+  }
+  return text;
+}
+
+}  // namespace tightfit

@@ -1,0 +1,160 @@
+// SPDX-License-Identifier: Apache-2.0
+// Gives the scheduler another configuration, and restarts the workloads.
+#include <fmt/format.h>
+
+#include "explain/phrases.hpp"
+#include "simulate/forecast/scenario.hpp"
+#include "simulate/suggest/scheduler_steps.hpp"
+#include "simulate/suggest/suggestion.hpp"
+
+namespace tightfit {
+namespace {
+
+// A scheduler that the user has to run takes more effort than a setting of the one that runs, and
+// most if its image has to be built. All of them take more than both tunings together.
+int effort_of(const Candidate& candidate) {
+  constexpr int kSetting = 3;
+  constexpr int kSecondScheduler = 6;
+  constexpr int kOwnImage = 9;
+  if (candidate.needs_plugin) return kOwnImage;
+  return candidate.route == Route::kSecondScheduler ? kSecondScheduler : kSetting;
+}
+
+// The action, and what the user changes for it.
+std::pair<std::string, std::string> scheduler_action(const Situation& cluster,
+                                                     const Candidate& candidate) {
+  const std::string policy = candidate.short_name();
+  const std::string_view provider = provider_rules(cluster.provider).title;
+  const std::string setting = fmt::format("{} setting", provider);
+  switch (candidate.route) {
+    case Route::kEksSetting:
+      return {"set the scoring strategy of EKS to " + policy, setting};
+    case Route::kAksObject:
+      return {"let AKS schedule with " + policy, setting};
+    case Route::kPackingProfile:
+      return {fmt::format("turn on the profile {} of {}", policy, provider), setting};
+    case Route::kSecondScheduler:
+      return {"run a second scheduler with " + policy, "new scheduler"};
+    case Route::kRelease:
+      return {fmt::format("upgrade the release {} to {}", cluster.today.release->name, policy),
+              "chart values"};
+    default:
+      return {"schedule with " + policy, "scheduler"};
+  }
+}
+
+// `compare` is offered only if its flags can ask for the same forecast.
+void add_comparison(const StepContext& context, Procedure& out) {
+  const Suggestion& suggestion = context.suggestion;
+  const Option& option = context.option;
+  const TodaysScheduler& today = suggestion.situation->today;
+  const TriedCandidate& tried = suggestion.tried_of(option);
+  // No argument names the configuration of a release or of a provider.
+  if (context.files.files.empty() || today.source == TodaysScheduler::Source::kRelease ||
+      today.source == TodaysScheduler::Source::kPackingProfile) {
+    return;
+  }
+  // `compare` goes by the saving alone, and another option may be offered for its evictions.
+  if (&option != &suggestion.chosen() && !option.scheduler_pays) return;
+  // `compare` would let the file place the pods of other schedulers too.
+  if (tried.candidate.configuration.takes_all != today.configuration.takes_all) return;
+  ToolCall call{.tool = Tool::kCompare,
+                .arguments = {{ToolArgument::Kind::kTodaysFile, "default"},
+                              path_argument(context.files.files.front().name)}};
+  const auto add = [&](const char* flag, const std::string& value) {
+    call.arguments.insert(call.arguments.end(), {flag, value});
+  };
+  if (!suggestion.period) {
+    if (!spared_workloads(tried.restarts).empty()) return;
+    add("--rollouts", std::to_string(kRestartRounds));
+  } else if (!suggestion.period->has_trace) {
+    add("--duration", period_text(suggestion.period->duration));
+  }
+  for (const PlannedChange* each : option.changes.list) {
+    if (each->traits.role != ChangeRole::kTuning) continue;
+    if (each->traits.autoscaler_flag.empty()) return;
+    add("--autoscaler-flag", each->traits.autoscaler_flag);
+  }
+  if (option.costs.size() > suggestion.usual_runs)
+    add("--runs", std::to_string(option.costs.size()));
+  out.steps.push_back({"See the runs of both scheduler configurations side by side.", {call}});
+}
+
+UserStep restart_step(const StepContext& context, std::int64_t workloads) {
+  ToolCall call{Tool::kRestarter};
+  if (!context.suggestion.period) call.arguments = {"--rounds", std::to_string(kRestartRounds)};
+  if (context.uses_chart && !context.files.chart->is_upgrade) {
+    call.arguments.insert(call.arguments.end(), {"--scheduler", kChartProfile});
+  }
+  return {fmt::format("Running pods do not move. {} the {} in {}. {}",
+                      context.option.changes.candidate() != 0
+                          ? "When the new configuration is active, restart"
+                          : "Restart",
+                      counted(workloads, "workload"), kRestartList,
+                      context.suggestion.period
+                          ? "Or wait for their next rollouts, as the forecast does."
+                          : fmt::format("The forecast has {} such restarts.", kRestartRounds)),
+          {call}};
+}
+
+class ChangeScheduler final : public PlannedChange {
+ public:
+  ChangeScheduler(ChangeTraits own, const RestartList& restarts)
+      : PlannedChange(std::move(own)), spared_(spared_workloads(restarts)) {}
+
+  // In a period the workloads roll out by themselves.
+  void alter(Scenario& scenario) const override {
+    if (!scenario.period) scenario.spared = spared_;
+  }
+
+  void add_steps(const StepContext& context, Procedure& out) const override {
+    const auto workloads = std::ranges::count_if(
+        context.suggestion.tried_of(context.option).restarts, &ListedWorkload::is_restarted);
+    if (traits.candidate != 0) {
+      add_comparison(context, out);
+      // Only the former configuration spreads the pods, so this comes after its return.
+      if (workloads > 0) {
+        out.undo.insert(out.undo.begin(), {"Running pods stay where they are. To place them as "
+                                           "before, restart the workloads once more.",
+                                           {{Tool::kRestarter}}});
+      }
+      add_configuration_steps(context, out);
+    }
+    out.steps.push_back(
+        workloads > 0
+            ? restart_step(context, workloads)
+            : UserStep{"Running pods do not move, so the cluster packs as its pods are replaced."});
+    out.steps.push_back(
+        {"Check that no pod stays Pending.",
+         {{Tool::kKubectl, {"get", "pods", "-A", "--field-selector", "status.phase=Pending"}}}});
+    if (!context.uses_chart) return;
+    ToolCall again = question_afterwards(Tool::kSuggest, context);
+    again.arguments.emplace_back("--no-files");
+    out.steps.push_back(
+        {"Ask again to see how many pods the chart's scheduler has placed.", {again}});
+  }
+
+ private:
+  std::set<loop::WorkloadIndex> spared_;
+};
+
+}  // namespace
+
+OwnedChange change_scheduler(const Suggestion& suggestion, std::size_t candidate) {
+  const TriedCandidate& tried = suggestion.tried[candidate];
+  ChangeTraits traits{.role = ChangeRole::kPlacement,
+                      .effort = 1,
+                      .name = "restart",
+                      .action = "restart the workloads",
+                      .object = "restarts",
+                      .candidate = candidate};
+  if (candidate != 0) {
+    traits.effort = effort_of(tried.candidate);
+    traits.name = tried.candidate.short_name();
+    std::tie(traits.action, traits.object) =
+        scheduler_action(*suggestion.situation, tried.candidate);
+  }
+  return std::make_unique<ChangeScheduler>(std::move(traits), tried.restarts);
+}
+
+}  // namespace tightfit

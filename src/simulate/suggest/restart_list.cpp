@@ -1,0 +1,191 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "simulate/suggest/restart_list.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include "base/text.hpp"
+#include "cluster/protection.hpp"
+#include "cluster/rollout.hpp"
+#include "cluster/scheduler_names.hpp"
+#include "disruption/drain/eviction.hpp"
+#include "kube/objects/chart_pods.hpp"
+#include "simulate/forecast/restarts.hpp"
+
+namespace tightfit {
+namespace {
+
+std::string closed_budget(const std::string& name) {
+  return fmt::format("its PodDisruptionBudget {} allows no disruption", name);
+}
+
+// Returns "" if a rollout does not have that problem of a drain.
+std::string hazard_of(const Hold& hold) {
+  const SnapshotPod& pod = *hold.pod;
+  switch (hold.reason) {
+    case HoldReason::kProtected:
+      return "its pods have the annotation " + hold.detail;
+    case HoldReason::kEmptyDir:
+      for (const std::string& volume : pod.empty_dirs) {
+        if (may_lose_volume(pod, volume)) continue;
+        return fmt::format("its pods would lose their emptyDir volume {} (--delete-emptydir-data)",
+                           volume);
+      }
+      return "";
+    case HoldReason::kHostPath:
+      return "its pods would leave the data of their hostPath volume " + hold.detail;
+    case HoldReason::kDisruptionBudget:
+      return closed_budget(hold.detail);
+    case HoldReason::kSeveralBudgets:
+      return "its pods have several PodDisruptionBudgets: " + hold.detail;
+    case HoldReason::kPinned:
+      return "its template names a node";
+    case HoldReason::kNotRecreated:
+      return "its new pods would be refused: " + hold.detail;
+    case HoldReason::kNotSimulated:
+      return "its new pods cannot be simulated: " + hold.detail;
+    default:
+      return "";
+  }
+}
+
+// A rollout asks no budget, so its own limits have to keep within them.
+std::string hazard_of_rollout(const loop::LiveWorkload& workload, const BudgetList& budgets) {
+  const UpdateStrategy& strategy = *workload.strategy;
+  if (strategy.paused) return "it is paused";
+  if (strategy.type == UpdateStrategy::Type::kOnDelete) return "its update strategy is OnDelete";
+  if (strategy.partition > 0) return "a partition holds its rollouts back";
+  const std::int64_t down =
+      workload.kind == loop::WorkloadKind::kDeployment
+          ? deployment_limits(strategy, workload.replicas).unavailable
+          : std::max<std::int64_t>(
+                1, pod_count(strategy.max_unavailable.value_or(CountOrPercent{1, false}),
+                             workload.replicas, false));
+  if (down >= workload.replicas) return "all its pods would stop at once";
+  for (const schedule::DisruptionBudget* budget : budgets) {
+    if (budget->disruptions_allowed < 1) return closed_budget(budget->name);
+    if (down <= budget->disruptions_allowed) continue;
+    return fmt::format("its maxUnavailable is {}, and its PodDisruptionBudget {} allows only {}",
+                       down, budget->name, budget->disruptions_allowed);
+  }
+  return "";
+}
+
+// The new pod of a Deployment waits for a volume that an old pod holds, unless it happens to get
+// the same node.
+std::string hazard_of_volumes(const SnapshotPod& pod, const schedule::Volumes& volumes) {
+  for (const schedule::PodClaim& claim : pod.claims) {
+    if (claim.ephemeral ||
+        attachment_of(volumes, pod.namespace_name, claim.name) == Attachment::kAnyNodes) {
+      continue;
+    }
+    return fmt::format("its rollout can stall, because its claim {} serves only one node",
+                       claim.name);
+  }
+  return "";
+}
+
+}  // namespace
+
+RestartList list_restarts(const loop::ClusterState& state, const Configuration& today,
+                          bool loses_empty_dirs) {
+  const Scene& scene = state.scene();
+  const DrainRules flags{.delete_emptydir_data = loses_empty_dirs};
+  const EvictionRules rules(scene, today, flags);
+  const Budgets budgets(scene.snapshot());
+  const Workloads owners(scene.snapshot());
+  std::map<const SnapshotPod*, schedule::PodId> bound;
+  for (const schedule::NodeState& node : scene.cluster().nodes()) {
+    for (const schedule::PodId id : node.pods) bound[&scene.snapshot_cluster().pod(id)] = id;
+  }
+  RestartList list;
+  for (const loop::WorkloadIndex index : restartable_workloads(state, today)) {
+    const loop::LiveWorkload& workload = state.workload(index);
+    const SnapshotPod& model = *workload.revisions[workload.current].source;
+    const WorkloadName name = owners.owner_of(model);
+    ListedWorkload listed{index, workload.facts->title, model.namespace_name,
+                          fmt::format("{}/{}", lower_case(name.kind), name.name), &model};
+    listed.is_foreign = workload.pods.empty() || is_provider_namespace(model.namespace_name) ||
+                        !release_of(model).empty();
+    const auto note = [&](std::string hazard) {
+      if (listed.hazard.empty()) listed.hazard = std::move(hazard);
+    };
+    if (name.kind == "Rollout" || (model.controller && !is_built_in(*model.controller))) {
+      note("kubectl cannot restart it");
+    }
+    BudgetList own;
+    for (const loop::PodIndex each : workload.pods) {
+      const SnapshotPod& pod = *state.pod(each).source;
+      if (!state.pod(each).is_active()) continue;
+      for (const schedule::DisruptionBudget* budget : budgets.matching(pod)) {
+        if (listed.budgets.insert(budget->name).second) own.push_back(budget);
+      }
+      const auto id = bound.find(&pod);
+      if (id == bound.end() || pod.pod.status.ready == ReadyStatus::kFalse) {
+        note("not all its pods are Ready");
+        continue;
+      }
+      for (const Hold& hold : rules.of_pod(id->second).holds) note(hazard_of(hold));
+    }
+    note(hazard_of_rollout(workload, own));
+    if (workload.kind == loop::WorkloadKind::kDeployment) {
+      note(hazard_of_volumes(model, scene.cluster().volumes()));
+    }
+    list.push_back(std::move(listed));
+  }
+  return list;
+}
+
+RestartList restarts_for(RestartList list, const Candidate& candidate,
+                         const UnroutedPods& unrouted) {
+  const bool replaces_default =
+      candidate.configuration.takes_all && candidate.route != Route::kRelease;
+  for (ListedWorkload& each : list) {
+    const std::string& scheduler = each.pod->scheduler_name;
+    const bool is_affected = std::ranges::count(candidate.changed_profiles, scheduler) > 0 ||
+                             (replaces_default && scheduler == kDefaultScheduler);
+    each.is_foreign = each.is_foreign || !is_affected || unrouted.includes(*each.pod);
+  }
+  return list;
+}
+
+std::set<std::uint32_t> spared_workloads(const RestartList& list) {
+  std::set<std::uint32_t> spared;
+  for (const ListedWorkload& each : list) {
+    if (!each.is_restarted()) spared.insert(each.index);
+  }
+  return spared;
+}
+
+std::string restart_list_text(const RestartList& list, const Snapshot& snapshot) {
+  std::string restarted;
+  std::string left_out;
+  std::map<std::pair<std::string, std::string>, std::string> covered;
+  for (const schedule::DisruptionBudget& each : snapshot.surroundings.disruption_budgets) {
+    covered.try_emplace({each.namespace_name, each.name});
+  }
+  for (const ListedWorkload& each : list) {
+    const std::string line = visible_text(fmt::format("{} {}", each.namespace_name, each.object));
+    if (each.is_restarted()) restarted += line + "\n";
+    if (each.is_left_out())
+      left_out += fmt::format("# {}  # {}\n", line, visible_text(each.hazard));
+    for (const std::string& budget : each.budgets) {
+      covered[{each.namespace_name, budget}] += " " + each.object;
+    }
+  }
+  std::string text = "# restart.sh restarts these workloads, in this order.\n" + restarted;
+  if (!left_out.empty())
+    text += "\n# These workloads are left out, each for its reason.\n" + left_out;
+  if (!covered.empty()) text += "\n# The workloads of one budget never restart together.\n";
+  for (const auto& [budget, workloads] : covered) {
+    text += visible_text(fmt::format("{} poddisruptionbudget/{}{}", budget.first, budget.second,
+                                     workloads)) +
+            "\n";
+  }
+  return text;
+}
+
+}  // namespace tightfit
