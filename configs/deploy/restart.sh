@@ -12,9 +12,9 @@ few at a time, so that their pods are placed anew. It stops at the first rollout
 that does not finish. Each line of the list has a namespace and KIND/NAME.
 
 Just before each restart it asks the cluster again. It skips a workload that is
-protected, is not Ready, or would exceed a PodDisruptionBudget. The workloads of
-one budget never restart together. A budget that the list does not name counts
-for all workloads of its namespace.
+protected, is not Ready, would stop all its pods, or would exceed a
+PodDisruptionBudget. In a namespace with a budget, it restarts one workload at a
+time. It does not check the volumes of a workload that you add to the list.
 
   --at-once N        how many workloads roll out at a time (default: 4)
   --rounds N         how often each one is restarted (default: 1)
@@ -63,7 +63,7 @@ if [[ -n "$deployed" ]]; then
   if [[ -z "$deployed" ]]; then scheduler=""; fi
 fi
 
-# Reads the list into `workloads` and `budget_lines`, so that a wrong line stops the script before any restart.
+# Reads the list into `workloads`, so that a wrong line stops the script before any restart.
 read_list() {
   local number=0 line words
   local workload='(deployment|statefulset)/[a-z0-9.-]+'
@@ -76,32 +76,42 @@ read_list() {
     line="${words[*]:-}"
     if [[ "$line" =~ ^[a-z0-9-]+\ $workload$ ]]; then
       workloads+=("$line")
-    elif [[ "$line" =~ ^[a-z0-9-]+\ poddisruptionbudget/[^\ ]+(\ [a-z]+/[a-z0-9.-]+)*$ ]]; then
-      budget_lines+="$line "$'\n'
     elif [[ -n "$line" ]]; then
       stop "$1:$number: expected NAMESPACE deployment/NAME or NAMESPACE statefulset/NAME"
     fi
   done <"$1"
 }
 
-# fields_of OBJECT JSONPATH: prints nothing if the namespace has no such object.
-fields_of() { "${kubectl[@]}" get --namespace="$namespace" "$1" --ignore-not-found -o "jsonpath=$2"; }
+# fields_of OBJECT JSONPATH [FLAG]: prints nothing if the namespace has no such object.
+fields_of() { "${kubectl[@]}" get --namespace="$namespace" "$1" --ignore-not-found -o "jsonpath=$2" ${3:+"$3"}; }
 
-# Sets `budgets` to those that may cover the workload.
-find_budgets() {
-  local names name covered
-  names="$(fields_of poddisruptionbudgets '{.items[*].metadata.name}')"
-  budgets=""
-  for name in $names; do
-    covered="${budget_lines#*$'\n'"$namespace poddisruptionbudget/$name "}"
-    if [[ "$covered" == "$budget_lines" || " ${covered%%$'\n'*}" == *" $workload "* ]]; then budgets+=" $name"; fi
+# selects SPEC: whether a budget selects `labels`. Both are JSON without quotes and blanks, which labels never have.
+selects() {
+  local rest="$1" pair value pattern='matchLabels:[{]([^}]*)'
+  if [[ "$1" != *selector:* ]]; then return 1; fi
+  if [[ "$1" =~ $pattern ]]; then
+    for pair in ${BASH_REMATCH[1]//,/ }; do [[ ",$labels," == *",$pair,"* ]] || return 1; done
+  fi
+  pattern='key:([^,]*),operator:([A-Za-z]*)(,values:[[]([^]]*))?(.*)'
+  while [[ "$rest" =~ $pattern ]]; do
+    # The comma makes a missing label differ from all values.
+    value=",$labels," rest="${BASH_REMATCH[5]}"
+    if [[ "$value" == *",${BASH_REMATCH[1]}:"* ]]; then value="${value#*",${BASH_REMATCH[1]}:"}" value="${value%%,*}"; else value=,; fi
+    case "${BASH_REMATCH[2]}" in
+      In) [[ ",${BASH_REMATCH[4]}," == *",$value,"* ]] ;;
+      NotIn) [[ ",${BASH_REMATCH[4]}," != *",$value,"* ]] ;;
+      Exists) [[ "$value" != , ]] ;;
+      *) [[ "$value" == , ]] ;;
+    esac || return 1
   done
 }
 
 # check_budgets PODS: sets `reason` unless so many pods may stop. A rollout itself asks no budget.
 check_budgets() {
-  local name allowed try
-  for name in $budgets; do
+  local name allowed try spec specs="${budgets#*|}"
+  for name in ${budgets%%|*}; do
+    spec="${specs%%"} {"*}" specs="${specs#*"} {"}"
+    if ! selects "${spec//[\" ]/}"; then continue; fi
     # The status of a budget follows the last rollout with a delay.
     for try in 1 2 3 4 5; do
       allowed="$(fields_of "poddisruptionbudget/$name" '{.status.disruptionsAllowed}')"
@@ -114,15 +124,21 @@ check_budgets() {
 
 # Sets `reason` if the workload is to be skipped, and `flux` if Flux manages it.
 inspect_workload() {
-  local fields paused type replicas unavailable surge pods ready evictable protection
-  local annotations=.spec.template.metadata.annotations
+  local fields paused type replicas unavailable surge pods ready labels protected=""
+  local evict='@.metadata.annotations.cluster-autoscaler\.kubernetes\.io/safe-to-evict'
+  local disrupt='@.metadata.annotations.karpenter\.sh/do-not-disrupt'
   fields='{.spec.paused}|{.spec.strategy.type}{.spec.updateStrategy.type}|{.spec.replicas}|'
   fields+='{.spec.strategy.rollingUpdate.maxUnavailable}{.spec.updateStrategy.rollingUpdate.maxUnavailable}|'
   fields+='{.spec.strategy.rollingUpdate.maxSurge}|{.status.replicas}|{.status.readyReplicas}|'
   fields+='{.metadata.labels.kustomize\.toolkit\.fluxcd\.io/name}{.metadata.labels.helm\.toolkit\.fluxcd\.io/name}|'
-  fields+="{$annotations.cluster-autoscaler\\.kubernetes\\.io/safe-to-evict}|{$annotations.karpenter\\.sh/do-not-disrupt}"
+  fields+='{.spec.template.metadata.labels}'
   fields="$(fields_of "$workload" "$fields")"
-  IFS='|' read -r paused type replicas unavailable surge pods ready flux evictable protection <<<"$fields"
+  IFS='|' read -r paused type replicas unavailable surge pods ready flux labels <<<"$fields"
+  labels="${labels//[\"\{\} ]/}"
+  if [[ -n "$labels" ]]; then
+    printf -v protected '{.items[?(%s)].metadata.name}' "$evict==\"false\"" "$evict==\"on-completion\"" "$disrupt!=\"false\""
+    protected="$(fields_of pods "$protected" --selector="${labels//:/=}")"
+  fi
   if [[ "$unavailable" == *% ]]; then unavailable=$((${unavailable%\%} * replicas / 100)); fi
   # Without a surge, Kubernetes stops one pod even if maxUnavailable rounds to 0.
   if [[ ("$workload" == statefulset/* || "${surge%\%}" == 0) && "${unavailable:-0}" -lt 1 ]]; then unavailable=1; fi
@@ -136,8 +152,8 @@ inspect_workload() {
     reason="it is paused"
   elif [[ "$type" == OnDelete ]]; then
     reason="its update strategy is OnDelete"
-  elif [[ "$evictable" == false || "$evictable" == on-completion || "${protection:-false}" != false ]]; then
-    reason="an annotation protects its pods"
+  elif [[ -n "$protected" ]]; then
+    reason="an annotation protects one of its pods"
   elif [[ -n "$pods" && "${ready:-0}" -lt "$replicas" ]]; then
     reason="not all its pods are Ready"
   elif [[ -z "$with_downtime" && "${unavailable:-0}" -ge "$replicas" ]]; then
@@ -155,7 +171,7 @@ await_rollouts() {
     "${kubectl[@]}" rollout status --namespace="${line% *}" "${line#* }" --timeout="$timeout" >/dev/null ||
       stop "the rollout of ${line#* } in the namespace ${line% *} has not finished, so no further workload is restarted"
   done
-  rolling=() busy_budgets=" "
+  rolling=()
   if [[ -z "$scheduler" ]]; then return; fi
   routed="$("${kubectl[@]}" get pods -A -o name --field-selector="spec.schedulerName=$scheduler")"
   [[ -n "$routed" ]] || stop "no new pod went to the scheduler $scheduler, so no further workload is restarted; check the routing"
@@ -163,11 +179,9 @@ await_rollouts() {
 }
 
 restart_workload() {
-  local name
-  find_budgets
-  for name in $budgets; do
-    if [[ "$busy_budgets" == *" $namespace/$name "* ]]; then await_rollouts; fi
-  done
+  budgets="$(fields_of poddisruptionbudgets '{.items[*].metadata.name}|{.items[*].spec}')"
+  # A budget may also select labels that pods get later, so any two workloads of its namespace may share it.
+  if [[ -n "${budgets%%|*}" && " ${rolling[*]:-}" == *" $namespace "* ]]; then await_rollouts; fi
   inspect_workload
   if [[ -n "$reason" ]]; then
     echo "Skipping $namespace $workload, because $reason."
@@ -177,11 +191,10 @@ restart_workload() {
   "${kubectl[@]}" rollout restart --namespace="$namespace" "$workload" ${flux:+--field-manager=flux-client-side-apply}
   rolling+=("$namespace $workload")
   restarted[index]=1
-  for name in $budgets; do busy_budgets+="$namespace/$name "; done
   if [[ -n "$scheduler" || "${#rolling[@]}" -ge "$at_once" ]]; then await_rollouts; fi
 }
 
-workloads=() rolling=() restarted=() budget_lines=$'\n' busy_budgets=" "
+workloads=() rolling=() restarted=()
 read_list "$(dirname "${BASH_SOURCE[0]}")/workloads.txt"
 for ((round = 1; round <= rounds; round++)); do
   # kubectl refuses two restarts within a second, and the API server takes a second to load a new routing policy.

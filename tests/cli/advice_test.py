@@ -66,7 +66,7 @@ UNDO = {
     "# (Add these lines|Give that file)": "# Give the scheduler its former",
     "# See which nodes can go, and remove": "# Add the nodes again",
 }
-CHANGES_NO_CLUSTER = "#|tightfit |kubectl get |bash .*image.sh"
+CHANGES_NO_CLUSTER = "#|tightfit |kubectl get "
 
 
 class EveryChange(InputCase):
@@ -96,7 +96,7 @@ class EveryChange(InputCase):
                     self.assertRegex("\n".join(route["undo"]), UNDO[each])
                 seen.update(changes)
             for line in route["next"] + route["undo"]:
-                if not re.match("#|sleep|bash .*image.sh|tightfit validate|(aws|az|gcloud) .*CLUSTER", line):
+                if not re.match("#|sleep|tightfit validate|(aws|az|gcloud) .*CLUSTER", line):
                     self.assertIn("\n".join(self.CLUSTER), "\n".join(shlex.split(line.replace("--kube-context", "--context"))))
                 if line.startswith("tightfit") and line not in tried:
                     tried.add(line)
@@ -181,9 +181,11 @@ class Restarts(InputCase):
         self.assertNotIn("notebook", str(document(items, *FIXED, "--delete-emptydir-data")["notRestarted"]))
 
     def test_no_saving_needs_a_restart_that_is_skipped(self):
-        held = filled("300m") + [meta(pod(f"held{i}-0", f"n{i}", cpu="100m"), annotations={"cluster-autoscaler.kubernetes.io/safe-to-evict": "false"}) for i in range(8)]
-        self.assertRegex(said(held, *FIXED), "^Change nothing.* No option moves 8 workloads that cannot be restarted safely")
-        self.assertRegex(said(held, "suggest", "--assume-complete", "--autoscaler=cluster-autoscaler"), "^Not sure: the saving needs rollouts")
+        for namespace in "team", "gmp-system":
+            held = filled("300m") + [meta(pod(f"held{i}-0", f"n{i}", cpu="100m"), namespace=namespace,
+                                          annotations={"cluster-autoscaler.kubernetes.io/safe-to-evict": "false"}) for i in range(8)]
+            self.assertRegex(said(held, *FIXED), "^Change nothing.* No option moves 8 workloads that cannot be restarted safely")
+            self.assertRegex(said(held, "suggest", "--assume-complete", "--autoscaler=cluster-autoscaler"), "^Not sure: the saving needs rollouts")
 
     def test_nodes_that_are_empty_now_need_no_restart(self):
         answer = document([*filled("1300m"), *(node(f"empty{i}") for i in range(8))], *FIXED)

@@ -139,10 +139,12 @@ class Steps(InputCase):
 
 
 class RestartScript(InputCase):
-    # What the script asks of each workload: paused, strategy, replicas, maxUnavailable, maxSurge, pods, Ready pods, Flux, and two annotations.
+    # What the script asks of each workload: paused, strategy, replicas, maxUnavailable, maxSurge, pods, Ready pods, Flux, and labels.
     KUBECTL = """#!/bin/sh
 echo "$*" >>calls
 case "$*" in
+*selector=app=protected*) printf protected-0;;
+*" --selector="*) ;;
 *"get pods"*) cat routed 2>/dev/null || true;;
 *poddisruptionbudgets*) cat budgets 2>/dev/null || true;;
 *poddisruptionbudget/none*) printf 0;;
@@ -151,8 +153,8 @@ case "$*" in
 *get*/hasty*) printf '|RollingUpdate|8|25%%|25%%';;
 *get*/unready*) printf '|RollingUpdate|2|25%%|25%%|2|1';;
 *get*/synced*) printf '|RollingUpdate|2|25%%|25%%|2|2|apps';;
-*get*/protected*) printf '|RollingUpdate|2|25%%|25%%|2|2||false';;
-*get*/undisrupted*) printf '|RollingUpdate|2|25%%|25%%|2|2|||30m';;
+*get*/protected*) printf '|RollingUpdate|2|25%%|25%%|2|2||{"app":"protected"}';;
+*get*/labelled*) printf '|RollingUpdate|2|25%%|25%%|2|2||{"app":"web","example.com/tier":""}';;
 *get*/paused*) printf 'true|RollingUpdate|2|25%%';;
 *get*/recreate*) printf '|Recreate|2|';;
 *get*/all*) printf '|RollingUpdate|2|100%%';;
@@ -205,16 +207,25 @@ esac
         self.assertEqual(self.restart(workloads, "--with-downtime")[0].split(" status")[0], "restart recreate restart all restart single")
 
     def test_it_asks_the_cluster_again(self):
-        calls, printed = self.restart(self.deployments("clock unready protected undisrupted synced"))
-        self.assertEqual((calls, printed.count("Skipping")), ("restart synced status synced", 4))
+        calls, printed = self.restart(self.deployments("clock unready protected synced"))
+        self.assertEqual((calls, printed.count("Skipping")), ("restart synced status synced", 3))
         self.assertIn("deployment/synced --field-manager=flux-client-side-apply", (self.folder / "calls").read_text())
 
     def test_it_keeps_within_the_budgets(self):
-        self.write("budgets", "one none")
-        budgets = "shop poddisruptionbudget/one deployment/a deployment/c deployment/hasty\nshop poddisruptionbudget/none deployment/d\n"
-        self.assertEqual(self.restart(self.deployments("a b c d hasty") + budgets)[0], "restart a restart b status a status b restart c status c")
-        self.write("budgets", "newer")
-        self.assertEqual(self.restart(self.deployments("a b") + budgets)[0], "restart a status a restart b status b")
+        self.write("budgets", 'one|{"selector":{}}')
+        self.assertEqual(self.restart(self.deployments("a hasty b") + "other deployment/c")[0], "restart a status a restart b restart c status b status c")
+
+    def test_it_reads_the_selectors_of_budgets(self):
+        def expressions(*terms):
+            return {"matchExpressions": [dict(zip(("key", "operator", "values"), each, strict=False)) for each in terms]}
+
+        for selector, selects in ((None, False), ({}, True), ({"matchLabels": {"app": "web", "example.com/tier": ""}}, True), ({"matchLabels": {"app": "we"}}, False),
+                                  (expressions(("app", "In", ["a", "web"]), ("example.com/tier", "Exists")), True), (expressions(("tier", "In", [""])), False),
+                                  (expressions(("app", "Exists"), ("app", "NotIn", ["web"])), False), (expressions(("app", "DoesNotExist")), False),
+                                  (expressions(("zone", "NotIn", ["a"]), ("zone", "DoesNotExist")), True)):
+            spec = {"maxUnavailable": 0, **({} if selector is None else {"selector": selector})}
+            self.write("budgets", f'one none two|{{"selector":{{}}}} {json.dumps(spec, separators=",:")} {{"selector":{{}}}}')
+            self.assertEqual(self.restart(self.deployments("labelled"))[0], "" if selects else "restart labelled status labelled", selector)
 
     def test_bad_input_restarts_nothing(self):
         calls, printed = self.restart(self.deployments("a") + "shop daemonset/b\n", status=1)

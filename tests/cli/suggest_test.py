@@ -268,7 +268,7 @@ class Options(unittest.TestCase):
 
     def test_risks_and_blockers_name_their_workloads(self):
         pairs = [node("a"), node("b"), pod("web-0", "a"), pod("web-1", "b")]
-        self.assertRegex(document(pairs, "suggest")["risks"][0], "All replicas of .* share one node .*team/deployment/web")
+        self.assertRegex(document(pairs, "suggest")["risks"][0], "All replicas of .* share one node, .*team/deployment/web")
         items = [zoned("a"), zoned("b"), zoned("c"), pod("x-0", "a", cpu="3", owner="StatefulSet"), pod("bare", "b", owner="", cpu="500m")]
         answer = document(items, "suggest")
         self.assertEqual(answer["blockingWorkloads"], [{"workload": "team/bare", "nodes": 1, "rule": "NotReplicated"}])

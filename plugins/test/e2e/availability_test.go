@@ -51,6 +51,8 @@ func delicateWorkloads() []delicateWorkload {
 		{name: "notebook", replicas: 1, pod: "volumes: [{name: work, emptyDir: {}}],"},
 		{name: "album", replicas: 1, pod: "volumes: [{name: data, persistentVolumeClaim: {claimName: album}}],"},
 		{name: "wiki", replicas: 1, pod: "volumes: [{name: data, persistentVolumeClaim: {claimName: wiki}}],"},
+		{name: "annotated-later", replicas: 2},
+		{name: "covered-later", replicas: 2},
 		{name: "router", replicas: 2, namespace: providerNamespace},
 		{name: "synced", replicas: 2, labels: "kustomize.toolkit.fluxcd.io/name: apps,", isRestarted: true},
 		{name: "surging", replicas: 1, isRestarted: true},
@@ -180,6 +182,9 @@ func TestWithHelmAdviceKeepsWorkloadsAvailable(t *testing.T) {
 
 	promised := recommendedOption(t, user.paste(ask))
 	next, undo := firstRoute(user)
+	// The script has to notice what has changed since its list was written.
+	user.paste(`kubectl annotate "$(kubectl get pods -l app=annotated-later -o name | tail -n 1)" karpenter.sh/do-not-disrupt=true
+kubectl create poddisruptionbudget later --max-unavailable=0 --selector='app in (covered-later,other)'`)
 	t.Log(user.paste(next))
 	confirmed := recommendedOption(t, user.paste(ask+" --no-files"))
 	t.Logf("The first answer promises %+v, and the second one %+v.", promised, confirmed)

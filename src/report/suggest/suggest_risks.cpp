@@ -22,7 +22,7 @@ std::string trouble_sentence(const SuggestView& view, const Risk& risk, std::siz
                                ? "The rollout of " + workloads + " stalls"
                                : fmt::format("All replicas of {} come to share one {}", workloads,
                                              risk.kind == kOnOneNode ? "node" : "zone");
-  return fmt::format("{} in {} of {}{}{} {}. {}", what, risk.runs,
+  return fmt::format("{}, in {} of {}{}{} {}. {}", what, risk.runs,
                      counted(static_cast<std::int64_t>(runs), "run"),
                      risk.unchanged_runs == 0 ? ""
                      : risk.unchanged_runs < risk.runs

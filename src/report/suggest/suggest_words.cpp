@@ -176,7 +176,9 @@ std::string OptionWriter::unjudged_scheduler() const {
     return fmt::format(
         "Try the profile {} of GKE first: it is one setting, and may save up to {}. It could not "
         "be judged, because Google does not publish its threshold.",
-        view_.provider().packing_profile, percent_text(suggestion_.profile_with_threshold->mean));
+        view_.provider().packing_profile,
+        percent_text(std::max(suggestion_.profile_with_threshold->mean,
+                              row(suggestion_.profile_to_try).saving.percent / 100)));
   }
   if (view_.advice.unjudged != Unjudged::kUnknownRelease) return "";
   return "Another scheduler configuration could not be judged, because the input lacks today's.";
@@ -238,9 +240,9 @@ void OptionWriter::write_left_out() {
   if (!view_.period()) {
     words_.qualifiers.push_back(fmt::format("No option moves {}.", workloads));
   } else if (suggestion_.without_left_out) {
-    words_.qualifiers.push_back(
-        fmt::format("The saving is only {} without your own rollouts of {}.",
-                    percent_text(suggestion_.without_left_out->mean), workloads));
+    words_.qualifiers.push_back(fmt::format("The saving falls to {} without rollouts of {}.",
+                                            percent_text(suggestion_.without_left_out->mean),
+                                            workloads));
   } else {
     words_.left_out = fmt::format("The steps leave out {}.", workloads);
   }
@@ -537,8 +539,10 @@ void describe_idle_requests(const IdleRequests& idle, SuggestWords& words) {
 std::vector<const ListedWorkload*> left_out_workloads(const SuggestView& view) {
   std::vector<const ListedWorkload*> all;
   if (!view.has_options() || (view.period() && view.suggestion.best == 0)) return all;
+  // Every cluster has workloads of the system, so they are named only if they may be the cause.
+  const bool all_matter = view.suggestion.without_left_out || view.suggestion.choice.chosen == 0;
   for (const ListedWorkload& each : view.suggestion.tried[view.suggestion.best].restarts) {
-    if (each.is_left_out()) all.push_back(&each);
+    if (each.is_left_out() || (all_matter && !each.hazard.empty())) all.push_back(&each);
   }
   return all;
 }

@@ -50,7 +50,7 @@ SuggestedFiles files_of_option(const Suggestion& suggestion, const Option& optio
     made = suggested_files(tried.candidate, cluster.today, cluster.semantics, *cluster.snapshot);
   }
   if (option.changes.has(ChangeRole::kPlacement)) {
-    add_restart_files(tried.restarts, *cluster.snapshot, made);
+    add_restart_files(tried.restarts, made);
   }
   return made;
 }

@@ -38,6 +38,7 @@ struct ChangeTraits {
   std::string object{};       // what the user changes: "one flag"
   std::string risk{};         // sentences on a risk that it always has
   std::size_t candidate = 0;  // the place in Suggestion::tried; 0 keeps today's scheduler
+  bool needs_image = false;   // ours, which the user has to build
   // For a tuning: its value of --autoscaler-flag, if it has one. Then its member of the JSON with
   // the value, and its kind and name in the JSON's `steps`.
   std::string autoscaler_flag{};

@@ -21,9 +21,10 @@ class StartAutoscaler final : public PlannedChange {
     if (!context.option.changes.has(ChangeRole::kPlacement)) {
       out.steps.push_back({"See which nodes could go right now.", {{Tool::kDrain}}});
     }
+    out.change({"Note how many nodes each node group has."},
+               {"Give the node groups their former sizes, and wait until their nodes are Ready."});
     const char* const on = "Turn on the autoscaler for each node pool that does not have it.";
-    const char* const off =
-        "Turn off the autoscaler for those node pools, and give them their former sizes.";
+    const char* const off = "Turn off the autoscaler for those node pools.";
     switch (context.suggestion.situation->provider) {
       case Provider::kGke:
         return out.change({on,
@@ -47,12 +48,9 @@ class StartAutoscaler final : public PlannedChange {
       case Provider::kOpenShift:
         return out.change({"Create the ClusterAutoscaler named default with scaleDown enabled, and "
                            "a MachineAutoscaler for each machine set."},
-                          {"Delete the ClusterAutoscaler and the MachineAutoscalers, and give the "
-                           "machine sets their former sizes."});
+                          {"Delete the ClusterAutoscaler and the MachineAutoscalers."});
       default:
-        return out.change(
-            {"Start cluster-autoscaler."},
-            {"Stop cluster-autoscaler, and give the node groups their former sizes."});
+        return out.change({"Start cluster-autoscaler."}, {"Stop cluster-autoscaler."});
     }
   }
 };
@@ -69,7 +67,7 @@ class RemoveEmptyNodes final : public PlannedChange {
   void alter(Scenario& /*scenario*/) const override {}
 
   void add_steps(const StepContext& context, Procedure& out) const override {
-    out.change({"See which nodes can go, and remove those. Keep an empty node that this command "
+    out.change({"See which nodes can go, and remove those. Keep every empty node that this command "
                 "does not list, because rollouts may need it.",
                 {question_afterwards(Tool::kDrain, context)}},
                {"Add the nodes again that you have removed."});

@@ -131,7 +131,7 @@ class ChangeScheduler final : public PlannedChange {
     ToolCall again = question_afterwards(Tool::kSuggest, context);
     again.arguments.emplace_back("--no-files");
     out.steps.push_back(
-        {"Ask again to see how many pods the chart's scheduler has placed.", {again}});
+        {"Ask the live cluster how many pods the chart's scheduler has placed.", {again}});
   }
 
  private:
@@ -150,6 +150,7 @@ OwnedChange change_scheduler(const Suggestion& suggestion, std::size_t candidate
                       .candidate = candidate};
   if (candidate != 0) {
     traits.effort = effort_of(tried.candidate);
+    traits.needs_image = tried.candidate.needs_plugin;
     traits.name = tried.candidate.short_name();
     std::tie(traits.action, traits.object) =
         scheduler_action(*suggestion.situation, tried.candidate);

@@ -179,10 +179,10 @@ SuggestedFiles suggested_files(const Candidate& candidate, const TodaysScheduler
   return made;
 }
 
-void add_restart_files(const RestartList& list, const Snapshot& snapshot, SuggestedFiles& made) {
+void add_restart_files(const RestartList& list, SuggestedFiles& made) {
   if (std::ranges::none_of(list, &ListedWorkload::is_restarted)) return;
   made.tools.push_back({std::string(kRestartScript), std::string(restart_script())});
-  made.tools.push_back({std::string(kRestartList), restart_list_text(list, snapshot)});
+  made.tools.push_back({std::string(kRestartList), restart_list_text(list)});
 }
 
 }  // namespace tightfit

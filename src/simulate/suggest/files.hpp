@@ -40,6 +40,6 @@ SuggestedFiles suggested_files(const Candidate& candidate, const TodaysScheduler
                                Semantics semantics, const Snapshot& snapshot);
 
 // Adds the script and its list, unless no workload is restarted.
-void add_restart_files(const RestartList& list, const Snapshot& snapshot, SuggestedFiles& made);
+void add_restart_files(const RestartList& list, SuggestedFiles& made);
 
 }  // namespace tightfit

@@ -184,6 +184,25 @@ bool OptionJudge::keeps_up(std::size_t option, std::size_t best) {
   return true;
 }
 
+// For an option with our image, returns the easiest one without it that does as well; else 0.
+std::size_t OptionJudge::stock_equal(std::size_t option) {
+  const auto needs_image = [&](std::size_t each) {
+    const PlannedChange* const placement = options_[each].changes.find(ChangeRole::kPlacement);
+    return placement != nullptr && placement->traits.needs_image;
+  };
+  std::size_t found = 0;
+  for (std::size_t stock = 1; stock < options_.size() && needs_image(option); ++stock) {
+    if (needs_image(stock) || !options_[stock].verdict.is_chosen() ||
+        is_clearly_better(option, stock)) {
+      continue;
+    }
+    if (found == 0 || options_[stock].changes.effort() < options_[found].changes.effort()) {
+      found = stock;
+    }
+  }
+  return found;
+}
+
 void OptionJudge::compare_with_chosen(OptionChoice& choice) {
   const Option& chosen = options_[choice.chosen];
   const auto rank = [&](std::size_t option) {
@@ -192,7 +211,7 @@ void OptionJudge::compare_with_chosen(OptionChoice& choice) {
   };
   for (std::size_t option = 1; option < options_.size(); ++option) {
     Option& own = options_[option];
-    if (option == choice.chosen || !own.verdict.is_chosen()) continue;
+    if (option == choice.chosen || !own.verdict.is_chosen() || stock_equal(option) != 0) continue;
     own.evicts_fewer = has_less(plan(option), plan(choice.chosen), MeasureId::kEvictions);
     own.exposes_fewer = has_less(plan(option), plan(choice.chosen), MeasureId::kDownIfNodeFails);
     // To do the same and more is an alternative only if it is better at something.
@@ -252,6 +271,10 @@ OptionChoice OptionJudge::choose_once() {
         (choice.chosen == 0 || own.changes.effort() < options_[choice.chosen].changes.effort())) {
       choice.chosen = option;
     }
+  }
+  if (const std::size_t stock = stock_equal(choice.chosen); stock != 0) {
+    choice.chosen = stock;
+    options_[stock].is_as_good = true;
   }
   if (choice.chosen != 0) compare_with_chosen(choice);
   find_margins(best, choice);

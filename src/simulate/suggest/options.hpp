@@ -57,6 +57,7 @@ class OptionJudge {
   std::size_t find_best() const;
   bool is_clearly_better(std::size_t option, std::size_t than);
   bool keeps_up(std::size_t option, std::size_t best);
+  std::size_t stock_equal(std::size_t option);
   OptionChoice choose_once();
   void compare_with_chosen(OptionChoice& choice);
   void find_margins(std::size_t best, OptionChoice& choice);

@@ -113,6 +113,7 @@ RestartList list_restarts(const loop::ClusterState& state, const Configuration& 
     const auto note = [&](std::string hazard) {
       if (listed.hazard.empty()) listed.hazard = std::move(hazard);
     };
+    if (is_provider_namespace(model.namespace_name)) note("it is in a namespace of the system");
     if (name.kind == "Rollout" || (model.controller && !is_built_in(*model.controller))) {
       note("kubectl cannot restart it");
     }
@@ -121,7 +122,7 @@ RestartList list_restarts(const loop::ClusterState& state, const Configuration& 
       const SnapshotPod& pod = *state.pod(each).source;
       if (!state.pod(each).is_active()) continue;
       for (const schedule::DisruptionBudget* budget : budgets.matching(pod)) {
-        if (listed.budgets.insert(budget->name).second) own.push_back(budget);
+        if (std::ranges::count(own, budget) == 0) own.push_back(budget);
       }
       const auto id = bound.find(&pod);
       if (id == bound.end() || pod.pod.status.ready == ReadyStatus::kFalse) {
@@ -160,31 +161,18 @@ std::set<std::uint32_t> spared_workloads(const RestartList& list) {
   return spared;
 }
 
-std::string restart_list_text(const RestartList& list, const Snapshot& snapshot) {
+std::string restart_list_text(const RestartList& list) {
   std::string restarted;
   std::string left_out;
-  std::map<std::pair<std::string, std::string>, std::string> covered;
-  for (const schedule::DisruptionBudget& each : snapshot.surroundings.disruption_budgets) {
-    covered.try_emplace({each.namespace_name, each.name});
-  }
   for (const ListedWorkload& each : list) {
     const std::string line = visible_text(fmt::format("{} {}", each.namespace_name, each.object));
     if (each.is_restarted()) restarted += line + "\n";
     if (each.is_left_out())
       left_out += fmt::format("# {}  # {}\n", line, visible_text(each.hazard));
-    for (const std::string& budget : each.budgets) {
-      covered[{each.namespace_name, budget}] += " " + each.object;
-    }
   }
   std::string text = "# restart.sh restarts these workloads, in this order.\n" + restarted;
   if (!left_out.empty())
     text += "\n# These workloads are left out, each for its reason.\n" + left_out;
-  if (!covered.empty()) text += "\n# The workloads of one budget never restart together.\n";
-  for (const auto& [budget, workloads] : covered) {
-    text += visible_text(fmt::format("{} poddisruptionbudget/{}{}", budget.first, budget.second,
-                                     workloads)) +
-            "\n";
-  }
   return text;
 }
 

@@ -22,8 +22,7 @@ struct ListedWorkload {
   std::string namespace_name;
   std::string object;                // "deployment/web"
   const SnapshotPod* pod = nullptr;  // its new pods are like this one
-  std::set<std::string> budgets{};
-  // Why a restart would do harm, as a clause; "" if it is safe.
+  // Why a restart is unwise, as a clause; "" if it is safe.
   std::string hazard{};
   // The new scoring would not place its pods, or a provider manages it. It is not restarted.
   bool is_foreign = false;
@@ -50,6 +49,6 @@ RestartList restarts_for(RestartList list, const Candidate& candidate,
 std::set<std::uint32_t> spared_workloads(const RestartList& list);
 
 // Returns the text of workloads.txt.
-std::string restart_list_text(const RestartList& list, const Snapshot& snapshot);
+std::string restart_list_text(const RestartList& list);
 
 }  // namespace tightfit
