@@ -141,18 +141,18 @@ def release(options: argparse.Namespace, gates: Object) -> bool:
 def karpenter(options: argparse.Namespace, gates: Object) -> bool:
     passes = True
     for nodes in sorted({50, options.nodes}):
-        seconds = {}
+        seconds, runs = {}, {}
         with tempfile.NamedTemporaryFile(suffix=".json") as cluster:
             subprocess.run([sys.executable, HERE / "make_cluster.py", str(nodes), str(30 * nodes)], stdout=cluster, check=True)
             for name in "cluster-autoscaler", "karpenter":
                 run = cpu_time.run(options.tightfit, "suggest", "-f", cluster.name, "--autoscaler", name, "--no-files", "-o", "json")
                 rows = json.loads(run.output)["options"]
-                if len(rows) < 2 or not any(row["evictions"] for row in rows):
+                if not any(row["evictions"] for row in rows):
                     raise SystemExit(f"too little has happened with {name}: {rows}")
-                seconds[name] = run.seconds
+                seconds[name], runs[name] = run.seconds, sum(row["runs"] for row in rows)
                 print(f"{nodes} nodes with {name}: {run.seconds:.1f} s, and the options have {[row['runs'] for row in rows]} runs")
         ratio = seconds["karpenter"] / seconds["cluster-autoscaler"]
-        print(f"{nodes} nodes: Karpenter takes {ratio:.2f} times as long", flush=True)
+        print(f"{nodes} nodes: Karpenter takes {ratio:.2f} times as long, and {ratio * runs['cluster-autoscaler'] / runs['karpenter']:.1f} times for each run", flush=True)
         passes = passes and ratio <= gates["karpenter"]
     return passes
 

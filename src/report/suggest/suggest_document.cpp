@@ -140,7 +140,8 @@ class StepList {
     const Option& baseline = suggestion_.options.front();
     if (before->changes.has(ChangeRole::kRemoval) && !after->changes.has(ChangeRole::kRemoval))
       before = &baseline;
-    const std::size_t runs = std::min(before->costs.size(), after->costs.size());
+    const std::size_t runs =
+        std::min({before->costs.size(), after->costs.size(), baseline.costs.size()});
     const Estimate share = estimate_difference(before->costs, after->costs,
                                                mean_of(std::span(baseline.costs).first(runs)));
     return saving_json(shown_saving(view_, share, suggestion_.baseline_monthly));

@@ -138,7 +138,8 @@ class Search {
   void choose(OptionJudge& judge) {
     // Two runs may settle a verdict, but the saving of a history is worth a narrower range.
     if (options_.trace) judge.extend_all(kRunsOfTrace);
-    judge.extend_all(full_runs_);
+    // The baseline alone has no harm to find.
+    judge.extend_all(judge.options().size() > 1 || options_.runs > 0 ? full_runs_ : next_look(0));
     made_.choice = judge.choose();
     made_.options = judge.options();
   }
