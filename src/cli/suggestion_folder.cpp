@@ -86,7 +86,7 @@ std::optional<Failure> write_suggestion(const std::string& folder, SuggestView& 
     if (!folder.empty() || view.replaced.empty()) break;
     view.folder = fmt::format("{}-{}", kSuggestionFolder, number);
   }
-  RETURN_IF_FAILED(spare_inputs(view));
+  if (auto failure = spare_inputs(view)) return failure;
   const std::string problem = write_files(view.folder, suggestion_texts(view));
   if (problem.empty()) {
     if (view.replaced.empty()) return std::nullopt;

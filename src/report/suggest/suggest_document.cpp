@@ -138,8 +138,9 @@ class StepList {
   Json added_saving(const Option* before, const Option* after) const {
     if (before == nullptr || after == nullptr) return nullptr;
     const Option& baseline = suggestion_.options.front();
-    if (before->changes.has(ChangeRole::kRemoval) && !after->changes.has(ChangeRole::kRemoval))
+    if (before->changes.has(ChangeRole::kRemoval) && !after->changes.has(ChangeRole::kRemoval)) {
       before = &baseline;
+    }
     const std::size_t runs =
         std::min({before->costs.size(), after->costs.size(), baseline.costs.size()});
     const Estimate share = estimate_difference(before->costs, after->costs,

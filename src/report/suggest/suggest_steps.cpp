@@ -158,8 +158,9 @@ std::string steps_file(const SuggestView& view) {
   };
   std::string text = "# The steps of tightfit suggest\n";
   for (const Caveat& each : view.advice.caveats) {
-    if (each.decides())
+    if (each.decides()) {
       text += paragraph(fmt::format("Not sure: {}.", caveat_sentences({each}).front()));
+    }
   }
   const bool has_context =
       std::ranges::count(view.question.flags, "--context", &AskedQuestion::Flag::name) > 0;

@@ -370,8 +370,9 @@ std::string OptionWriter::row_detail(std::size_t option) const {
                                                        own.changes.candidate() != suggestion_.best);
   std::string text = is_offered ? candidate_detail(option) : "";
   const Candidate& candidate = view_.tried(own).candidate;
-  if (candidate.route != Route::kPackingProfile || own.changes.has(ChangeRole::kTuning))
+  if (candidate.route != Route::kPackingProfile || own.changes.has(ChangeRole::kTuning)) {
     return text;
+  }
   if (!text.empty()) text += ' ';
   if (view_.cluster().provider == Provider::kOpenShift) {
     return fmt::format("{}The input does not show whether {} is on. If it is, pass -c pack-nodes.",

@@ -97,8 +97,9 @@ void add_routes(const Suggestion& suggestion, Advice& advice) {
     for (const AdvisedRoute::Means means : all) {
       AdvisedRoute& route = advice.routes.emplace_back(AdvisedRoute{place, means, subfolder});
       const StepContext context{suggestion, option, made, made.chart && means != kOwnScheduler};
-      for (const PlannedChange* each : option.changes.list)
+      for (const PlannedChange* each : option.changes.list) {
         each->add_steps(context, route.procedure);
+      }
     }
   }
 }

@@ -261,8 +261,9 @@ std::string why_no_chart(const TodaysScheduler& today, Semantics semantics) {
   LintOptions options;
   options.target.semantics = semantics;
   for (const Finding& each : judge_configuration(old.text, options).problems) {
-    if (each.rule == &rules::kUnknownPlugin)
+    if (each.rule == &rules::kUnknownPlugin) {
       return "the chart's image lacks the plugin at " + each.field;
+    }
   }
   return "";
 }

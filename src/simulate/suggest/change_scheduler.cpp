@@ -75,8 +75,9 @@ void add_comparison(const StepContext& context, Procedure& out) {
     if (each->traits.autoscaler_flag.empty()) return;
     add("--autoscaler-flag", each->traits.autoscaler_flag);
   }
-  if (option.costs.size() > suggestion.usual_runs)
+  if (option.costs.size() > suggestion.usual_runs) {
     add("--runs", std::to_string(option.costs.size()));
+  }
   out.steps.push_back({"See the runs of both scheduler configurations side by side.", {call}});
 }
 

@@ -66,8 +66,9 @@ Risk added_trouble(const Plan& unchanged, const Plan& plan, Risk::Kind kind,
             runs_with_any(after),
             runs_with_any(before)};
   std::multimap<double, loop::WorkloadIndex> ranked;
-  for (const auto& [index, own] : after)
+  for (const auto& [index, own] : after) {
     ranked.emplace(mean_of(before[index]) - mean_of(own), index);
+  }
   for (const auto& each : ranked) {
     risk.workloads.push_back(plan.forecaster->cluster().state.workload(each.second).facts->title);
   }

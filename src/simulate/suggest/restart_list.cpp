@@ -167,12 +167,14 @@ std::string restart_list_text(const RestartList& list) {
   for (const ListedWorkload& each : list) {
     const std::string line = visible_text(fmt::format("{} {}", each.namespace_name, each.object));
     if (each.is_restarted()) restarted += line + "\n";
-    if (each.is_left_out())
+    if (each.is_left_out()) {
       left_out += fmt::format("# {}  # {}\n", line, visible_text(each.hazard));
+    }
   }
   std::string text = "# restart.sh restarts these workloads, in this order.\n" + restarted;
-  if (!left_out.empty())
+  if (!left_out.empty()) {
     text += "\n# These workloads are left out, each for its reason.\n" + left_out;
+  }
   return text;
 }
 
