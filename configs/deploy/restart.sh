@@ -14,7 +14,7 @@ that does not finish. Each line of the list has a namespace and KIND/NAME.
 Just before each restart it asks the cluster again. It skips a workload that is
 protected, is not Ready, would stop all its pods, or would exceed a
 PodDisruptionBudget. In a namespace with a budget, it restarts one workload at a
-time. It does not check the volumes of a workload that you add to the list.
+time. Only `tightfit suggest` checks volumes and free room, so use a recent list.
 
   --at-once N        how many workloads roll out at a time (default: 4)
   --rounds N         how often each one is restarted (default: 1)
@@ -85,9 +85,9 @@ read_list() {
 # fields_of OBJECT JSONPATH [FLAG]: prints nothing if the namespace has no such object.
 fields_of() { "${kubectl[@]}" get --namespace="$namespace" "$1" --ignore-not-found -o "jsonpath=$2" ${3:+"$3"}; }
 
-# selects SPEC: whether a budget selects `labels`. Both are JSON without quotes and blanks, which labels never have.
+# selects SPEC LABELS: whether its selector matches. Both are JSON without quotes and blanks, which labels never have.
 selects() {
-  local rest="$1" pair value pattern='matchLabels:[{]([^}]*)'
+  local rest="$1" labels="$2" pair value pattern='matchLabels:[{]([^}]*)'
   if [[ "$1" != *selector:* ]]; then return 1; fi
   if [[ "$1" =~ $pattern ]]; then
     for pair in ${BASH_REMATCH[1]//,/ }; do [[ ",$labels," == *",$pair,"* ]] || return 1; done
@@ -108,10 +108,14 @@ selects() {
 
 # check_budgets PODS: sets `reason` unless so many pods may stop. A rollout itself asks no budget.
 check_budgets() {
-  local name allowed try spec specs="${budgets#*|}"
+  local name allowed try each covers spec specs="${budgets#*|}"
   for name in ${budgets%%|*}; do
     spec="${specs%%"} {"*}" specs="${specs#*"} {"}"
-    if ! selects "${spec//[\" ]/}"; then continue; fi
+    covers=""
+    for each in "${label_sets[@]}"; do
+      if selects "${spec//[\" ]/}" "$each"; then covers=1; fi
+    done
+    if [[ -z "$covers" ]]; then continue; fi
     # The status of a budget follows the last rollout with a delay.
     for try in 1 2 3 4 5; do
       allowed="$(fields_of "poddisruptionbudget/$name" '{.status.disruptionsAllowed}')"
@@ -122,23 +126,35 @@ check_budgets() {
   done
 }
 
-# Sets `reason` if the workload is to be skipped, and `flux` if Flux manages it.
-inspect_workload() {
-  local fields paused type replicas unavailable surge pods ready labels protected=""
+# inspect_pods SELECTOR LABELS: adds the labels of the workload's pods to `label_sets`, and sets `protected`. Running
+# pods may have labels and annotations that their template lacks.
+inspect_pods() {
+  local fields each
   local evict='@.metadata.annotations.cluster-autoscaler\.kubernetes\.io/safe-to-evict'
   local disrupt='@.metadata.annotations.karpenter\.sh/do-not-disrupt'
+  own_pods="${2//[\"\{\} ]/}"
+  own_pods="--selector=${own_pods//:/=}"
+  printf -v fields '{.items[?(%s)].metadata.name}' "$evict==\"false\"" "$evict==\"on-completion\"" "$disrupt!=\"false\""
+  fields="$(fields_of pods "$fields|{.items[*].metadata.labels}" "$own_pods")"
+  protected="${fields%%|*}"
+  for each in $(tr -d '"{ ' <<<"${fields#*|}" | tr '}' '\n' | sort -u); do
+    if selects "selector:$1" "$each"; then label_sets+=("$each"); fi
+  done
+}
+
+# Sets `reason` if the workload is to be skipped, and `flux` if Flux manages it.
+inspect_workload() {
+  local fields paused type replicas unavailable surge pods ready template selector matched partition seen updated
   fields='{.spec.paused}|{.spec.strategy.type}{.spec.updateStrategy.type}|{.spec.replicas}|'
   fields+='{.spec.strategy.rollingUpdate.maxUnavailable}{.spec.updateStrategy.rollingUpdate.maxUnavailable}|'
   fields+='{.spec.strategy.rollingUpdate.maxSurge}|{.status.replicas}|{.status.readyReplicas}|'
   fields+='{.metadata.labels.kustomize\.toolkit\.fluxcd\.io/name}{.metadata.labels.helm\.toolkit\.fluxcd\.io/name}|'
-  fields+='{.spec.template.metadata.labels}'
+  fields+='{.spec.template.metadata.labels}|{.spec.selector}|{.spec.selector.matchLabels}|'
+  fields+='{.spec.updateStrategy.rollingUpdate.partition}|{.status.observedGeneration}|{.status.updatedReplicas}'
   fields="$(fields_of "$workload" "$fields")"
-  IFS='|' read -r paused type replicas unavailable surge pods ready flux labels <<<"$fields"
-  labels="${labels//[\"\{\} ]/}"
-  if [[ -n "$labels" ]]; then
-    printf -v protected '{.items[?(%s)].metadata.name}' "$evict==\"false\"" "$evict==\"on-completion\"" "$disrupt!=\"false\""
-    protected="$(fields_of pods "$protected" --selector="${labels//:/=}")"
-  fi
+  IFS='|' read -r paused type replicas unavailable surge pods ready flux template selector matched partition seen updated <<<"$fields"
+  label_sets=("${template//[\"\{\} ]/}") protected="" own_pods=""
+  if [[ -n "$selector" ]]; then inspect_pods "${selector//[\" ]/}" "${matched:-$template}"; fi
   if [[ "$unavailable" == *% ]]; then unavailable=$((${unavailable%\%} * replicas / 100)); fi
   # Without a surge, Kubernetes stops one pod even if maxUnavailable rounds to 0.
   if [[ ("$workload" == statefulset/* || "${surge%\%}" == 0) && "${unavailable:-0}" -lt 1 ]]; then unavailable=1; fi
@@ -154,8 +170,12 @@ inspect_workload() {
     reason="its update strategy is OnDelete"
   elif [[ -n "$protected" ]]; then
     reason="an annotation protects one of its pods"
-  elif [[ -n "$pods" && "${ready:-0}" -lt "$replicas" ]]; then
+  elif [[ "${partition:-0}" != 0 ]]; then
+    reason="a partition holds its rollouts back"
+  elif [[ -n "$seen$pods" && "${ready:-0}" -lt "$replicas" ]]; then
     reason="not all its pods are Ready"
+  elif [[ -n "$seen" && "${updated:-0}" != "$pods" ]]; then
+    reason="its last rollout has not finished"
   elif [[ -z "$with_downtime" && "${unavailable:-0}" -ge "$replicas" ]]; then
     reason="all its pods would stop at once (see --with-downtime)"
   else
@@ -173,14 +193,14 @@ await_rollouts() {
   done
   rolling=()
   if [[ -z "$scheduler" ]]; then return; fi
-  routed="$("${kubectl[@]}" get pods -A -o name --field-selector="spec.schedulerName=$scheduler")"
+  routed="$("${kubectl[@]}" get pods --namespace="$namespace" -o name --field-selector="spec.schedulerName=$scheduler" ${own_pods:+"$own_pods"})"
   [[ -n "$routed" ]] || stop "no new pod went to the scheduler $scheduler, so no further workload is restarted; check the routing"
   scheduler=""
 }
 
 restart_workload() {
   budgets="$(fields_of poddisruptionbudgets '{.items[*].metadata.name}|{.items[*].spec}')"
-  # A budget may also select labels that pods get later, so any two workloads of its namespace may share it.
+  # Pods may change their labels during a rollout, so any two workloads of the namespace may come to share a budget.
   if [[ -n "${budgets%%|*}" && " ${rolling[*]:-}" == *" $namespace "* ]]; then await_rollouts; fi
   inspect_workload
   if [[ -n "$reason" ]]; then

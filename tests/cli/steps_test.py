@@ -139,12 +139,13 @@ class Steps(InputCase):
 
 
 class RestartScript(InputCase):
-    # What the script asks of each workload: paused, strategy, replicas, maxUnavailable, maxSurge, pods, Ready pods, Flux, and labels.
+    # What the script asks of each workload: paused, strategy, replicas, maxUnavailable, maxSurge, pods, Ready pods, Flux, labels, selector,
+    # its matchLabels, partition, observedGeneration, and updated pods.
     KUBECTL = """#!/bin/sh
 echo "$*" >>calls
 case "$*" in
-*selector=app=protected*) printf protected-0;;
-*" --selector="*) ;;
+*selector=app=protected) printf protected-0;;
+*selector=app=primary*) printf '|{"app":"primary"} {"app":"primary","role":"leader"}';;
 *"get pods"*) cat routed 2>/dev/null || true;;
 *poddisruptionbudgets*) cat budgets 2>/dev/null || true;;
 *poddisruptionbudget/none*) printf 0;;
@@ -153,7 +154,11 @@ case "$*" in
 *get*/hasty*) printf '|RollingUpdate|8|25%%|25%%';;
 *get*/unready*) printf '|RollingUpdate|2|25%%|25%%|2|1';;
 *get*/synced*) printf '|RollingUpdate|2|25%%|25%%|2|2|apps';;
-*get*/protected*) printf '|RollingUpdate|2|25%%|25%%|2|2||{"app":"protected"}';;
+*get*/protected*) printf '|RollingUpdate|2|25%%|25%%|2|2||{"app":"protected","new":"1"}|{"matchLabels":{"app":"protected"}}|{"app":"protected"}';;
+*get*/primary*) printf '|RollingUpdate|2|25%%|25%%|2|2||{"app":"primary"}|{"matchLabels":{"app":"primary"}}|{"app":"primary"}';;
+*get*/partitioned*) printf '|RollingUpdate|3|1||3|3|||||2|1|3';;
+*get*/unfinished*) printf '|RollingUpdate|2|25%%|25%%|3|2||||||2|1';;
+*get*/podless*) printf '|RollingUpdate|2|25%%|25%%||||||||1|';;
 *get*/labelled*) printf '|RollingUpdate|2|25%%|25%%|2|2||{"app":"web","example.com/tier":""}';;
 *get*/paused*) printf 'true|RollingUpdate|2|25%%';;
 *get*/recreate*) printf '|Recreate|2|';;
@@ -207,13 +212,15 @@ esac
         self.assertEqual(self.restart(workloads, "--with-downtime")[0].split(" status")[0], "restart recreate restart all restart single")
 
     def test_it_asks_the_cluster_again(self):
-        calls, printed = self.restart(self.deployments("clock unready protected synced"))
-        self.assertEqual((calls, printed.count("Skipping")), ("restart synced status synced", 3))
+        calls, printed = self.restart(self.deployments("clock unready protected partitioned unfinished podless synced"))
+        self.assertEqual((calls, printed.count("Skipping")), ("restart synced status synced", 6))
         self.assertIn("deployment/synced --field-manager=flux-client-side-apply", (self.folder / "calls").read_text())
 
     def test_it_keeps_within_the_budgets(self):
         self.write("budgets", 'one|{"selector":{}}')
         self.assertEqual(self.restart(self.deployments("a hasty b") + "other deployment/c")[0], "restart a status a restart b restart c status b status c")
+        self.write("budgets", 'none|{"selector":{"matchLabels":{"role":"leader"}}}')
+        self.assertEqual(self.restart(self.deployments("primary a"))[0], "restart a status a")
 
     def test_it_reads_the_selectors_of_budgets(self):
         def expressions(*terms):
