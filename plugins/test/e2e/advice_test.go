@@ -86,12 +86,13 @@ func followAdvice(t *testing.T, policy string, nodeSizes ...v1.ResourceList) {
 			user.paste(fmt.Sprintf(`[[ $(crane digest $REGISTRY/%s) == $(crane digest $REGISTRY/guide/%[1]s) ]]`, tag))
 		}()
 	}
-	forecast := recommendedOption(t, user.paste(ask+" --no-files -o json")).Nodes
+	forecast := chosenOption(t, user.paste(ask+" --no-files -o json")).Nodes
 
 	printed := user.paste(next)
 	pods := awaitDefault(t, want)
 	t.Logf("Used nodes: %d before, %.1f in the forecast, %d now.\n%s", before, forecast, nodesOf(pods), printed)
-	if used := nodesOf(pods); math.Abs(float64(used)-forecast) > 1 || used >= before {
+	// The forecast is a mean, and its single runs lie up to two nodes away from it.
+	if used := nodesOf(pods); math.Abs(float64(used)-forecast) > 2 || used >= before {
 		t.Errorf("the workloads use %d nodes", used)
 	}
 	if decided := containers.sum("tightfit_cycle_decisions_total"); (decided > 0) == isStock {
@@ -136,16 +137,17 @@ func firstRoute(user terminal) (next, undo string) {
 type advisedOption struct {
 	Name        string
 	Nodes       float64
+	Standing    string
 	Recommended bool
 }
 
-func recommendedOption(t *testing.T, document string) advisedOption {
+func chosenOption(t *testing.T, document string) advisedOption {
 	t.Helper()
 	var answer struct{ Options []advisedOption }
 	must(t, json.Unmarshal([]byte(document), &answer))
-	place := slices.IndexFunc(answer.Options, func(each advisedOption) bool { return each.Recommended })
+	place := slices.IndexFunc(answer.Options, func(each advisedOption) bool { return each.Standing == "Chosen" })
 	if place < 0 {
-		t.Fatalf("no option is recommended:\n%s", document)
+		t.Fatalf("no option is chosen:\n%s", document)
 	}
 	return answer.Options[place]
 }

@@ -69,7 +69,7 @@ func delicateWorkloads() []delicateWorkload {
 func (w delicateWorkload) manifest() string {
 	cpu := "1"
 	if !w.isRestarted { // If these pods held every node, there would be nothing to save.
-		cpu, w.pod = "100m", w.pod+" nodeSelector: {kubernetes.io/hostname: node-0},"
+		cpu, w.pod = "100m", w.pod+" nodeSelector: {kubernetes.io/hostname: node-0000},"
 	}
 	return fmt.Sprintf(`{apiVersion: apps/v1, kind: %s, metadata: {name: %s, namespace: %s, labels: {%s}},
   spec: {%s replicas: %d, selector: {matchLabels: {app: %[2]s}}, template: {metadata: {labels: {app: %[2]s, budget: %[7]q}, annotations: {%s}},
@@ -180,16 +180,18 @@ func TestWithHelmAdviceKeepsWorkloadsAvailable(t *testing.T) {
 	startContainerRuntime(t, "")
 	user := openTerminal(t)
 
-	promised := recommendedOption(t, user.paste(ask))
+	promised := chosenOption(t, user.paste(ask))
 	next, undo := firstRoute(user)
 	// The script has to notice what has changed since its list was written.
-	user.paste(`kubectl annotate "$(kubectl get pods -l app=annotated-later -o name | tail -n 1)" karpenter.sh/do-not-disrupt=true
-kubectl create poddisruptionbudget later --max-unavailable=0 --selector='app in (covered-later,other)'`)
+	user.paste(`kubectl patch "$(kubectl get pods -l app=annotated-later -o name | tail -n 1)" \
+  -p '{"metadata": {"annotations": {"karpenter.sh/do-not-disrupt": "true"}}}'`)
+	applyObjects(t, writeFile(t, "later.yaml", `{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: later, namespace: default},
+  spec: {maxUnavailable: 0, selector: {matchExpressions: [{key: app, operator: In, values: [covered-later, other]}]}}}`))
 	t.Log(user.paste(next))
-	confirmed := recommendedOption(t, user.paste(ask+" --no-files"))
+	confirmed := chosenOption(t, user.paste(ask+" --no-files"))
 	t.Logf("The first answer promises %+v, and the second one %+v.", promised, confirmed)
 	// The chart's two replicas may each hold a node until it is drained.
-	if confirmed.Name != "remove empty nodes" || confirmed.Nodes > math.Ceil(promised.Nodes)+2 || promised.Nodes > nodes/2 {
+	if !confirmed.Recommended || confirmed.Name != "remove empty nodes" || confirmed.Nodes > math.Ceil(promised.Nodes)+2 || promised.Nodes > nodes/2 {
 		t.Error("the second answer does not confirm the saving")
 	}
 	if got := admittedScheduler(t, func(p *v1.Pod) { p.Namespace = providerNamespace }); got != v1.DefaultSchedulerName {

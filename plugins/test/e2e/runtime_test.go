@@ -48,7 +48,7 @@ func startContainerRuntime(t *testing.T, registry string) *containerRuntime {
 	stops := map[types.UID]context.CancelFunc{}
 	all.Go(func() {
 		wait.UntilWithContext(t.Context(), func(ctx context.Context) {
-			list, err := client.CoreV1().Pods("").List(ctx, metav1.ListOptions{LabelSelector: "tightfit.dev/serves"})
+			list, err := client.CoreV1().Pods("").List(ctx, metav1.ListOptions{LabelSelector: "tightfit.dev/scheduler,app.kubernetes.io/name"})
 			if err != nil {
 				return
 			}
