@@ -90,10 +90,12 @@ std::string add_part(Pod& spec, tightfit_pod_part part, const ResourceList& requ
 
 }  // namespace
 
+// Within a namespace, GCC does not take the visibility from the header.
 extern "C" {
 
-tightfit_status tightfit_quantity_parse(const char* resource, const char* quantity,
-                                        int64_t* out_amount, tightfit_error* error) noexcept {
+TIGHTFIT_API tightfit_status tightfit_quantity_parse(const char* resource, const char* quantity,
+                                                     int64_t* out_amount,
+                                                     tightfit_error* error) noexcept {
   return guarded(error, [&]() -> tightfit_status {
     if (resource == nullptr || quantity == nullptr || out_amount == nullptr) {
       return invalid_argument(error, "resource, quantity or out_amount is NULL");
@@ -108,8 +110,9 @@ tightfit_status tightfit_quantity_parse(const char* resource, const char* quanti
   });
 }
 
-tightfit_status tightfit_pod_new(const tightfit_amount* requests, size_t request_count,
-                                 tightfit_pod** out_pod, tightfit_error* error) noexcept {
+TIGHTFIT_API tightfit_status tightfit_pod_new(const tightfit_amount* requests, size_t request_count,
+                                              tightfit_pod** out_pod,
+                                              tightfit_error* error) noexcept {
   return guarded(error, [&]() -> tightfit_status {
     if (out_pod == nullptr) return invalid_argument(error, "out_pod is NULL");
     const auto list = read_amounts(requests, request_count, Owner::kPod);
@@ -121,13 +124,13 @@ tightfit_status tightfit_pod_new(const tightfit_amount* requests, size_t request
   });
 }
 
-void tightfit_pod_free(tightfit_pod* pod) noexcept {
+TIGHTFIT_API void tightfit_pod_free(tightfit_pod* pod) noexcept {
   if (is_pod(pod)) delete pod;
 }
 
-tightfit_status tightfit_pod_add(tightfit_pod* pod, tightfit_pod_part part,
-                                 const tightfit_amount* requests, size_t request_count,
-                                 tightfit_error* error) noexcept {
+TIGHTFIT_API tightfit_status tightfit_pod_add(tightfit_pod* pod, tightfit_pod_part part,
+                                              const tightfit_amount* requests, size_t request_count,
+                                              tightfit_error* error) noexcept {
   return guarded(error, [&]() -> tightfit_status {
     if (!is_pod(pod)) return invalid_argument(error, "pod is not a pod handle");
     const auto list = read_amounts(requests, request_count, Owner::kPod);
@@ -140,8 +143,8 @@ tightfit_status tightfit_pod_add(tightfit_pod* pod, tightfit_pod_part part,
   });
 }
 
-tightfit_status tightfit_pod_set_namespace(tightfit_pod* pod, const char* name,
-                                           tightfit_error* error) noexcept {
+TIGHTFIT_API tightfit_status tightfit_pod_set_namespace(tightfit_pod* pod, const char* name,
+                                                        tightfit_error* error) noexcept {
   return guarded(error, [&]() -> tightfit_status {
     if (!is_pod(pod)) return invalid_argument(error, "pod is not a pod handle");
     if (name == nullptr) return invalid_argument(error, "name is NULL");
@@ -150,8 +153,9 @@ tightfit_status tightfit_pod_set_namespace(tightfit_pod* pod, const char* name,
   });
 }
 
-tightfit_status tightfit_pod_set_label(tightfit_pod* pod, const char* key, const char* value,
-                                       tightfit_error* error) noexcept {
+TIGHTFIT_API tightfit_status tightfit_pod_set_label(tightfit_pod* pod, const char* key,
+                                                    const char* value,
+                                                    tightfit_error* error) noexcept {
   return guarded(error, [&]() -> tightfit_status {
     if (!is_pod(pod)) return invalid_argument(error, "pod is not a pod handle");
     if (key == nullptr || value == nullptr) return invalid_argument(error, "key or value is NULL");
@@ -160,8 +164,8 @@ tightfit_status tightfit_pod_set_label(tightfit_pod* pod, const char* key, const
   });
 }
 
-tightfit_status tightfit_pod_set_owner_kind(tightfit_pod* pod, const char* kind,
-                                            tightfit_error* error) noexcept {
+TIGHTFIT_API tightfit_status tightfit_pod_set_owner_kind(tightfit_pod* pod, const char* kind,
+                                                         tightfit_error* error) noexcept {
   return guarded(error, [&]() -> tightfit_status {
     if (!is_pod(pod)) return invalid_argument(error, "pod is not a pod handle");
     if (kind == nullptr) return invalid_argument(error, "kind is NULL");
@@ -170,8 +174,9 @@ tightfit_status tightfit_pod_set_owner_kind(tightfit_pod* pod, const char* kind,
   });
 }
 
-tightfit_status tightfit_pod_set_annotation(tightfit_pod* pod, const char* key, const char* value,
-                                            tightfit_error* error) noexcept {
+TIGHTFIT_API tightfit_status tightfit_pod_set_annotation(tightfit_pod* pod, const char* key,
+                                                         const char* value,
+                                                         tightfit_error* error) noexcept {
   return guarded(error, [&]() -> tightfit_status {
     if (!is_pod(pod)) return invalid_argument(error, "pod is not a pod handle");
     if (key == nullptr || value == nullptr) return invalid_argument(error, "key or value is NULL");
@@ -180,13 +185,15 @@ tightfit_status tightfit_pod_set_annotation(tightfit_pod* pod, const char* key, 
   });
 }
 
-int64_t tightfit_pod_request(const tightfit_pod* pod, const char* resource) noexcept {
+TIGHTFIT_API int64_t tightfit_pod_request(const tightfit_pod* pod, const char* resource) noexcept {
   return is_pod(pod) && resource != nullptr ? pod->pod.request(resource) : 0;
 }
 
-tightfit_status tightfit_node_new(const tightfit_amount* allocatable, size_t allocatable_count,
-                                  const tightfit_amount* requested, size_t requested_count,
-                                  tightfit_node** out_node, tightfit_error* error) noexcept {
+TIGHTFIT_API tightfit_status tightfit_node_new(const tightfit_amount* allocatable,
+                                               size_t allocatable_count,
+                                               const tightfit_amount* requested,
+                                               size_t requested_count, tightfit_node** out_node,
+                                               tightfit_error* error) noexcept {
   return guarded(error, [&]() -> tightfit_status {
     if (out_node == nullptr) return invalid_argument(error, "out_node is NULL");
     const auto has = read_amounts(allocatable, allocatable_count, Owner::kNode);
@@ -198,8 +205,8 @@ tightfit_status tightfit_node_new(const tightfit_amount* allocatable, size_t all
   });
 }
 
-tightfit_status tightfit_node_copy(const tightfit_node* node, tightfit_node** out_node,
-                                   tightfit_error* error) noexcept {
+TIGHTFIT_API tightfit_status tightfit_node_copy(const tightfit_node* node, tightfit_node** out_node,
+                                                tightfit_error* error) noexcept {
   return guarded(error, [&]() -> tightfit_status {
     if (!is_node(node)) return invalid_argument(error, "node is not a node handle");
     if (out_node == nullptr) return invalid_argument(error, "out_node is NULL");
@@ -208,12 +215,12 @@ tightfit_status tightfit_node_copy(const tightfit_node* node, tightfit_node** ou
   });
 }
 
-void tightfit_node_free(tightfit_node* node) noexcept {
+TIGHTFIT_API void tightfit_node_free(tightfit_node* node) noexcept {
   if (is_node(node)) delete node;
 }
 
-tightfit_status tightfit_node_add_pod(tightfit_node* node, const tightfit_pod* pod,
-                                      tightfit_error* error) noexcept {
+TIGHTFIT_API tightfit_status tightfit_node_add_pod(tightfit_node* node, const tightfit_pod* pod,
+                                                   tightfit_error* error) noexcept {
   return guarded(error, [&]() -> tightfit_status {
     if (!is_node(node)) return invalid_argument(error, "node is not a node handle");
     if (!is_pod(pod)) return invalid_argument(error, "pod is not a pod handle");
@@ -222,8 +229,8 @@ tightfit_status tightfit_node_add_pod(tightfit_node* node, const tightfit_pod* p
   });
 }
 
-tightfit_status tightfit_node_remove_pod(tightfit_node* node, const tightfit_pod* pod,
-                                         tightfit_error* error) noexcept {
+TIGHTFIT_API tightfit_status tightfit_node_remove_pod(tightfit_node* node, const tightfit_pod* pod,
+                                                      tightfit_error* error) noexcept {
   if (!is_node(node)) return invalid_argument(error, "node is not a node handle");
   if (!is_pod(pod)) return invalid_argument(error, "pod is not a pod handle");
   if (node->node.remove(pod->pod)) return TIGHTFIT_OK;
@@ -231,11 +238,13 @@ tightfit_status tightfit_node_remove_pod(tightfit_node* node, const tightfit_pod
               "the pod cannot be on the node, because the node's pods request less");
 }
 
-int64_t tightfit_node_allocatable(const tightfit_node* node, const char* resource) noexcept {
+TIGHTFIT_API int64_t tightfit_node_allocatable(const tightfit_node* node,
+                                               const char* resource) noexcept {
   return is_node(node) && resource != nullptr ? node->node.amounts(resource).allocatable : 0;
 }
 
-int64_t tightfit_node_requested(const tightfit_node* node, const char* resource) noexcept {
+TIGHTFIT_API int64_t tightfit_node_requested(const tightfit_node* node,
+                                             const char* resource) noexcept {
   return is_node(node) && resource != nullptr ? node->node.amounts(resource).requested : 0;
 }
 

@@ -10,12 +10,12 @@
 
 namespace tightfit::capi {
 
+// Within a namespace, GCC does not take the visibility from the header.
 extern "C" {
 
-tightfit_status tightfit_policy_for_cluster(const tightfit_policy* policy, const int64_t* largest,
-                                            size_t resource_count, int32_t ignore_absent,
-                                            tightfit_policy** out_policy,
-                                            tightfit_error* error) noexcept {
+TIGHTFIT_API tightfit_status tightfit_policy_for_cluster(
+    const tightfit_policy* policy, const int64_t* largest, size_t resource_count,
+    int32_t ignore_absent, tightfit_policy** out_policy, tightfit_error* error) noexcept {
   return guarded(error, [&]() -> tightfit_status {
     if (!is_policy(policy)) return invalid_argument(error, "policy is not a policy handle");
     if (largest == nullptr || resource_count != policy->policy.resources.size()) {
@@ -31,10 +31,11 @@ tightfit_status tightfit_policy_for_cluster(const tightfit_policy* policy, const
   });
 }
 
-tightfit_status tightfit_limit_replicas(const int32_t* max_percents, size_t limit_count,
-                                        int32_t placed, const int32_t* counts, size_t count_count,
-                                        uint8_t* scores, size_t node_count,
-                                        tightfit_error* error) noexcept {
+TIGHTFIT_API tightfit_status tightfit_limit_replicas(const int32_t* max_percents,
+                                                     size_t limit_count, int32_t placed,
+                                                     const int32_t* counts, size_t count_count,
+                                                     uint8_t* scores, size_t node_count,
+                                                     tightfit_error* error) noexcept {
   const auto are_within = [](const auto* values, size_t count, int64_t least, int64_t most) {
     return count == 0 ||
            (values != nullptr && std::all_of(values, values + count, [=](int64_t value) {

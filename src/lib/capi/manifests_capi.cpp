@@ -23,12 +23,14 @@ bool is_manifests(const tightfit_manifests* handle) noexcept {
 
 }  // namespace
 
+// Within a namespace, GCC does not take the visibility from the header.
 extern "C" {
 
-tightfit_status tightfit_manifests_new(tightfit_semantics semantics, const char* text,
-                                       size_t text_length, int32_t are_stored,
-                                       tightfit_manifests** out_manifests,
-                                       tightfit_finding* finding, tightfit_error* error) noexcept {
+TIGHTFIT_API tightfit_status tightfit_manifests_new(tightfit_semantics semantics, const char* text,
+                                                    size_t text_length, int32_t are_stored,
+                                                    tightfit_manifests** out_manifests,
+                                                    tightfit_finding* finding,
+                                                    tightfit_error* error) noexcept {
   return guarded(error, [&]() -> tightfit_status {
     const auto release = to_semantics(semantics);
     if (!release) return invalid_argument(error, "semantics is not a known release");
@@ -47,13 +49,13 @@ tightfit_status tightfit_manifests_new(tightfit_semantics semantics, const char*
   });
 }
 
-void tightfit_manifests_free(tightfit_manifests* manifests) noexcept {
+TIGHTFIT_API void tightfit_manifests_free(tightfit_manifests* manifests) noexcept {
   if (is_manifests(manifests)) delete manifests;
 }
 
-const char* tightfit_manifests_pod_name(const tightfit_manifests* manifests, size_t index,
-                                        const char** out_namespace,
-                                        const char** out_node_name) noexcept {
+TIGHTFIT_API const char* tightfit_manifests_pod_name(const tightfit_manifests* manifests,
+                                                     size_t index, const char** out_namespace,
+                                                     const char** out_node_name) noexcept {
   if (!is_manifests(manifests) || index >= manifests->objects.pods.size()) return nullptr;
   const schedule::Pod& pod = manifests->objects.pods[index].in(kDefaultSemantics);
   if (out_namespace != nullptr) *out_namespace = pod.namespace_name.c_str();
@@ -61,14 +63,15 @@ const char* tightfit_manifests_pod_name(const tightfit_manifests* manifests, siz
   return pod.name.c_str();
 }
 
-const char* tightfit_manifests_node_name(const tightfit_manifests* manifests,
-                                         size_t index) noexcept {
+TIGHTFIT_API const char* tightfit_manifests_node_name(const tightfit_manifests* manifests,
+                                                      size_t index) noexcept {
   if (!is_manifests(manifests) || index >= manifests->objects.nodes.size()) return nullptr;
   return manifests->objects.nodes[index].name.c_str();
 }
 
-tightfit_status tightfit_manifests_pod(const tightfit_manifests* manifests, size_t index,
-                                       tightfit_pod** out_pod, tightfit_error* error) noexcept {
+TIGHTFIT_API tightfit_status tightfit_manifests_pod(const tightfit_manifests* manifests,
+                                                    size_t index, tightfit_pod** out_pod,
+                                                    tightfit_error* error) noexcept {
   return guarded(error, [&]() -> tightfit_status {
     if (out_pod == nullptr) return invalid_argument(error, "out_pod is NULL");
     if (tightfit_manifests_pod_name(manifests, index, nullptr, nullptr) == nullptr) {
@@ -79,8 +82,9 @@ tightfit_status tightfit_manifests_pod(const tightfit_manifests* manifests, size
   });
 }
 
-tightfit_status tightfit_manifests_node(const tightfit_manifests* manifests, size_t index,
-                                        tightfit_node** out_node, tightfit_error* error) noexcept {
+TIGHTFIT_API tightfit_status tightfit_manifests_node(const tightfit_manifests* manifests,
+                                                     size_t index, tightfit_node** out_node,
+                                                     tightfit_error* error) noexcept {
   return guarded(error, [&]() -> tightfit_status {
     if (out_node == nullptr) return invalid_argument(error, "out_node is NULL");
     if (tightfit_manifests_node_name(manifests, index) == nullptr) {

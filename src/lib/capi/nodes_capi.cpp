@@ -43,10 +43,12 @@ tightfit_status set_row(tightfit_nodes* nodes, size_t row, const tightfit_node* 
 
 }  // namespace
 
+// Within a namespace, GCC does not take the visibility from the header.
 extern "C" {
 
-tightfit_status tightfit_nodes_new(const tightfit_scorer* scorer, tightfit_nodes** out_nodes,
-                                   tightfit_error* error) noexcept {
+TIGHTFIT_API tightfit_status tightfit_nodes_new(const tightfit_scorer* scorer,
+                                                tightfit_nodes** out_nodes,
+                                                tightfit_error* error) noexcept {
   return guarded(error, [&]() -> tightfit_status {
     if (!is_scorer(scorer)) return invalid_argument(error, "scorer is not a scorer handle");
     if (out_nodes == nullptr) return invalid_argument(error, "out_nodes is NULL");
@@ -59,28 +61,30 @@ tightfit_status tightfit_nodes_new(const tightfit_scorer* scorer, tightfit_nodes
   });
 }
 
-void tightfit_nodes_free(tightfit_nodes* nodes) noexcept {
+TIGHTFIT_API void tightfit_nodes_free(tightfit_nodes* nodes) noexcept {
   if (is_nodes(nodes)) delete nodes;
 }
 
-size_t tightfit_nodes_count(const tightfit_nodes* nodes) noexcept {
+TIGHTFIT_API size_t tightfit_nodes_count(const tightfit_nodes* nodes) noexcept {
   return is_nodes(nodes) ? nodes->fit.row_count() : 0;
 }
 
-tightfit_status tightfit_nodes_set(tightfit_nodes* nodes, size_t row, const tightfit_node* node,
-                                   tightfit_error* error) noexcept {
+TIGHTFIT_API tightfit_status tightfit_nodes_set(tightfit_nodes* nodes, size_t row,
+                                                const tightfit_node* node,
+                                                tightfit_error* error) noexcept {
   return set_row(nodes, row, node, std::nullopt, error);
 }
 
-tightfit_status tightfit_nodes_set_named(tightfit_nodes* nodes, size_t row,
-                                         const tightfit_node* node, const char* name,
-                                         size_t name_length, tightfit_error* error) noexcept {
+TIGHTFIT_API tightfit_status tightfit_nodes_set_named(tightfit_nodes* nodes, size_t row,
+                                                      const tightfit_node* node, const char* name,
+                                                      size_t name_length,
+                                                      tightfit_error* error) noexcept {
   if (!text_given(name, name_length)) return invalid_argument(error, "name is NULL");
   return set_row(nodes, row, node, std::string_view(name, name_length), error);
 }
 
-tightfit_status tightfit_nodes_remove(tightfit_nodes* nodes, size_t row,
-                                      tightfit_error* error) noexcept {
+TIGHTFIT_API tightfit_status tightfit_nodes_remove(tightfit_nodes* nodes, size_t row,
+                                                   tightfit_error* error) noexcept {
   if (!is_nodes(nodes)) return invalid_argument(error, "nodes is not a handle of nodes");
   if (row >= nodes->fit.row_count()) {
     return invalid_argument(error, "row is beyond the number of rows");
@@ -100,9 +104,10 @@ tightfit_status tightfit_nodes_remove(tightfit_nodes* nodes, size_t row,
   return TIGHTFIT_OK;
 }
 
-tightfit_status tightfit_nodes_score(const tightfit_nodes* nodes, const tightfit_pod* pod,
-                                     uint8_t* out_scores, size_t row_count,
-                                     tightfit_error* error) noexcept {
+TIGHTFIT_API tightfit_status tightfit_nodes_score(const tightfit_nodes* nodes,
+                                                  const tightfit_pod* pod, uint8_t* out_scores,
+                                                  size_t row_count,
+                                                  tightfit_error* error) noexcept {
   return guarded(error, [&]() -> tightfit_status {
     if (!is_nodes(nodes)) return invalid_argument(error, "nodes is not a handle of nodes");
     if (!is_pod(pod)) return invalid_argument(error, "pod is not a pod handle");
@@ -118,9 +123,11 @@ tightfit_status tightfit_nodes_score(const tightfit_nodes* nodes, const tightfit
   });
 }
 
-tightfit_status tightfit_nodes_rank(const tightfit_nodes* nodes, const tightfit_pod* pod,
-                                    tightfit_ranked_row* out_rows, size_t capacity,
-                                    size_t* out_count, tightfit_error* error) noexcept {
+TIGHTFIT_API tightfit_status tightfit_nodes_rank(const tightfit_nodes* nodes,
+                                                 const tightfit_pod* pod,
+                                                 tightfit_ranked_row* out_rows, size_t capacity,
+                                                 size_t* out_count,
+                                                 tightfit_error* error) noexcept {
   return guarded(error, [&]() -> tightfit_status {
     if (!is_nodes(nodes)) return invalid_argument(error, "nodes is not a handle of nodes");
     if (!is_pod(pod)) return invalid_argument(error, "pod is not a pod handle");

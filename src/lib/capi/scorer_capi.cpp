@@ -92,11 +92,12 @@ tightfit_scorer* new_scorer(Profile profile, std::vector<std::string> of_source)
                              .warnings_of_source = std::move(of_source)};
 }
 
+// Within a namespace, GCC does not take the visibility from the header.
 extern "C" {
 
-tightfit_status tightfit_scorer_new_from(const tightfit_policy* policy,
-                                         tightfit_scorer** out_scorer,
-                                         tightfit_error* error) noexcept {
+TIGHTFIT_API tightfit_status tightfit_scorer_new_from(const tightfit_policy* policy,
+                                                      tightfit_scorer** out_scorer,
+                                                      tightfit_error* error) noexcept {
   return guarded(error, [&]() -> tightfit_status {
     if (!is_policy(policy)) {
       return invalid_argument(error, "policy is not a policy handle");
@@ -122,10 +123,11 @@ tightfit_status tightfit_scorer_new_from(const tightfit_policy* policy,
   });
 }
 
-tightfit_status tightfit_scorer_for_cluster(const tightfit_scorer* scorer,
-                                            const tightfit_node* const* nodes, size_t node_count,
-                                            tightfit_scorer** out_scorer,
-                                            tightfit_error* error) noexcept {
+TIGHTFIT_API tightfit_status tightfit_scorer_for_cluster(const tightfit_scorer* scorer,
+                                                         const tightfit_node* const* nodes,
+                                                         size_t node_count,
+                                                         tightfit_scorer** out_scorer,
+                                                         tightfit_error* error) noexcept {
   return guarded(error, [&]() -> tightfit_status {
     if (!is_scorer(scorer)) return invalid_argument(error, "scorer is not a scorer handle");
     if (nodes == nullptr || node_count == 0 || !std::all_of(nodes, nodes + node_count, is_node)) {
@@ -155,32 +157,34 @@ tightfit_status tightfit_scorer_for_cluster(const tightfit_scorer* scorer,
   });
 }
 
-int32_t tightfit_scorer_needs_cluster(const tightfit_scorer* scorer) noexcept {
+TIGHTFIT_API int32_t tightfit_scorer_needs_cluster(const tightfit_scorer* scorer) noexcept {
   return is_scorer(scorer) && scorer->as_read == nullptr && needs_cluster(*scorer->profile) ? 1 : 0;
 }
 
-const char* tightfit_scorer_replica_limit(const tightfit_scorer* scorer, size_t index,
-                                          int32_t* out_max_percent) noexcept {
+TIGHTFIT_API const char* tightfit_scorer_replica_limit(const tightfit_scorer* scorer, size_t index,
+                                                       int32_t* out_max_percent) noexcept {
   if (!is_scorer(scorer) || index >= scorer->profile->replica_limits.size()) return nullptr;
   const ReplicaLimit& limit = scorer->profile->replica_limits[index];
   if (out_max_percent != nullptr) *out_max_percent = limit.max_percent;
   return limit.topology_key.c_str();
 }
 
-void tightfit_scorer_free(tightfit_scorer* scorer) noexcept {
+TIGHTFIT_API void tightfit_scorer_free(tightfit_scorer* scorer) noexcept {
   if (is_scorer(scorer)) delete scorer;
 }
 
-const char* tightfit_scorer_warning(const tightfit_scorer* scorer, size_t index) noexcept {
+TIGHTFIT_API const char* tightfit_scorer_warning(const tightfit_scorer* scorer,
+                                                 size_t index) noexcept {
   if (!is_scorer(scorer) || index >= scorer->warnings.size()) return nullptr;
   return scorer->warnings[index].c_str();
 }
 
-tightfit_status tightfit_scorer_filter(const tightfit_scorer* scorer, const tightfit_pod* pod,
-                                       const tightfit_node* node,
-                                       tightfit_insufficient_resource* out_resources,
-                                       size_t capacity, size_t* out_count,
-                                       tightfit_error* error) noexcept {
+TIGHTFIT_API tightfit_status tightfit_scorer_filter(const tightfit_scorer* scorer,
+                                                    const tightfit_pod* pod,
+                                                    const tightfit_node* node,
+                                                    tightfit_insufficient_resource* out_resources,
+                                                    size_t capacity, size_t* out_count,
+                                                    tightfit_error* error) noexcept {
   return guarded(error, [&]() -> tightfit_status {
     if (const tightfit_status status = check_handles(scorer, pod, node, error)) return status;
     if (const tightfit_status status = check_array(out_resources, capacity, out_count, error)) {
@@ -200,9 +204,10 @@ tightfit_status tightfit_scorer_filter(const tightfit_scorer* scorer, const tigh
   });
 }
 
-tightfit_status tightfit_scorer_score(const tightfit_scorer* scorer, const tightfit_pod* pod,
-                                      const tightfit_node* node, uint8_t* out_score,
-                                      tightfit_error* error) noexcept {
+TIGHTFIT_API tightfit_status tightfit_scorer_score(const tightfit_scorer* scorer,
+                                                   const tightfit_pod* pod,
+                                                   const tightfit_node* node, uint8_t* out_score,
+                                                   tightfit_error* error) noexcept {
   return guarded(error, [&]() -> tightfit_status {
     if (const tightfit_status status = check_handles(scorer, pod, node, error)) return status;
     if (out_score == nullptr) return invalid_argument(error, "out_score is NULL");
@@ -214,11 +219,10 @@ tightfit_status tightfit_scorer_score(const tightfit_scorer* scorer, const tight
   });
 }
 
-tightfit_status tightfit_scorer_explain(const tightfit_scorer* scorer, const tightfit_pod* pod,
-                                        const tightfit_node* node,
-                                        tightfit_explanation* out_explanation,
-                                        tightfit_resource_score* out_resources, size_t capacity,
-                                        size_t* out_count, tightfit_error* error) noexcept {
+TIGHTFIT_API tightfit_status tightfit_scorer_explain(
+    const tightfit_scorer* scorer, const tightfit_pod* pod, const tightfit_node* node,
+    tightfit_explanation* out_explanation, tightfit_resource_score* out_resources, size_t capacity,
+    size_t* out_count, tightfit_error* error) noexcept {
   return guarded(error, [&]() -> tightfit_status {
     if (const tightfit_status status = check_handles(scorer, pod, node, error)) return status;
     if (const tightfit_status status = check_array(out_resources, capacity, out_count, error)) {
