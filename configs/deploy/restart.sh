@@ -79,7 +79,7 @@ read_list() {
     elif [[ -n "$line" ]]; then
       stop "$1:$number: expected NAMESPACE deployment/NAME or NAMESPACE statefulset/NAME"
     fi
-  done <"$1"
+  done < <(LC_ALL=C sed $'s/\r$//' "$1" | LC_ALL=C tr '\r' '\n')
 }
 
 # fields_of OBJECT JSONPATH [FLAG]: prints nothing if the namespace has no such object.

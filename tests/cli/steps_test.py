@@ -190,7 +190,7 @@ esac
     def test_a_few_at_a_time(self):
         self.assertEqual(self.restart(self.deployments("a b c"), "--at-once 2 --context eu")[0], "restart a restart b status a status b restart c status c")
         self.assertTrue(all(line.startswith("--context=eu ") for line in (self.folder / "calls").read_text().splitlines()))
-        self.assertEqual(self.restart("\ufeff# edited\r\n\r\nshop  deployment/a \r\nshop\tdeployment/b", "--at-once 1 --rounds 2")[0],
+        self.assertEqual(self.restart("\ufeff# edited\r\n\r\n# twice\rshop  deployment/a \r\nshop\tdeployment/b", "--at-once 1 --rounds 2")[0],
                          " ".join(["restart a status a restart b status b"] * 2))
 
     def test_it_stops_at_a_rollout_that_stalls(self):
