@@ -17,6 +17,7 @@ import difflib
 import os
 import pathlib
 import re
+import shutil
 import subprocess
 import sys
 
@@ -54,6 +55,9 @@ def matches(expected, got):
 
 def run(place, command, expected, code):
     path = search_path()
+    # suggest would name the files that an older build has left there.
+    for folder in re.findall(r"--output-dir (build/[\w-]*suggestion)\b", command):
+        shutil.rmtree(ROOT / folder, ignore_errors=True)
     process = subprocess.run(
         ["bash", "-c", command], cwd=ROOT, env={**os.environ, "PATH": path, "LC_ALL": "C.UTF-8"},
         stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
