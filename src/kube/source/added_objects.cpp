@@ -156,8 +156,8 @@ void ObjectReader::add_workload(ReadObject object) {
                         " has no template and was skipped",
                     "put the template in place of its workloadRef"});
   }
-  // A snapshot of a live cluster has these without their templates.
-  const bool only_update = live_ || (object.created && !object.has_template && !reads_others());
+  // A snapshot that an earlier release made of a live cluster has these without their templates.
+  const bool only_update = object.created && !object.has_template && !reads_others();
   if (only_update &&
       (object.kind == ObjectKind::kDeployment || object.kind == ObjectKind::kDaemonSet)) {
     return;

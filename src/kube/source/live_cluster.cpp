@@ -107,13 +107,11 @@ void add_kubectl_failure(const std::string& failure, bool enough, Snapshot& snap
 bool read_live_cluster(const SnapshotInputs& inputs, ObjectReader& reader, Snapshot& snapshot,
                        Progress* progress) {
   KubectlErrors errors;
-  reader.set_live(true);
   std::vector<std::string> words = {"get", std::string(kClusterKinds), "--all-namespaces",
                                     "--output=json"};
   if (inputs.managed_fields) words.emplace_back("--show-managed-fields");
   const std::string failure = run_kubectl(
       inputs, words, errors, progress, [&](ByteSource& source) { reader.read(source, "kubectl"); });
-  reader.set_live(false);
   if (!failure.empty() && !errors.only_forbidden()) {
     add_kubectl_failure(failure, !snapshot.nodes.empty(), snapshot);
     return false;

@@ -136,10 +136,6 @@ void PartsReader::look_at(const TextObject& object) {
       SeenNode(ValueNode(&object.value, object.document.json), seen), object.path, object.kind);
   Json item = Writer(seen).write(object.value, "");
   if (!item.contains("kind")) item["kind"] = object.kind;
-  if (is_live() && (item["kind"] == "Deployment" || item["kind"] == "DaemonSet") &&
-      item.contains("spec") && item["spec"].is_object()) {
-    item["spec"].erase("template");
-  }
   std::vector<std::string>& lines = is_manifest(object, item) ? parts_.manifests : parts_.items;
   const Json metadata = item.value("metadata", Json::object());
   if (&lines == &parts_.items && metadata.contains("name") &&

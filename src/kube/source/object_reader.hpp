@@ -74,10 +74,6 @@ class ObjectReader : public ObjectSink {
   // Sets the digest of the record. Reading JSON takes several times as long then.
   void keep_digest() { snapshot_.record.digest = 0; }
 
-  // While this is set, Deployments and DaemonSets give only their update strategies. The pods that
-  // they run tell more than their templates do.
-  void set_live(bool live) { live_ = live; }
-
   // Keeps what the workloads of the next inputs may not change, for read_manifests().
   void expect_manifests() { expects_manifests_ = true; }
 
@@ -133,7 +129,6 @@ class ObjectReader : public ObjectSink {
   FilePosition place_of(TextPosition position) const {
     return {name_, position.line, position.column};
   }
-  bool is_live() const { return live_; }
   Semantics semantics() const { return semantics_; }
   std::string default_namespace() const { return namespace_.empty() ? "default" : namespace_; }
   bool in_manifests() const { return manifests_; }
@@ -276,7 +271,6 @@ class ObjectReader : public ObjectSink {
   bool manifests_ = false;   // within read_manifests()
   bool expects_manifests_ = false;
   bool own_release_ = false;
-  bool live_ = false;
   std::optional<ObjectForecast> forecast_;  // within read_files()
   ListLedger lists_;
   Skipped skipped_;
