@@ -78,6 +78,13 @@ std::string_view read_autoscaler_flag(std::string_view name, std::string_view te
   if (name == "expendable-pods-priority-cutoff") {
     return read_flag_value(text, flags.expendable_priority);
   }
+  if (name == "ok-total-unready-count") return read_flag_value(text, flags.ok_unready_count);
+  if (name == "max-total-unready-percentage") {
+    const double percent = parse_real(text).value_or(-1);
+    if (percent < 0) return "a percentage such as 45";
+    flags.max_unready_percent = percent;
+    return "";
+  }
   if (name.ends_with("-total")) {
     flags.has_min_total = flags.has_min_total || !text.starts_with("0:");
     return "";

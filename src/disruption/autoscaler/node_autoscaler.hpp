@@ -40,6 +40,8 @@ struct ClusterAutoscalerFlags {
   std::int64_t expendable_priority = -10;
   std::map<std::string, std::int64_t, std::less<>> min_sizes;  // by node group
   std::map<std::string, std::int64_t, std::less<>> max_sizes;  // the same
+  std::int64_t ok_unready_count = 3;
+  double max_unready_percent = 45;
   bool has_min_total = false;  // --cores-total or --memory-total has a minimum
 
   // Whether cluster-autoscaler acts as if the pod did not exist.

@@ -31,15 +31,17 @@ inline constexpr std::string_view kCapacityTypeLabel = "karpenter.sh/capacity-ty
 inline constexpr std::string_view kInstanceTypeLabel = "node.kubernetes.io/instance-type";
 
 // cluster-autoscaler's flags that decide whether a node is removed.
-inline constexpr std::array<std::string_view, 15> kAutoscalerFlags = {
+inline constexpr std::array<std::string_view, 17> kAutoscalerFlags = {
     "blocking-system-pod-distruption-timeout",  // upstream's spelling
     "cores-total",
     "expendable-pods-priority-cutoff",
     "ignore-daemonsets-utilization",
     "ignore-mirror-pods-utilization",
+    "max-total-unready-percentage",
     "memory-total",
     "min-replica-count",
     "nodes",
+    "ok-total-unready-count",
     "scale-down-enabled",
     "scale-down-gpu-utilization-threshold",
     "scale-down-unready-enabled",

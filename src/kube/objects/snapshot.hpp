@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <deque>
@@ -37,6 +38,8 @@ struct SnapshotNode : schedule::Node {
   // Of status.capacity, by which node autoscalers measure nodes; 0: not in the input.
   std::int64_t capacity_milli_cpu = 0;
   std::int64_t capacity_memory = 0;
+  // The capacity of those extended resources of which less is allocatable.
+  std::vector<schedule::ScalarAmount> installed{};
 };
 
 enum class PodState : std::uint8_t {
@@ -68,6 +71,9 @@ inline constexpr HookEvents kPreInstall = 1;
 inline constexpr HookEvents kPostInstall = 2;
 inline constexpr HookEvents kPreUpgrade = 4;
 inline constexpr HookEvents kPostUpgrade = 8;
+
+// Whether scheduler_name was changed to the name that the chart gives a new pod or a successor.
+enum class Routing : std::uint8_t { kNone, kKnown, kAssumed };
 
 // What the scheduler's plugins read of a pod, and more that is known about it.
 struct SnapshotPod : schedule::Pod {  // of a template: with the workload's name
@@ -121,6 +127,12 @@ struct SnapshotPod : schedule::Pod {  // of a template: with the workload's name
   std::string autoscaler_image{};
   std::vector<std::string> autoscaler_flags{};
   bool shows_autoscaler_flags = false;  // all of them: no shell and no variable can hide one
+
+  // If it runs kube-scheduler and shows all its flags, this is the value of --config, or "".
+  std::optional<std::string> scheduler_config{};
+  // Why the pod has failed, or why a container waits, such as "OutOfcpu" or "ImagePullBackOff".
+  std::string status_reason{};
+  Routing routing = Routing::kNone;
 };
 
 // The name of the claim that a StatefulSet makes of the template for its pod at that place, from 0.
@@ -198,6 +210,11 @@ struct NodePool {
   std::optional<std::vector<schedule::SelectorRequirement>> requirements{};
   schedule::Labels labels{};
   std::vector<schedule::Taint> taints{};
+  bool not_ready = false;    // It has a Ready condition that is not True.
+  bool terminating = false;  // It has a deletionTimestamp.
+
+  // Returns whether Karpenter launches nodes of it for pods.
+  bool can_grow() const { return !is_static && !not_ready && !terminating; }
 };
 
 // What a NodeClaim of Karpenter tells about its node.
@@ -207,6 +224,9 @@ struct NodeClaim {
   std::int64_t last_pod_event = 0;
   bool is_consolidatable = false;
   bool is_drifted = false;
+  bool terminating = false;                     // It has a deletionTimestamp.
+  std::int64_t expiry_time = 0;                 // in seconds since 1970; 0: never
+  std::optional<std::int64_t> grace_seconds{};  // terminationGracePeriod
 };
 
 // A DeviceClass: of requests for its resource DynamicResources makes claims for devices.
@@ -220,7 +240,12 @@ struct SchedulerConfigMap {
   std::string namespace_name;
   std::string release;  // the ConfigMap's name without kConfigMapSuffix
   std::string text;
+  schedule::Labels routing{};  // the entries of kRoutingKeys; none if the chart does not route
 };
+// A value that is a list has spaces between its items.
+inline constexpr std::array<std::string_view, 6> kRoutingKeys = {
+    "routing.pods",      "routing.resourceClaims",  "routing.schedulerName",
+    "routing.resources", "routing.exceptResources", "routing.exceptNamespaces"};
 inline constexpr std::string_view kConfigMapSuffix = "-config";
 inline constexpr std::string_view kConfigMapKey = "scheduler-config.yaml";
 

@@ -47,9 +47,10 @@ bool has_labels(std::string_view field) {
 
 // A count, a share or a duration.
 bool takes_setting(std::string_view field) {
-  return is_among(field, {"maxSurge", "maxUnavailable", "minAvailable", "nodes", "consolidateAfter",
-                          "deployment.kubernetes.io/revision", kDoNotDisrupt, kDeletionCost,
-                          "autoscaling.keda.sh/paused-replicas"});
+  return is_among(field,
+                  {"maxSurge", "maxUnavailable", "minAvailable", "nodes", "consolidateAfter",
+                   "expireAfter", "terminationGracePeriod", "deployment.kubernetes.io/revision",
+                   kDoNotDisrupt, kDeletionCost, "autoscaling.keda.sh/paused-replicas"});
 }
 
 bool is_setting(std::string_view text) {
@@ -176,7 +177,7 @@ class Redactor {
   // cluster-autoscaler is known by the end of the name of its container or image, a placeholder by
   // its image, and our chart by its container.
   std::string program(std::string_view name) {
-    if (name == "tightfit-scheduler") return std::string(name);
+    if (name == "tightfit-scheduler" || name == "kube-scheduler") return std::string(name);
     constexpr std::string_view kPause = "/pause";
     if (name.ends_with(kPause)) {
       return names_.words(name.substr(0, name.size() - kPause.size())).append(kPause);
@@ -203,9 +204,11 @@ class Redactor {
     if (argument.ends_with(kClusterAutoscaler) && !argument.starts_with('-')) {
       return program(argument);
     }
+    if (argument.ends_with("kube-scheduler") && !argument.starts_with('-')) return "kube-scheduler";
     if (argument.starts_with("$(")) return "$(" + names_.words(argument.substr(2)) + ")";
     return replace_parts(argument, "=:", [&](std::string_view part, const std::string& before) {
-      const bool is_flag = part.starts_with("--") && is_autoscaler_flag(part.substr(2));
+      const bool is_flag =
+          part == "--config" || (part.starts_with("--") && is_autoscaler_flag(part.substr(2)));
       const bool is_name = std::count(before.begin(), before.end(), ':') >= 2;
       return is_flag || (!is_name && is_setting(part)) ? std::string(part) : names_.name(part);
     });
@@ -247,6 +250,20 @@ Json redacted_config_map(const Json& json, Pseudonyms& names) {
   }
   made["data"][std::string(kConfigMapKey)] =
       redact_scheduler_config(config.is_string() ? config.get<std::string>() : "", names);
+  for (const std::string_view key : kRoutingKeys) {
+    const Json value = json["data"].value(std::string(key), Json());
+    if (!value.is_string()) continue;
+    made["data"][std::string(key)] = replace_parts(
+        value.get_ref<const std::string&>(), " ",
+        [&](std::string_view part, const std::string& /*before*/) {
+          if (key.ends_with("esources")) {
+            return is_well_known_resource(part) ? std::string(part) : names.label(part);
+          }
+          const bool is_mode =
+              key == "routing.pods" && is_among(part, {"all", "namespaces", "resources"});
+          return is_mode || part == "true" ? std::string(part) : names.name(part);
+        });
+  }
   return made;
 }
 

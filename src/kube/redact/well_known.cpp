@@ -93,7 +93,11 @@ bool is_well_known(std::string_view text) {
     alpha.eksctl.io/nodegroup-name cloud.google.com/gke-nodepool cloud.google.com/gke-accelerator
     kubernetes.azure.com/agentpool kubernetes.azure.com/accelerator agentpool
     kops.k8s.io/instancegroup k8s.amazonaws.com/accelerator Balanced Consolidatable Initialized
-    Gte Lte spot on-demand)");
+    Gte Lte spot on-demand
+
+    ContainerCreating PodInitializing ErrImagePull ImagePullBackOff InvalidImageName Evicted
+    CrashLoopBackOff CreateContainerConfigError CreateContainerError OutOfcpu OutOfmemory OutOfpods
+    UnexpectedAdmissionError)");
   // The policies know MIG devices by this prefix, which only a size such as 1g.10gb follows.
   constexpr std::string_view kMig = "nvidia.com/mig-";
   const bool is_mig =

@@ -61,6 +61,7 @@ class DisruptionSchema {
     });
   }
 
+  // REQUIRES: the node has its allocatable amounts.
   void read_capacity(const Node& capacity, const FieldPath& path, SnapshotNode& node) {
     if (capacity.kind() != ValueKind::kMap) return;
     const auto amount = [](const Node& value, std::string_view resource) -> std::int64_t {
@@ -72,6 +73,14 @@ class DisruptionSchema {
     const auto [cpu, memory] = fields_.template members<2>(capacity, path, {kCpu, kMemory});
     node.capacity_milli_cpu = amount(cpu, kCpu);
     node.capacity_memory = amount(memory, kMemory);
+    for (const schedule::ScalarAmount& each : node.allocatable.scalars) {
+      if (each.name.find('/') == std::string::npos) continue;
+      fields_.if_it_matters(member(capacity, path, each.name), [&](const Node& value) {
+        const std::int64_t installed = amount(value, each.name);
+        if (installed > each.amount) node.installed.push_back({each.name, installed});
+        return installed > each.amount;
+      });
+    }
   }
 
   // Whether a client wrote spec.nodeName. A scheduler's binding leaves no entry in managedFields.

@@ -9,6 +9,7 @@
 
 #include "api/object_fields.hpp"
 #include "api/scheduling_schema.hpp"
+#include "document/scalar_parsers.hpp"
 #include "kube/objects/snapshot.hpp"
 #include "kube/schema/disruption_schema.hpp"
 
@@ -44,6 +45,26 @@ class KarpenterSchema {
     pool.weight = fields_.count(weight, spec_path.child("weight")).value_or(0);
     read_template(pattern, spec_path.child("template"), pool);
     return pool;
+  }
+
+  bool is_not_ready(const Node& status, const FieldPath& path) {
+    SnapshotNode holder;
+    lenient_.read_ready(lenient_.member(status, path, "conditions"), path, holder);
+    return holder.not_ready;
+  }
+
+  // `created` is in seconds since 1970, and 0 if it is not known.
+  void read_lifetime(const Node& spec, const FieldPath& path, std::int64_t created,
+                     NodeClaim& claim) {
+    const auto seconds = [&](std::string_view field) -> std::optional<std::int64_t> {
+      const auto nanos = parse_duration(Lenient::word(lenient_.member(spec, path, field)));
+      if (!nanos || *nanos < 0) return std::nullopt;
+      return *nanos / 1'000'000'000;
+    };
+    claim.grace_seconds = seconds("terminationGracePeriod");
+    if (const auto life = seconds("expireAfter"); life && created > 0) {
+      claim.expiry_time = created + *life;
+    }
   }
 
   NodeClaim node_claim(const Node& status, const FieldPath& path) {

@@ -22,6 +22,7 @@
 #include "kube/schema/limits_schema.hpp"
 #include "kube/schema/object_kinds.hpp"
 #include "kube/schema/pod_schema.hpp"
+#include "kube/schema/running_schema.hpp"
 #include "kube/schema/storage_schema.hpp"
 #include "kube/schema/update_schema.hpp"
 
@@ -124,9 +125,15 @@ class ObjectSchema {
       case ObjectKind::kNodePool:
         result.node_pool = KarpenterSchema<Node, Report>(fields_).node_pool(spec, spec_path);
         result.node_pool.name = result.pod.name;
+        result.node_pool.terminating = result.pod.terminating;
+        result.node_pool.not_ready =
+            KarpenterSchema<Node, Report>(fields_).is_not_ready(status, status_path);
         break;
       case ObjectKind::kNodeClaim:
         result.node_claim = KarpenterSchema<Node, Report>(fields_).node_claim(status, status_path);
+        result.node_claim.terminating = result.pod.terminating;
+        KarpenterSchema<Node, Report>(fields_).read_lifetime(
+            spec, spec_path, result.pod.creation_time, result.node_claim);
         break;
       case ObjectKind::kDisruptionBudget:
         read_disruption_budget(metadata, spec, status, path, result);
@@ -172,9 +179,14 @@ class ObjectSchema {
     const Node data = disruption_.member(root, path, "data");
     const std::string_view text = disruption_.word(disruption_.member(data, path, kConfigMapKey));
     if (text.empty()) return std::nullopt;
-    return SchedulerConfigMap{
+    SchedulerConfigMap map{
         std::string(disruption_.word(disruption_.member(metadata, path, "namespace"))),
         std::string(name), std::string(text)};
+    for (const std::string_view key : kRoutingKeys) {
+      const std::string_view value = disruption_.word(disruption_.member(data, path, key));
+      if (!value.empty()) map.routing.push_back({std::string(key), std::string(value)});
+    }
+    return map;
   }
 
   // Reports that `text`, read from the node, is empty, unless the node was reported already.
@@ -213,10 +225,10 @@ class ObjectSchema {
     node.kubelet_version =
         disruption_.word(disruption_.member(info, status_path.child("nodeInfo"), "kubeletVersion"));
     disruption_.read_ready(conditions, status_path.child("conditions"), node);
-    disruption_.read_capacity(capacity, status_path.child("capacity"), node);
     const ResourceList amounts =
         RequestSchema(fields_).allocatable(allocatable, capacity, status_path);
     node.allocatable = to_resources(amounts);
+    disruption_.read_capacity(capacity, status_path.child("capacity"), node);
     if (const Quantity* const pods = amounts.find(kPods)) node.allowed_pods = pods->value();
     fields_.items(images, status_path.child("images"), [&](const Node& item, const FieldPath& at) {
       const auto [names, size] = fields_.template members<2>(item, at, {"names", "sizeBytes"});
@@ -257,7 +269,9 @@ class ObjectSchema {
       const Node mirror = disruption_.member(annotations, notes, "kubernetes.io/config.mirror");
       if (!object.owner && mirror.kind() != ValueKind::kNull) object.owner = {"v1", "Node", ""};
     }
-    if (object.kind == ObjectKind::kDeviceClass) pod.creation_time = disruption_.seconds(creation);
+    if (object.kind == ObjectKind::kDeviceClass || object.kind == ObjectKind::kNodeClaim) {
+      pod.creation_time = disruption_.seconds(creation);
+    }
     if (object.kind != ObjectKind::kReplicaSet) return;
     constexpr std::string_view kRevision = "deployment.kubernetes.io/revision";
     const auto [revision] = fields_.template members<1>(annotations, notes, {kRevision});
@@ -295,6 +309,7 @@ class ObjectSchema {
     const auto [nominated, start] =
         RequestSchema(fields_).read_status(status, status_path, pod.pod);
     pods_.read_claim_statuses(status, status_path, pod);
+    RunningSchema<Node, Report>(fields_).read_reason(status, status_path, pod);
     for (const PodCondition& condition : pod.pod.status.conditions) {
       pod.preempted = pod.preempted || condition.type == kDisruptionTarget;
     }

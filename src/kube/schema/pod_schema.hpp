@@ -19,6 +19,7 @@
 #include "kube/objects/claim_templates.hpp"
 #include "kube/objects/snapshot.hpp"
 #include "kube/schema/disruption_schema.hpp"
+#include "kube/schema/running_schema.hpp"
 
 namespace tightfit {
 
@@ -167,6 +168,9 @@ class PodSchema {
       RequestSchema(fields_).read_container(name, restart, resources, at, container);
       pod.images.emplace_back(fields_.text(image, at.child("image")));
       if (!init) disruption_.read_autoscaler(item, at, container.name, pod.images.back(), pod);
+      if (container.name == "kube-scheduler") {
+        RunningSchema<Node, Report>(fields_).read_scheduler(item, at, pod);
+      }
       // An init container that ends frees its ports.
       if (!init || container.restartable) {
         read_ports(ports, at.child("ports"), host_network, pod.host_ports);
