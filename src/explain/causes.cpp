@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "cluster/taints.hpp"
 #include "cluster/workloads.hpp"
 #include "explain/pinning.hpp"
 #include "kube/objects/workload_name.hpp"
@@ -35,8 +36,7 @@ std::string unmet_affinity(SnapshotCluster& cluster, const schedule::NodeAffinit
 }
 
 std::string taint_change(const std::string& key) {
-  if (key.starts_with("node.kubernetes.io/") || key.ends_with("not-ready") ||
-      key.ends_with("/uninitialized")) {
+  if (taint_kind(key) == TaintKind::kCondition) {
     return fmt::format("Repair the nodes with the taint {}, or wait until it is lifted.", key);
   }
   if (is_reserving_taint(key)) {
@@ -198,12 +198,6 @@ void name_cause(SnapshotCluster& cluster, const Placement& placement, schedule::
     for (const auto& declared : cluster.node(node).declared_features) std::erase(missing, declared);
     obstacle.cause = "does not declare " + first_few(missing, ", ");
   }
-}
-
-bool is_reserving_taint(const std::string& key) {
-  return key == "node-role.kubernetes.io/control-plane" ||
-         key == "node-role.kubernetes.io/master" || key.starts_with("karpenter.sh/") ||
-         key == "ToBeDeletedByClusterAutoscaler";
 }
 
 std::vector<std::string> changes_for_node(const SnapshotCluster& cluster, schedule::NodeId id,

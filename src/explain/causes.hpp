@@ -42,9 +42,6 @@ std::vector<std::string> changes_for_node(const SnapshotCluster& cluster, schedu
 // entry.
 schedule::Label meant_label(const SnapshotCluster& cluster, const schedule::Label& written);
 
-// Whether the taint keeps pods from the control plane, or from a node that is about to be removed.
-bool is_reserving_taint(const std::string& key);
-
 // Sets PodAnswer::missing_spread_keys and missing_affinity_keys.
 void find_missing_keys(SnapshotCluster& cluster, PodAnswer& answer);
 

@@ -30,6 +30,7 @@ inline constexpr Effects kMayBeWorse = 1;   // a pod may not fit after all, or a
 inline constexpr Effects kMayBeBetter = 2;  // the opposite
 inline constexpr Effects kMayDiffer = 4;    // pods may go to other nodes where they fit
 inline constexpr Effects kMayCostMore = 8;
+inline constexpr Effects kMayNotStart = 16;  // a kubelet may reject a pod that gets a node
 inline constexpr Effects kMayFitOtherwise = kMayBeWorse | kMayBeBetter;
 inline constexpr Effects kAnyEffect = ~Effects{0};
 

@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "cluster/taints.hpp"
 #include "explain/causes.hpp"
 #include "explain/pod_answer.hpp"
 

@@ -7,6 +7,7 @@
 
 #include "base/names.hpp"
 #include "base/text.hpp"
+#include "cluster/taints.hpp"
 #include "explain/causes.hpp"
 #include "explain/pod_answer.hpp"
 
@@ -196,16 +197,6 @@ std::optional<Remedy> try_request(SnapshotCluster& cluster, const Placement& pla
   return remedy;
 }
 
-// Whether somebody has chosen the taint for certain pods. Those of Kubernetes, clouds and
-// autoscalers say what a node is, that it is not ready yet or that it is about to go.
-bool has_purpose(const schedule::Taint& taint) {
-  const std::string_view key = taint.key;
-  const std::string_view domain = key.substr(0, key.find('/'));
-  return !(domain == "kubernetes.io" || domain.ends_with(".kubernetes.io") ||
-           domain == "karpenter.sh" || key.ends_with("not-ready") ||
-           key == "ToBeDeletedByClusterAutoscaler");
-}
-
 // Whether a node has a resource, as GPUs, and is kept by a taint of that name for pods that request
 // it, which this one does not.
 bool is_for_others(const schedule::Pod& pod, const schedule::Node& node,
@@ -222,7 +213,8 @@ std::optional<Remedy> try_toleration(SnapshotCluster& cluster, const Placement& 
   std::vector<schedule::Taint> taints;  // in the order of the nodes
   for (const SnapshotNode& node : cluster.snapshot().nodes) {
     for (const schedule::Taint& taint : node.taints) {
-      if (taint.effect != schedule::TaintEffect::kNoSchedule || !has_purpose(taint) ||
+      if (taint.effect != schedule::TaintEffect::kNoSchedule ||
+          taint_kind(taint.key) != TaintKind::kDedicated ||
           is_for_others(placement.asked, node, taint)) {
         continue;
       }

@@ -10,6 +10,7 @@
 #include "base/time.hpp"
 #include "cluster/placeholders.hpp"
 #include "cluster/protection.hpp"
+#include "cluster/taints.hpp"
 #include "core/arithmetic.hpp"
 #include "disruption/autoscaler/scale_down_rules.hpp"
 #include "kube/objects/autoscaler_names.hpp"
@@ -303,7 +304,7 @@ std::vector<Blocker> check_pod(const ScaleDownFacts& facts, const SnapshotPod& p
 RuleFindings check(const ScaleDownFacts& facts, const SnapshotNode& node, const NodePods& pods) {
   const ClusterAutoscalerFlags& flags = facts.autoscaling.flags;
   RuleFindings found;
-  found.being_deleted = node.terminating || has_taint(node, "ToBeDeletedByClusterAutoscaler");
+  found.being_deleted = node.terminating || has_taint(node, kToBeDeletedTaint);
   std::vector<Blocker>& blockers = found.blockers;
   if (is_control_plane(node)) {
     blockers.push_back({"NotAutoscaled", nullptr, "it is in the control plane", ""});

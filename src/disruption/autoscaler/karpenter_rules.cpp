@@ -7,6 +7,7 @@
 
 #include "base/time.hpp"
 #include "cluster/predicates.hpp"
+#include "cluster/taints.hpp"
 #include "disruption/autoscaler/scale_down_rules.hpp"
 #include "document/scalar_parsers.hpp"
 #include "kube/objects/autoscaler_names.hpp"
@@ -222,7 +223,7 @@ bool is_initialized(const SnapshotNode& node) {
   // A node with none of these marks comes from an input that was written or trimmed by hand.
   return value_at(node.labels, "karpenter.sh/initialized") == "true" ||
          (value_at(node.labels, "karpenter.sh/registered").empty() &&
-          !has_taint(node, "karpenter.sh/unregistered"));
+          !has_taint(node, kUnregisteredTaint));
 }
 
 bool is_being_deleted(const SnapshotNode& node) {

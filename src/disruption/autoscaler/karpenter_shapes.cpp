@@ -12,6 +12,7 @@
 
 #include "api/label_selector.hpp"
 #include "cluster/predicates.hpp"
+#include "cluster/taints.hpp"
 #include "kube/objects/autoscaler_names.hpp"
 #include "schedule/plugins/plugins.hpp"
 
@@ -229,7 +230,7 @@ class ShapeFinder {
       std::vector<std::string> traits = {type_name(node), is_spot(node) ? "spot" : ""};
       for (const std::string_view key : selected_) traits.emplace_back(value_at(node.labels, key));
       for (const schedule::Taint& taint : node.taints) {
-        if (!is_transient(taint)) traits.push_back(taint.key + "=" + taint.value);
+        if (!is_transient_taint(taint.key)) traits.push_back(taint.key + "=" + taint.value);
       }
       if (seen.insert(std::move(traits)).second) {
         kinds.push_back(shape_like(node, name, id, prices_));

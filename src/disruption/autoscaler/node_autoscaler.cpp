@@ -10,6 +10,7 @@
 
 #include "base/text.hpp"
 #include "cluster/snapshot_cluster.hpp"
+#include "cluster/taints.hpp"
 #include "document/scalar_parsers.hpp"
 #include "kube/objects/autoscaler_names.hpp"
 
@@ -265,8 +266,7 @@ NodeAutoscaling find_node_autoscaling(const Snapshot& snapshot, Semantics semant
   for (const SnapshotNode& node : snapshot.nodes) {
     if (!value_at(node.labels, kNodePoolLabel).empty()) ++in_pools;
     if (!value_at(node.annotations, kScaleDownDisabled).empty() ||
-        has_taint(node, "ToBeDeletedByClusterAutoscaler") ||
-        has_taint(node, "DeletionCandidateOfClusterAutoscaler")) {
+        has_taint(node, kToBeDeletedTaint) || has_taint(node, kDeletionCandidateTaint)) {
       found.shows_cluster_autoscaler = true;
     }
   }

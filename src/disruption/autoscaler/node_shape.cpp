@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "cluster/predicates.hpp"
+#include "cluster/taints.hpp"
 #include "kube/objects/autoscaler_names.hpp"
 
 namespace tightfit {
@@ -17,7 +18,7 @@ NodeShape shape_like(const SnapshotNode& node, const std::string& group, NodeId 
   NodeShape shape{group, std::string(zone_name(node)), node, like, prices.of(node)};
   SnapshotNode& fresh = shape.node;
   std::erase_if(fresh.labels, [](const auto& label) { return label.key == kHostnameLabel; });
-  std::erase_if(fresh.taints, is_transient);
+  std::erase_if(fresh.taints, [](const auto& each) { return is_transient_taint(each.key); });
   fresh.images.clear();
   fresh.annotations.clear();
   fresh.unschedulable = fresh.not_ready = fresh.terminating = false;
@@ -52,14 +53,6 @@ std::string type_name(const SnapshotNode& node) {
   constexpr std::int64_t kGi = std::int64_t{1} << 30;
   return fmt::format("{}cpu-{}gi", (node.allocatable.milli_cpu - 1) / 1000 + 1,
                      (node.allocatable.memory - 1) / kGi + 1);
-}
-
-bool is_transient(const schedule::Taint& taint) {
-  return taint.key.starts_with("node.kubernetes.io/") ||
-         taint.key.starts_with("node.cloudprovider.kubernetes.io/") ||
-         taint.key.starts_with("startup-taint.cluster-autoscaler.kubernetes.io/") ||
-         taint.key.starts_with("status-taint.cluster-autoscaler.kubernetes.io/") ||
-         taint.key.ends_with("ClusterAutoscaler") || taint.key == "karpenter.sh/disrupted";
 }
 
 std::set<std::string_view> selected_keys(const Snapshot& snapshot, bool with_preferred) {

@@ -48,8 +48,6 @@ schedule::NodeId add_node_like(schedule::Cluster& cluster, const NodeShape& shap
 Footprint capacity_of(const SnapshotNode& node);
 // The instance type, or "4cpu-16gi".
 std::string type_name(const SnapshotNode& node);
-// Whether the taint tells the state of one node, and not what its group is for.
-bool is_transient(const schedule::Taint& taint);
 // The keys of the node labels that pods require, but for those of a node's place.
 std::set<std::string_view> selected_keys(const Snapshot& snapshot, bool with_preferred);
 

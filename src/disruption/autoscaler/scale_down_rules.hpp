@@ -149,7 +149,6 @@ inline constexpr std::string_view kConsolidatingPolicy = "WhenEmptyOrUnderutiliz
 // What consolidating() puts in place of Never.
 inline constexpr std::string_view kUsualDelay = "5m";
 
-inline constexpr const char* kDisruptedTaint = "karpenter.sh/disrupted";
 inline constexpr const char* kMissingPools =
     "NodePools are missing from the input (kubectl get nodepools), so this assumes their defaults";
 

@@ -5,6 +5,7 @@
 #include <string>
 #include <utility>
 
+#include "cluster/taints.hpp"
 #include "schedule/plugins/plugins.hpp"
 
 namespace tightfit {
@@ -17,9 +18,7 @@ bool takes_pods(const SnapshotNode& node) {
   return !node.unschedulable && !is_out_of_service(node) &&
          std::none_of(node.taints.begin(), node.taints.end(), [&](const schedule::Taint& taint) {
            return taint.effect != schedule::TaintEffect::kPreferNoSchedule &&
-                  (is_control_plane(node) || taint.key.starts_with("node.kubernetes.io/") ||
-                   taint.key == "ToBeDeletedByClusterAutoscaler" ||
-                   taint.key == "karpenter.sh/disrupted");
+                  (is_control_plane(node) || is_transient_taint(taint.key));
          });
 }
 

@@ -14,6 +14,7 @@
 #include "api/pod_request.hpp"
 #include "base/text.hpp"
 #include "cluster/predicates.hpp"
+#include "cluster/taints.hpp"
 #include "document/scalar_parsers.hpp"
 #include "document/time_column.hpp"
 #include "kube/objects/autoscaler_names.hpp"
@@ -84,8 +85,7 @@ void tolerate_selected_nodes(const Snapshot& snapshot, SnapshotPod& pod) {
   for (const SnapshotNode& node : snapshot.nodes) {
     if (pod.node_selector.empty() || !selects(selector, node.labels)) continue;
     for (const schedule::Taint& taint : node.taints) {
-      const bool is_passing =
-          taint.key.starts_with("node.kubernetes.io/") || taint.key.ends_with("ClusterAutoscaler");
+      const bool is_passing = taint_kind(taint.key) != TaintKind::kDedicated;
       const schedule::Toleration toleration{taint.key, schedule::TolerationOperator::kEqual,
                                             taint.value, taint.effect};
       if (!is_passing && std::ranges::count(pod.tolerations, toleration) == 0) {

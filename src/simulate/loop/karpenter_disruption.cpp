@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <list>
 
+#include "cluster/taints.hpp"
 #include "disruption/autoscaler/karpenter_consolidation.hpp"
 #include "kube/objects/autoscaler_names.hpp"
 #include "simulate/loop/controllers.hpp"
@@ -229,7 +230,7 @@ bool Karpenter::try_node(ClusterState& state, NodeId id, const GroupLimits& limi
 
 void Karpenter::begin_command(ClusterState& state, NodeId id, const karpenter::Offer* replacement) {
   statuses_[id].is_leaving = true;
-  state.set_taint(id, schedule::Taint{karpenter::kDisruptedTaint, ""});
+  state.set_taint(id, schedule::Taint{kDisruptedTaint, ""});
   Command& command = commands_.emplace_back(Command{id, state.now()});
   for (const PodIndex index : leaving_pods(state, id)) {
     command.last_serial = std::max(command.last_serial, state.pod(index).serial);

@@ -8,6 +8,7 @@
 #include <set>
 #include <tuple>
 
+#include "cluster/taints.hpp"
 #include "disruption/autoscaler/karpenter_shapes.hpp"
 #include "disruption/autoscaler/node_autoscaler.hpp"
 #include "kube/objects/autoscaler_names.hpp"
@@ -29,7 +30,7 @@ std::set<std::string> traits_of(const SnapshotNode& node, const std::set<std::st
     traits.insert(key.substr(key.rfind('/') + 1) + "=" + value);
   };
   for (const schedule::Taint& taint : node.taints) {
-    if (!is_transient(taint)) add(taint.key, taint.value);
+    if (!is_transient_taint(taint.key)) add(taint.key, taint.value);
   }
   for (const schedule::Label& label : node.labels) {
     if (keys.contains(label.key)) add(label.key, label.value);

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "cluster/replacement.hpp"
+#include "cluster/taints.hpp"
 #include "disruption/autoscaler/removal.hpp"
 #include "simulate/loop/cluster_autoscaler.hpp"
 #include "simulate/loop/controllers.hpp"
@@ -298,7 +299,7 @@ void ClusterAutoscaler::set_unneeded(ClusterState& state, schedule::NodeId node,
   if (unneeded) {
     since = state.now();
     unneeded_.push_back(node);
-    state.set_taint(node, schedule::Taint{"DeletionCandidateOfClusterAutoscaler", "",
+    state.set_taint(node, schedule::Taint{kDeletionCandidateTaint, "",
                                           schedule::TaintEffect::kPreferNoSchedule});
   } else {
     since.reset();
@@ -437,8 +438,8 @@ void ClusterAutoscaler::scale_down(ClusterState& state, schedule::Schedulers& sc
       continue;
     }
     set_unneeded(state, node, false);
-    state.set_taint(node, schedule::Taint{"ToBeDeletedByClusterAutoscaler", "",
-                                          schedule::TaintEffect::kNoSchedule});
+    state.set_taint(node,
+                    schedule::Taint{kToBeDeletedTaint, "", schedule::TaintEffect::kNoSchedule});
     draining_ = {node, groups_.group_of(node, live), state.now() + kMostEvictionTime};
     for (const PodIndex index : leaving_pods(state, node)) {
       draining_->last_serial = std::max(draining_->last_serial, state.pod(index).serial);
