@@ -117,6 +117,8 @@ class DrainCommand final : public Command {
     listing.rules = rules_;
     listing.has_named_nodes = !nodes.empty();
     ASSIGN_OR_RETURN(autoscaling, autoscaler_.find(scene.snapshot(), invocation.semantics));
+    DrainRules rules = rules_;
+    rules.autoscaling = &autoscaling;
     const OutputFormat format = listing.style.format;
     if (nodes.empty() && format != OutputFormat::kCsv && format != OutputFormat::kName) {
       listing.scale_down = forecast_scale_down(scene, configuration, autoscaling, prices);
@@ -124,8 +126,8 @@ class DrainCommand final : public Command {
     warn_of_unpriced(scene, listing.prices, invocation);
     const DrainPlan plan = [&] {
       ProgressLine line("replaying evictions", false);
-      return nodes.empty() ? plan_drain(scene, configuration, prices, rules_, line.counter())
-                           : drain_nodes(scene, configuration, nodes, rules_, line.counter());
+      return nodes.empty() ? plan_drain(scene, configuration, prices, rules, line.counter())
+                           : drain_nodes(scene, configuration, nodes, rules, line.counter());
     }();
     std::vector<const SnapshotPod*> moved;
     for (const DrainedNode& node : plan.nodes) {

@@ -153,6 +153,9 @@ class ExplainCommand final : public Command {
     if (own && !answer.placement.placed() && !answer.creation && !answer.victims) {
       add_limits(loop::limits_in_the_way(snapshot, autoscaling.flags, *profile, chosen), style,
                  out);
+      for (std::string& trouble : autoscaler_troubles(snapshot, autoscaling)) {
+        out.caveats.push_back({CaveatKind::kNodeAutoscaler, std::move(trouble)});
+      }
     }
     return out;
   }

@@ -61,9 +61,9 @@ Result<NodeAutoscaling, Failure> NodeAutoscalerOptions::find(
     return refuse("no node has the label of node group " +
                   tightfit::quoted(own.min_sizes.begin()->first));
   }
-  std::optional<NodeAutoscaler> chosen;
+  const NodeAutoscaler* chosen = nullptr;
   if (!name_.empty()) {
-    chosen = karpenter ? NodeAutoscaler::kKarpenter : NodeAutoscaler::kClusterAutoscaler;
+    chosen = karpenter ? &kKarpenterKind : &kClusterAutoscalerKind;
   }
   return find_node_autoscaling(snapshot, semantics, chosen, flags_);
 }

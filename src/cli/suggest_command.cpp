@@ -8,9 +8,9 @@
 #include "cli/suggestion_folder.hpp"
 #include "hpa/input/usage_reader.hpp"
 #include "report/explain_words.hpp"
+#include "report/forecast/autoscaler_words.hpp"
 #include "report/forecast/forecast_report.hpp"
 #include "report/forecast/job_words.hpp"
-#include "report/forecast/karpenter_words.hpp"
 
 namespace tightfit::cli {
 namespace {
@@ -40,9 +40,7 @@ void describe_period(SuggestView& view) {
   const std::optional<Period>& period = view.suggestion.forecaster->scenario().period;
   view.job_assumptions = job_assumptions(*view.cluster().snapshot, *period);
   view.history = history_json(period);
-  if (period->autoscaling.has(NodeAutoscaler::kKarpenter)) {
-    view.karpenter_assumptions = karpenter_assumptions(*period);
-  }
+  view.autoscaler_assumptions = autoscaler_assumptions(*period);
 }
 
 class SuggestCommand final : public Command {

@@ -74,6 +74,10 @@ HoldLabel hold_label(HoldReason reason) {
       return {"LastOfZone", "the last node of zone {}"};
     case HoldReason::kLastNode:
       return {"LastNode", "the last node that takes pods"};
+    case HoldReason::kGroupMinimum:
+      return {"NodeGroupMinSizeReached", "node group {} would fall below its minimum size"};
+    case HoldReason::kPendingPod:
+      return {"PendingPod", "a Pending pod needs its {}"};
     case HoldReason::kMaxUtilization:
       return {"MaxUtilization", "the remaining nodes would be at {} (--max-utilization)"};
     case HoldReason::kRolloutStalls:

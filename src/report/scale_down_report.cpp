@@ -35,7 +35,7 @@ std::string blocker_text(const Blocker& blocker) {
 
 Json blocker_json(const Blocker& blocker) {
   const CauseWords words = blocker_words(blocker);
-  return {{"rule", blocker.rule},
+  return {{"rule", blocker.rule->name},
           {"pod", blocker.pod == nullptr ? Json() : Json(pod_title(*blocker.pod))},
           {"message", blocker_text(blocker)},
           {"cause", text_or_null(words.cause)},
@@ -48,11 +48,11 @@ struct BlockerGroup {
   std::size_t pods = 1;
 
   std::string text() const {
-    if (pods == 1) return fmt::format("{} ({}).", blocker_text(*first), first->rule);
+    if (pods == 1) return fmt::format("{} ({}).", blocker_text(*first), first->rule->name);
     const SnapshotPod& pod = *first->pod;
     return fmt::format("each of {} pods of {}/{}/{} {} ({}).", pods, pod.namespace_name,
                        lower_case(pod.controller->kind), pod.controller->name, first->message,
-                       first->rule);
+                       first->rule->name);
   }
 };
 
@@ -111,7 +111,7 @@ std::string node_headline(const NodeAnswer& answer, const Prices& prices) {
                                           : "Consolidation would keep the node",
                        blocker_groups(answer.blockers).front().text());
   }
-  const std::string_view who = autoscaler_name(answer.autoscaler);
+  const std::string_view who = answer.autoscaler->name;
   const std::string& node = answer.node->name;
   if (answer.being_deleted && answer.blockers.empty()) return node + " is being deleted.";
   if (!answer.blockers.empty()) {
@@ -139,11 +139,9 @@ Answer node_answer_text(const NodeAnswer& answer, const NodeAutoscaling& autosca
     out.say(words.change);
   }
   if (blockers.empty() && !answer.being_deleted) {
-    out.say(answer.utilization
-                ? "By default it waits until a node has been unneeded for 10 minutes "
-                  "(20 if it is not ready), and for 10 minutes after a scale-up."
-                : "It waits while it expects a pending pod to go there.");
+    out.say(std::string(answer.autoscaler->waiting));
   }
+  for (const std::string& remark : answer.remarks) out.say(remark);
   if (!answer.competition.empty()) {
     out.put("\n");
     out.say("Other nodes can go, too. If they are tried first, it waits or stays:");
@@ -188,13 +186,14 @@ Json node_answer_json(const NodeAnswer& answer, const NodeAutoscaling& autoscali
   json["caveats"] = caveat_sentences(answer.caveats);
   json["answer"] = node_headline(answer, prices);
   json["node"] = answer.node->name;
-  json["autoscaler"] = lower_case(autoscaler_name(answer.autoscaler));
+  json["autoscaler"] = lower_case(answer.autoscaler->name);
   json["flagsFrom"] =
       answer.utilization && autoscaling.pod != nullptr ? Json(pod_title(*autoscaling.pod)) : Json();
   json["removable"] = answer.blockers.empty();
   json["beingDeleted"] = answer.being_deleted;
   json["replacement"] = answer.replacement ? replacement_json(*answer.replacement) : Json();
   json["drifted"] = answer.drifts;
+  if (!answer.remarks.empty()) json["remarks"] = answer.remarks;
   json["utilization"] = Json();
   if (answer.utilization) {
     json["utilization"] = {{"resource", answer.utilization->resource},
@@ -305,7 +304,7 @@ void add_workloads(std::vector<BlockingWorkload> workloads, const Prices& prices
                {std::to_string(workload.nodes.size())},
                {overlap ? std::to_string(workload.alone) : ""},
                {price ? money_text(*price, prices.currency) : "-"},
-               {std::string(workload.example.rule)},
+               {std::string(workload.example.rule->name)},
                {blocker_text(workload.example)}});
   }
   const BlockingWorkload& first = workloads.front();
@@ -327,7 +326,7 @@ Answer node_answer_report(const NodeAnswer& answer, const NodeAutoscaling& autos
     Table table({{"NODE"}, {"RULE"}, {"POD"}, {"MESSAGE"}, {"CHANGE"}});
     for (const Blocker& blocker : answer.blockers) {
       table.add({{answer.node->name},
-                 {std::string(blocker.rule)},
+                 {std::string(blocker.rule->name)},
                  {blocker.pod == nullptr ? "" : pod_title(*blocker.pod)},
                  {blocker.message},
                  {blocker_words(blocker).change}});
@@ -383,8 +382,7 @@ void add_scale_down(const ScaleDownAnswer& answer, const Prices& prices, const O
   const SnapshotNodes freed = answer.at_higher_threshold.value_or(SnapshotNodes());
   if (answer.is_assumed && answer.blocked.empty() && freed.empty()) return;
   std::vector<std::string_view> who;
-  std::transform(answer.autoscalers.begin(), answer.autoscalers.end(), std::back_inserter(who),
-                 autoscaler_name);
+  std::ranges::transform(answer.autoscalers, std::back_inserter(who), &NodeAutoscaler::name);
   std::string summary =
       fmt::format("{} can remove {} of {}{}.", fmt::join(who, " and "), answer.removable.size(),
                   counted(static_cast<std::int64_t>(answer.node_count), "node"),
@@ -434,8 +432,8 @@ Json scale_down_json(const ScaleDownAnswer& answer, const Prices& prices) {
   Json json = {{"certain", is_certain(caveats)},
                {"caveats", caveat_sentences(caveats)},
                {"autoscalers", Json::array()}};
-  for (const NodeAutoscaler autoscaler : answer.autoscalers) {
-    json["autoscalers"].push_back(lower_case(autoscaler_name(autoscaler)));
+  for (const NodeAutoscaler* autoscaler : answer.autoscalers) {
+    json["autoscalers"].push_back(lower_case(autoscaler->name));
   }
   json["removable"] = node_list_json(answer.removable, prices);
   json["removed"] = {{"lowest", answer.fewest}, {"highest", answer.most}};

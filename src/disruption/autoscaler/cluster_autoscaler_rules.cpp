@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "disruption/autoscaler/cluster_autoscaler_rules.hpp"
+
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -12,7 +14,6 @@
 #include "cluster/protection.hpp"
 #include "cluster/taints.hpp"
 #include "core/arithmetic.hpp"
-#include "disruption/autoscaler/scale_down_rules.hpp"
 #include "kube/objects/autoscaler_names.hpp"
 #include "schedule/device_model.hpp"
 
@@ -26,6 +27,12 @@ constexpr int kOnCompletion = 36;
 
 bool is_of_daemon_set(const SnapshotPod& pod) {
   return is_owned_by(pod, "DaemonSet") || value_at(pod.annotations, kDaemonSetPod) == "true";
+}
+
+// Whether the pod should have ended long ago, and so counts for nothing. `now`: seconds since 1970.
+bool is_long_terminating(const SnapshotPod& pod, std::int64_t now) {
+  constexpr std::int64_t kExtraSeconds = 30;
+  return pod.deletion_time > 0 && now - pod.deletion_time - kExtraSeconds > pod.grace_seconds;
 }
 
 // Whether a node at exactly the threshold may go.
@@ -43,7 +50,7 @@ std::optional<Blocker> check_replicas(const ScaleDownFacts& facts, const Snapsho
   if (!pod.controller || !flags.skip_custom_controllers) return std::nullopt;
   const auto& [version, kind, name] = *pod.controller;
   const auto lost = [&] {
-    return Blocker{"ControllerNotFound", &pod,
+    return Blocker{&keep::kControllerNotFound, &pod,
                    fmt::format("belongs to {} {}, which is not in the input", pod.controller->kind,
                                pod.controller->name),
                    "If its controller is gone, delete the pod."};
@@ -63,7 +70,7 @@ std::optional<Blocker> check_replicas(const ScaleDownFacts& facts, const Snapsho
   if (kind == "StatefulSet" || workload->replicas.value_or(1) >= flags.min_replica_count) {
     return std::nullopt;
   }
-  return Blocker{"MinReplicasReached", &pod,
+  return Blocker{&keep::kMinReplicasReached, &pod,
                  fmt::format("belongs to {} {}, which has fewer than {} replicas", kind, name,
                              flags.min_replica_count),
                  "Add replicas, or lower --min-replica-count."};
@@ -72,7 +79,7 @@ std::optional<Blocker> check_replicas(const ScaleDownFacts& facts, const Snapsho
 std::optional<Blocker> check_controller(const ClusterAutoscalerFlags& flags,
                                         const SnapshotPod& pod) {
   if (!pod.controller) {
-    return Blocker{"NotReplicated", &pod, "has no controller",
+    return Blocker{&keep::kNotReplicated, &pod, "has no controller",
                    or_annotate("Run it in a Deployment or Job")};
   }
   const std::string& kind = pod.controller->kind;
@@ -80,7 +87,8 @@ std::optional<Blocker> check_controller(const ClusterAutoscalerFlags& flags,
       kind == "Job" || kind == "ReplicationController") {
     return std::nullopt;
   }
-  return Blocker{"NotReplicated", &pod, fmt::format("has a custom controller of kind {}", kind),
+  return Blocker{&keep::kCustomController, &pod,
+                 fmt::format("has a custom controller of kind {}", kind),
                  or_annotate("Set --skip-nodes-with-custom-controller-pods=false")};
 }
 
@@ -92,8 +100,11 @@ std::optional<Blocker> check_system_pod(const NodeAutoscaling& autoscaling,
     const std::int64_t until = pod.creation_time + autoscaling.flags.system_pod_seconds;
     if (autoscaling.now > until) return std::nullopt;
     message += ", which blocks until " + time_text(until * 1000);
+    if (value_at(pod.annotations, kSafeToEvict) == "false") {
+      message += "; after that time, its annotation does not protect it either";
+    }
   }
-  return Blocker{"UnmovableKubeSystemPod", &pod, std::move(message),
+  return Blocker{&keep::kUnmovableKubeSystemPod, &pod, std::move(message),
                  "Give it a PodDisruptionBudget, or set --skip-nodes-with-system-pods=false."};
 }
 
@@ -110,9 +121,19 @@ std::optional<Blocker> check_local_storage(const SnapshotPod& pod) {
     }
   }
   if (first.empty()) return std::nullopt;
-  return Blocker{"LocalStorageRequested", &pod, std::move(first),
+  return Blocker{&keep::kLocalStorageRequested, &pod, std::move(first),
                  fmt::format("If the data may be lost, annotate the pod{} with {}={}.",
                              pod.controller ? " template" : "", kSafeToEvictVolumes, all)};
+}
+
+// Returns the label by which the provider marks a node with GPUs, or "".
+std::string_view accelerator_label(const SnapshotNode& node) {
+  for (const std::string_view key :
+       {"k8s.amazonaws.com/accelerator", "cloud.google.com/gke-accelerator",
+        "kubernetes.azure.com/accelerator"}) {
+    if (!value_at(node.labels, key).empty()) return key;
+  }
+  return "";
 }
 
 // The extended resource by which a node with GPUs is measured; "" for other nodes.
@@ -122,12 +143,7 @@ std::string_view gpu_resource(const NodeAutoscaling& autoscaling, const Snapshot
     if (amount_of(node.allocatable, resource) <= 0) continue;
     if (resource != "amd.com/gpu" || autoscaling.is_at_least(34, 3)) return resource;
   }
-  for (const std::string_view key :
-       {"k8s.amazonaws.com/accelerator", "cloud.google.com/gke-accelerator",
-        "kubernetes.azure.com/accelerator"}) {
-    if (!value_at(node.labels, key).empty()) return "nvidia.com/gpu";
-  }
-  return "";
+  return accelerator_label(node).empty() ? "" : "nvidia.com/gpu";
 }
 
 // The places of the node's own ResourceSlices, those of one pool together.
@@ -244,13 +260,99 @@ void try_ignoring(const NodeAutoscaling& autoscaling, const SnapshotNode& node,
   }
 }
 
+bool is_cluster_unhealthy(const ScaleDownFacts& facts) {
+  return is_unhealthy(facts.autoscaling.flags, facts.unready_nodes(),
+                      std::ssize(facts.snapshot.nodes));
+}
+
+class Rules final : public AutoscalerRules {
+ public:
+  std::vector<Blocker> check_node(const ScaleDownFacts& facts, const SnapshotNode& node,
+                                  bool is_empty) const override;
+  std::vector<Blocker> check_pod(const ScaleDownFacts& facts, const SnapshotPod& pod,
+                                 std::int64_t started, bool must_move) const override;
+  RuleFindings check(const ScaleDownFacts& facts, const SnapshotNode& node,
+                     const NodePods& pods) const override;
+
+  bool sees(const ScaleDownFacts& facts, const schedule::Pod& pod) const override {
+    return !facts.autoscaling.flags.ignores(pod);
+  }
+  bool moves(const ScaleDownFacts& facts, const SnapshotPod& pod) const override {
+    return !is_static(pod) && !is_of_daemon_set(pod) &&
+           !is_long_terminating(pod, facts.autoscaling.now);
+  }
+  bool takes_moved_pods(const ScaleDownFacts& /*facts*/, const SnapshotNode& node) const override {
+    return !is_out_of_service(node) && !has_taint(node, kToBeDeletedTaint);
+  }
+  std::optional<GroupMinimum> minimum_of(const ScaleDownFacts& facts,
+                                         const SnapshotNode& node) const override {
+    const auto& sizes = facts.autoscaling.flags.min_sizes;
+    const auto least = sizes.find(node_group(node));
+    if (least == sizes.end()) return std::nullopt;
+    return GroupMinimum{node_group(node), least->second};
+  }
+  Caveats assumed_flags(const NodeAutoscaling& autoscaling) const override {
+    return autoscaling.caveats;
+  }
+
+  std::vector<std::string> troubles(const ScaleDownFacts& facts) const override {
+    struct Health {
+      std::int64_t nodes = 0;
+      std::int64_t unready = 0;
+      const SnapshotNode* example = nullptr;
+    };
+    const bool halts = is_cluster_unhealthy(facts);
+    std::map<std::string_view, Health> groups;
+    for (const SnapshotNode& node : facts.snapshot.nodes) {
+      if (!halts && node_group(node).empty()) continue;
+      Health& group = groups[halts ? "" : node_group(node)];
+      ++group.nodes;
+      if (counts_as_unready(facts, node) && ++group.unready == 1) group.example = &node;
+    }
+    std::vector<std::string> found;
+    for (const auto& [name, group] : groups) {
+      if (!is_unhealthy(facts.autoscaling.flags, group.unready, group.nodes)) continue;
+      found.push_back(fmt::format(
+          "cluster-autoscaler {} while it counts {} of {} nodes as unready; for example, {} {}",
+          halts ? "adds and removes no node" : fmt::format("adds no node to the group {}", name),
+          group.unready, group.nodes, group.example->name, unready_cause(facts, *group.example)));
+    }
+    return found;
+  }
+};
+
 }  // namespace
 
-bool moves(const SnapshotPod& pod) { return !is_static(pod) && !is_of_daemon_set(pod); }
+const AutoscalerRules& rules() {
+  static const Rules kRules;
+  return kRules;
+}
 
-bool is_long_terminating(const SnapshotPod& pod, std::int64_t now) {
-  constexpr std::int64_t kExtraSeconds = 30;
-  return pod.deletion_time > 0 && now - pod.deletion_time - kExtraSeconds > pod.grace_seconds;
+std::string unready_cause(const ScaleDownFacts& facts, const SnapshotNode& node) {
+  if (node.not_ready) return "is not ready";
+  for (const schedule::Taint& taint : node.taints) {
+    if (is_startup_taint(taint.key)) return "has the startup taint " + taint.key;
+  }
+  const std::string_view label = accelerator_label(node);
+  if (label.empty() || amount_of(node.allocatable, gpu_resource(facts.autoscaling, node)) > 0 ||
+      facts.snapshot.lacks_devices ||
+      !slices_of(facts.snapshot.surroundings.devices.get(), node.name).empty()) {
+    return "";
+  }
+  return fmt::format("has the label {}, but no allocatable nvidia.com/gpu", label);
+}
+
+bool counts_as_unready(const ScaleDownFacts& facts, const SnapshotNode& node) {
+  constexpr std::int64_t kStartupSeconds = 900;
+  return (node.creation_time == 0 ||
+          node.creation_time + kStartupSeconds <= facts.autoscaling.now) &&
+         !unready_cause(facts, node).empty();
+}
+
+bool is_unhealthy(const ClusterAutoscalerFlags& flags, std::int64_t unready, std::int64_t nodes) {
+  return unready > flags.ok_unready_count &&
+         static_cast<double>(unready) >
+             flags.max_unready_percent / 100 * static_cast<double>(nodes);
 }
 
 bool heeds_budgets(const SnapshotPod& pod) {
@@ -258,7 +360,8 @@ bool heeds_budgets(const SnapshotPod& pod) {
 }
 
 // The real one stops at the first rule that blocks. A rule that lets the pod go ends both.
-std::vector<Blocker> check_pod(const ScaleDownFacts& facts, const SnapshotPod& pod) {
+std::vector<Blocker> Rules::check_pod(const ScaleDownFacts& facts, const SnapshotPod& pod,
+                                      std::int64_t /*started*/, bool /*must_move*/) const {
   const NodeAutoscaling& autoscaling = facts.autoscaling;
   const ClusterAutoscalerFlags& flags = autoscaling.flags;
   std::vector<Blocker> all;
@@ -276,7 +379,7 @@ std::vector<Blocker> check_pod(const ScaleDownFacts& facts, const SnapshotPod& p
   }
   const std::string_view safe = value_at(pod.annotations, kSafeToEvict);
   if (safe == "on-completion" && autoscaling.minor_version >= kOnCompletion) {
-    all.push_back({"OnCompletion", &pod,
+    all.push_back({&keep::kOnCompletion, &pod,
                    fmt::format("has the annotation {}=on-completion", kSafeToEvict),
                    "Wait until the pod has finished."});
     return all;
@@ -287,7 +390,7 @@ std::vector<Blocker> check_pod(const ScaleDownFacts& facts, const SnapshotPod& p
     return all;
   }
   if (safe == "false") {
-    all.push_back({"NotSafeToEvictAnnotation", &pod,
+    all.push_back({&keep::kNotSafeToEvictAnnotation, &pod,
                    fmt::format("has the annotation {}=false", kSafeToEvict),
                    annotation_remedy(pod)});
   }
@@ -295,36 +398,57 @@ std::vector<Blocker> check_pod(const ScaleDownFacts& facts, const SnapshotPod& p
   for (const schedule::DisruptionBudget* budget : budgets) {
     if (budget->disruptions_allowed < 1) all.push_back(budget_blocker(pod, {budget}));
   }
-  if (budgets.size() > 1 || all.empty() || all.back().rule != "NotEnoughPdb") {
+  if (budgets.size() > 1 || all.empty() || all.back().rule != &keep::kNotEnoughPdb) {
     blocks(check_eviction(pod, budgets));
   }
   return all;
 }
 
-RuleFindings check(const ScaleDownFacts& facts, const SnapshotNode& node, const NodePods& pods) {
-  const ClusterAutoscalerFlags& flags = facts.autoscaling.flags;
-  RuleFindings found;
-  found.being_deleted = node.terminating || has_taint(node, kToBeDeletedTaint);
-  std::vector<Blocker>& blockers = found.blockers;
+std::vector<Blocker> Rules::check_node(const ScaleDownFacts& facts, const SnapshotNode& node,
+                                       bool /*is_empty*/) const {
   if (is_control_plane(node)) {
-    blockers.push_back({"NotAutoscaled", nullptr, "it is in the control plane", ""});
-    return found;
+    return {{&keep::kNotAutoscaled, nullptr, "it is in the control plane", ""}};
   }
+  const ClusterAutoscalerFlags& flags = facts.autoscaling.flags;
+  std::vector<Blocker> blockers;
   if (!flags.scale_down_enabled) {
-    blockers.push_back(
-        {"ScaleDownDisabled", nullptr, "scale-down is off", "Set --scale-down-enabled=true."});
+    blockers.push_back({&keep::kScaleDownDisabled, nullptr, "scale-down is off",
+                        "Set --scale-down-enabled=true."});
   }
   if (value_at(node.annotations, kScaleDownDisabled) == "true") {
-    blockers.push_back({"ScaleDownDisabledAnnotation", nullptr,
+    blockers.push_back({&keep::kScaleDownDisabledAnnotation, nullptr,
                         fmt::format("it has the annotation {}=true", kScaleDownDisabled),
                         "Remove the annotation from the node."});
   }
-  if (node.not_ready && !flags.scale_down_unready) {
-    blockers.push_back({"ScaleDownUnreadyDisabled", nullptr, "it is not ready",
+  if (!flags.scale_down_unready && !unready_cause(facts, node).empty()) {
+    blockers.push_back({&keep::kScaleDownUnreadyDisabled, nullptr,
+                        "it " + unready_cause(facts, node),
                         "Repair it, or set --scale-down-unready-enabled=true."});
   }
+  return blockers;
+}
+
+RuleFindings Rules::check(const ScaleDownFacts& facts, const SnapshotNode& node,
+                          const NodePods& pods) const {
+  const ClusterAutoscalerFlags& flags = facts.autoscaling.flags;
+  RuleFindings found;
+  found.being_deleted = node.terminating || has_taint(node, kToBeDeletedTaint);
+  found.blockers = check_node(facts, node, false);
+  if (is_control_plane(node)) return found;
+  if (is_cluster_unhealthy(facts)) {
+    found.blockers.push_back(
+        {&keep::kClusterUnhealthy, nullptr,
+         fmt::format("{} of {} nodes count as unready, which stops all scaling",
+                     facts.unready_nodes(), facts.snapshot.nodes.size()),
+         "Repair those nodes, or raise --max-total-unready-percentage."});
+  }
+  if (const std::string cause = unready_cause(facts, node); !cause.empty() && !node.not_ready) {
+    found.remarks.push_back(
+        fmt::format("cluster-autoscaler counts the node as unready, because it {}.", cause));
+  }
   for (const SnapshotPod* pod : pods) {
-    std::ranges::move(check_pod(facts, *pod), std::back_inserter(blockers));
+    std::ranges::move(check_pod(facts, *pod, pod->start_time, true),
+                      std::back_inserter(found.blockers));
   }
   if (facts.autoscaling.minor_version >= kDeviceUtilization) {
     doubt_devices(facts, node, pods, found);
@@ -361,7 +485,7 @@ bool is_underutilized(const NodeAutoscaling& autoscaling, const NodeUtilization&
 Blocker not_underutilized(const NodeAutoscaling& autoscaling, const NodeUtilization& used) {
   const bool inclusive = includes_threshold(autoscaling);
   return Blocker{
-      "NotUnderutilized", nullptr,
+      &keep::kNotUnderutilized, nullptr,
       fmt::format("pods request {:.4g}% of its {}{}, which is {} the threshold of {:.4g}%",
                   used.share * 100, used.of_devices ? "devices in " : "", used.resource,
                   inclusive ? "above" : "not below", used.threshold * 100),
@@ -404,7 +528,7 @@ std::optional<Blocker> check_group(const ClusterAutoscalerFlags& flags, std::str
                                    std::int64_t size) {
   const auto least = flags.min_sizes.find(group);
   if (least == flags.min_sizes.end() || size > least->second) return std::nullopt;
-  return Blocker{"NodeGroupMinSizeReached", nullptr,
+  return Blocker{&keep::kNodeGroupMinSizeReached, nullptr,
                  fmt::format("its node group {} has a minimum size of {}, and a size of {}", group,
                              least->second, size),
                  fmt::format("Lower the minimum in --nodes=MIN:MAX:{} to {}.", group,

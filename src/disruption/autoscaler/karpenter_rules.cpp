@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "disruption/autoscaler/karpenter_rules.hpp"
+
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -8,7 +10,6 @@
 #include "base/time.hpp"
 #include "cluster/predicates.hpp"
 #include "cluster/taints.hpp"
-#include "disruption/autoscaler/scale_down_rules.hpp"
 #include "document/scalar_parsers.hpp"
 #include "kube/objects/autoscaler_names.hpp"
 #include "schedule/plugins/plugins.hpp"
@@ -30,7 +31,7 @@ std::optional<Blocker> check_annotation(const SnapshotPod& pod, std::int64_t sta
     if (now >= started + span) return std::nullopt;
     message += ", which blocks until " + time_text((started + span) * 1000);
   }
-  return Blocker{"DoNotDisrupt", &pod, std::move(message), annotation_remedy(pod)};
+  return Blocker{&keep::kDoNotDisruptPod, &pod, std::move(message), annotation_remedy(pod)};
 }
 
 std::optional<Blocker> check_pod_budgets(const ScaleDownFacts& facts, const SnapshotPod& pod) {
@@ -66,12 +67,12 @@ bool applies_to(const NodePool::Budget& budget, std::string_view reason) {
 Blocker pool_budget_blocker(const NodePool& pool, std::string_view reason, std::int64_t allowed,
                             const ScaleDownFacts::PoolSize& size) {
   if (allowed <= 0) {
-    return {"NodePoolBudget", nullptr,
+    return {&keep::kNodePoolBudget, nullptr,
             fmt::format("a budget of NodePool {} allows no disruption for the reason {}", pool.name,
                         reason),
             fmt::format("Raise spec.disruption.budgets of NodePool {}.", pool.name)};
   }
-  return {"NodePoolBudget", nullptr,
+  return {&keep::kNodePoolBudget, nullptr,
           fmt::format("nodes that are not ready or being deleted use up the budget of NodePool {}, "
                       "which is {} of its {} nodes",
                       pool.name, allowed, size.nodes),
@@ -112,7 +113,7 @@ void check_delay(const ScaleDownFacts& facts, const SnapshotNode& node, const No
                       (claim == nullptr || !claim->is_consolidatable);
   if (found.is_settling) {
     found.blockers.push_back(
-        {"ConsolidateAfter", nullptr,
+        {&keep::kConsolidateAfter, nullptr,
          fmt::format("{}, and a pod {} at {}", delay_setting(pool),
                      claim != nullptr ? "last came to the node or left it" : "started on the node",
                      time_text(last * 1000)),
@@ -125,20 +126,20 @@ void check_delay(const ScaleDownFacts& facts, const SnapshotNode& node, const No
 
 void check_policy(const NodePool& pool, bool is_empty, std::vector<Blocker>& blockers) {
   if (pool.is_static) {
-    blockers.push_back({"StaticNodePool", nullptr,
+    blockers.push_back({&keep::kStaticNodePool, nullptr,
                         fmt::format("NodePool {} has a fixed number of nodes", pool.name),
                         "Lower spec.replicas of the NodePool."});
     return;
   }
   if (pool.consolidate_after == "Never") {
     blockers.push_back(
-        {"ConsolidationDisabled", nullptr, delay_setting(pool),
+        {&keep::kConsolidationDisabled, nullptr, delay_setting(pool),
          fmt::format("Set its spec.disruption.consolidateAfter to a duration, such as {}.",
                      kUsualDelay)});
   }
   if (!is_empty && pool.consolidation_policy == "WhenEmpty") {
     blockers.push_back(
-        {"ConsolidationPolicy", nullptr,
+        {&keep::kConsolidationPolicy, nullptr,
          fmt::format("it has pods, and NodePool {} has consolidationPolicy: WhenEmpty", pool.name),
          fmt::format("Set its spec.disruption.consolidationPolicy to {}.", kConsolidatingPolicy)});
   }
@@ -163,7 +164,7 @@ void check_labels(const ScaleDownFacts& facts, const SnapshotNode& node,
                   std::vector<Blocker>& blockers) {
   for (const std::string_view key : {kInstanceTypeLabel, kCapacityTypeLabel, kZoneLabel}) {
     if (!value_at(node.labels, key).empty() || !facts.shows_label(key)) continue;
-    blockers.push_back({"MissingLabel", nullptr,
+    blockers.push_back({&keep::kMissingLabel, nullptr,
                         fmt::format("it has no label {}, and so no price", key),
                         "Restore the label from its NodeClaim."});
   }
@@ -208,36 +209,102 @@ schedule::Pod require_preferences(schedule::Pod pod) {
   return pod;
 }
 
+bool needs_place(const SnapshotPod& pod) {
+  return !belongs_to_node(pod) && (!pod.terminating || is_awaited(pod));
+}
+
+// Karpenter deletes an expired node whatever its budgets and annotations say.
+void remark_on_lifetime(const ScaleDownFacts& facts, const NodeClaim& claim, RuleFindings& found) {
+  constexpr std::int64_t kSoon = 86'400;
+  const bool expires = claim.expiry_time > 0 && claim.expiry_time < facts.autoscaling.now + kSoon;
+  if (expires) {
+    found.remarks.push_back(fmt::format(
+        "The expireAfter of its NodeClaim ends at {}, and no rule keeps the node after that.",
+        time_text(claim.expiry_time * 1000)));
+  }
+  const auto yields = [](const Blocker& each) { return each.rule->yields_to_grace_period; };
+  if (claim.grace_seconds && (expires || found.drifts || found.being_deleted) &&
+      std::ranges::any_of(found.blockers, yields)) {
+    found.remarks.push_back(
+        fmt::format("Its NodeClaim has a terminationGracePeriod of {} seconds. Within that time "
+                    "Karpenter deletes all pods, in spite of annotations and PodDisruptionBudgets.",
+                    *claim.grace_seconds));
+  }
+}
+
+class Rules final : public AutoscalerRules {
+ public:
+  std::vector<Blocker> check_node(const ScaleDownFacts& facts, const SnapshotNode& node,
+                                  bool is_empty) const override;
+  std::vector<Blocker> check_pod(const ScaleDownFacts& facts, const SnapshotPod& pod,
+                                 std::int64_t started, bool must_move) const override;
+  RuleFindings check(const ScaleDownFacts& facts, const SnapshotNode& node,
+                     const NodePods& pods) const override;
+
+  bool sees(const ScaleDownFacts& /*facts*/, const schedule::Pod& /*pod*/) const override {
+    return true;
+  }
+  bool moves(const ScaleDownFacts& /*facts*/, const SnapshotPod& pod) const override {
+    return needs_place(pod);
+  }
+  bool takes_moved_pods(const ScaleDownFacts& facts, const SnapshotNode& node) const override {
+    return !is_out_of_service(node) && !has_taint(node, kDisruptedTaint) &&
+           is_initialized(facts, node);
+  }
+  std::optional<GroupMinimum> minimum_of(const ScaleDownFacts& facts,
+                                         const SnapshotNode& node) const override {
+    const NodePool* const pool = facts.pool_of(node);
+    if (pool == nullptr || !pool->is_static) return std::nullopt;
+    return GroupMinimum{value_at(node.labels, kNodePoolLabel), facts.pool_size(pool->name).nodes};
+  }
+  Caveats assumed_flags(const NodeAutoscaling& autoscaling) const override {
+    if (autoscaling.karpenter.is_given) return {};
+    return {{CaveatKind::kNodeAutoscaler,
+             "Karpenter's flags are not read; assuming its defaults (--autoscaler-flag)",
+             kMayBeBetter}};
+  }
+  std::vector<std::string> troubles(const ScaleDownFacts& facts) const override {
+    std::vector<std::string> found;
+    for (const NodePool& pool : facts.snapshot.node_pools) {
+      if (pool.is_static || pool.can_grow()) continue;
+      found.push_back(fmt::format("Karpenter launches no node of NodePool {}, because it is {}",
+                                  pool.name, pool.terminating ? "being deleted" : "not Ready"));
+    }
+    return found;
+  }
+};
+
 }  // namespace
+
+const AutoscalerRules& rules() {
+  static const Rules kRules;
+  return kRules;
+}
 
 // A StatefulSet replaces its pod only once that is gone.
 bool is_awaited(const SnapshotPod& pod) {
   return is_owned_by(pod, "StatefulSet") || pod.workload_kind == "StatefulSet";
 }
 
-bool moves(const SnapshotPod& pod) {
-  return !belongs_to_node(pod) && (!pod.terminating || is_awaited(pod));
+bool is_initialized(const ScaleDownFacts& facts, const SnapshotNode& node) {
+  if (value_at(node.labels, kInitializedLabel) == "true") return true;
+  // Inputs that were written by hand omit the labels of progress. Their absence means something
+  // only where other nodes have them.
+  return value_at(node.labels, "karpenter.sh/registered").empty() &&
+         !has_taint(node, kUnregisteredTaint) &&
+         (value_at(node.labels, kNodePoolLabel).empty() || !facts.shows_label(kInitializedLabel));
 }
 
-bool is_initialized(const SnapshotNode& node) {
-  // A node with none of these marks comes from an input that was written or trimmed by hand.
-  return value_at(node.labels, "karpenter.sh/initialized") == "true" ||
-         (value_at(node.labels, "karpenter.sh/registered").empty() &&
-          !has_taint(node, kUnregisteredTaint));
-}
-
-bool is_being_deleted(const SnapshotNode& node) {
-  return node.terminating || has_taint(node, kDisruptedTaint);
+bool is_being_deleted(const ScaleDownFacts& facts, const SnapshotNode& node) {
+  if (node.terminating || has_taint(node, kDisruptedTaint)) return true;
+  const NodeClaim* const claim = facts.claim_of(node);
+  return claim != nullptr && (claim->terminating || (claim->expiry_time > 0 &&
+                                                     claim->expiry_time <= facts.autoscaling.now));
 }
 
 // By its priority and its deletion cost, from 1 for most.
 bool is_free(const SnapshotPod& pod) {
-  return !moves(pod) || 1 + pod.deletion_cost / 0x1p27 + pod.priority / 0x1p25 <= 0;
-}
-
-bool stops_drift(const Blocker& blocker) {
-  return !blocker.rule.starts_with("Consolidat") && blocker.rule != "NodePoolBudget" &&
-         blocker.rule != "MissingLabel";
+  return !needs_place(pod) || 1 + pod.deletion_cost / 0x1p27 + pod.priority / 0x1p25 <= 0;
 }
 
 std::int64_t last_pod_event(const ScaleDownFacts& facts, const SnapshotNode& node,
@@ -245,7 +312,7 @@ std::int64_t last_pod_event(const ScaleDownFacts& facts, const SnapshotNode& nod
   if (const NodeClaim* const claim = facts.claim_of(node)) return claim->last_pod_event;
   std::int64_t last = 0;
   for (const SnapshotPod* pod : pods) {
-    if (moves(*pod)) last = std::max(last, pod->start_time);
+    if (needs_place(*pod)) last = std::max(last, pod->start_time);
   }
   return last;
 }
@@ -272,60 +339,69 @@ std::optional<NodePool> consolidating(const NodePool& pool) {
   return changed;
 }
 
-std::vector<Blocker> check_node(const ScaleDownFacts& facts, const SnapshotNode& node,
-                                bool is_empty) {
+std::vector<Blocker> Rules::check_node(const ScaleDownFacts& facts, const SnapshotNode& node,
+                                       bool is_empty) const {
   const std::string_view name = value_at(node.labels, kNodePoolLabel);
   // In a cluster without Karpenter, the user asks what it would do.
   if (name.empty() && (facts.autoscaling.shows_karpenter || is_control_plane(node))) {
-    return {{"NotAutoscaled", nullptr,
+    return {{&keep::kNotAutoscaled, nullptr,
              fmt::format("it is in no NodePool (label {})", kNodePoolLabel),
              "Scale down the node group that it belongs to."}};
   }
   std::vector<Blocker> blockers;
-  if (!is_initialized(node)) {
+  if (!is_initialized(facts, node)) {
     blockers.push_back(
-        {"NotInitialized", nullptr, "it is not initialized (label karpenter.sh/initialized)",
+        {&keep::kNotInitialized, nullptr, "it is not initialized (label karpenter.sh/initialized)",
          "Check that it is ready, has no startup taint left, and reports all its resources."});
   }
   if (value_at(node.annotations, kDoNotDisrupt) == "true") {
-    blockers.push_back({"DoNotDisrupt", nullptr,
+    blockers.push_back({&keep::kDoNotDisruptNode, nullptr,
                         fmt::format("it has the annotation {}=true", kDoNotDisrupt),
                         "Remove the annotation from the node."});
   }
   const NodePool* const pool = facts.pool_of(node);
   if (pool == nullptr && !facts.snapshot.node_pools.empty()) {
-    blockers.push_back({"NodePoolNotFound", nullptr,
+    blockers.push_back({&keep::kNodePoolNotFound, nullptr,
                         fmt::format("its NodePool {} is not in the input", name),
                         "Create the NodePool again, or delete the node."});
   }
-  if (is_being_deleted(node)) return blockers;
+  if (is_being_deleted(facts, node)) return blockers;
   if (pool != nullptr) check_policy(*pool, is_empty, blockers);
-  if (!is_empty && !name.empty() && is_initialized(node)) check_labels(facts, node, blockers);
+  if (pool != nullptr && !pool->is_static && !is_empty &&
+      std::ranges::none_of(facts.snapshot.node_pools, &NodePool::can_grow)) {
+    blockers.push_back(
+        {&keep::kNodePoolNotReady, nullptr,
+         "no NodePool is Ready, so Karpenter cannot simulate where its pods would go",
+         "Look at the conditions of the NodePool and of its node class."});
+  }
+  if (!is_empty && !name.empty() && is_initialized(facts, node))
+    check_labels(facts, node, blockers);
   return blockers;
 }
 
-std::vector<Blocker> check_pod(const ScaleDownFacts& facts, const SnapshotPod& pod,
-                               std::int64_t started, bool must_move) {
+std::vector<Blocker> Rules::check_pod(const ScaleDownFacts& facts, const SnapshotPod& pod,
+                                      std::int64_t started, bool must_move) const {
   std::vector<Blocker> blockers;
   for (std::optional<Blocker> each :
        {check_annotation(pod, started, facts.autoscaling.now), check_pod_budgets(facts, pod)}) {
     if (each && !pod.terminating) blockers.push_back(std::move(*each));
   }
-  if (must_move && moves(pod) && facts.autoscaling.karpenter.ignores_claims &&
+  if (must_move && needs_place(pod) && facts.autoscaling.karpenter.ignores_claims &&
       !pod.resource_claims.empty()) {
-    blockers.push_back({kClaimsRule, &pod,
+    blockers.push_back({&keep::kResourceClaim, &pod,
                         "has a ResourceClaim, and by default Karpenter moves no such pod",
                         "Set Karpenter's --ignore-dra-requests=false."});
   }
   return blockers;
 }
 
-RuleFindings check(const ScaleDownFacts& facts, const SnapshotNode& node, const NodePods& pods) {
+RuleFindings Rules::check(const ScaleDownFacts& facts, const SnapshotNode& node,
+                          const NodePods& pods) const {
   RuleFindings found;
-  found.being_deleted = is_being_deleted(node);
+  found.being_deleted = is_being_deleted(facts, node);
   const bool is_empty = std::ranges::all_of(pods, [](auto* pod) { return is_free(*pod); });
   found.blockers = check_node(facts, node, is_empty);
-  if (!found.blockers.empty() && found.blockers.front().rule == "NotAutoscaled") return found;
+  if (!found.blockers.empty() && found.blockers.front().rule == &keep::kNotAutoscaled) return found;
   found.is_empty = is_empty;
   const NodePool* const pool = facts.pool_of(node);
   if (facts.snapshot.node_pools.empty()) {
@@ -338,12 +414,17 @@ RuleFindings check(const ScaleDownFacts& facts, const SnapshotNode& node, const 
          check_pod(facts, *pod, pod->start_time, !is_empty && !found.being_deleted)) {
       found.blockers.push_back(std::move(each));
     }
-    if (!is_empty || !moves(*pod)) continue;
+    if (!is_empty || !needs_place(*pod)) continue;
     found.doubts.emplace_back(
         "a node whose pods cost nothing to evict is empty for Karpenter at 2266468, but not "
         "for 1.15.2");
   }
-  found.drifts = found.drifts && std::ranges::none_of(found.blockers, stops_drift);
+  if (const NodeClaim* const claim = facts.claim_of(node)) {
+    found.drifts = found.drifts && std::ranges::none_of(found.blockers, [&](const Blocker& each) {
+                     return stops_drift(each, claim->grace_seconds.has_value());
+                   });
+    remark_on_lifetime(facts, *claim, found);
+  }
   return found;
 }
 

@@ -10,6 +10,7 @@
 
 #include "api/label_selector.hpp"
 #include "cluster/predicates.hpp"
+#include "disruption/autoscaler/karpenter_rules.hpp"
 #include "disruption/autoscaler/karpenter_shapes.hpp"
 #include "disruption/autoscaler/scale_down_rules.hpp"
 #include "schedule/plugins/plugins.hpp"
@@ -99,7 +100,7 @@ Offers::Offers(const Snapshot& snapshot, const std::vector<const NodeShape*>& sh
   if (pools.empty()) open_pools_.push_back(&kMissing);
   bool leaves_zones = false;
   for (const NodePool& pool : pools) {
-    if (pool.is_static) continue;
+    if (!pool.can_grow()) continue;
     if (allows_unknown_types(pool, shapes)) open_pools_.push_back(&pool);
     std::vector<std::string> listed = listed_zones(pool);
     leaves_zones = leaves_zones || listed.empty();

@@ -86,9 +86,24 @@ std::optional<std::vector<std::string>> listed_values(const NodePool& pool, std:
   return std::nullopt;
 }
 
+// Other names have numbers that are no cores, such as Azure's DS11_v2 and E8-4s_v5, or sizes that
+// are not in proportion, such as Azure's B series.
+bool has_known_scheme(std::string_view type) {
+  const auto has = [&](std::string_view part) { return type.find(part) != std::string_view::npos; };
+  if (type.starts_with("Standard_")) {
+    const auto version = has("_v") ? integer_of(type.substr(type.rfind("_v") + 2)) : std::nullopt;
+    const bool is_general = type.starts_with("Standard_D") || type.starts_with("Standard_E");
+    return !has("-") && (type.starts_with("Standard_F") || (is_general && version >= 3));
+  }
+  if (type.ends_with("large")) return has(".");
+  return std::ranges::count(type, '-') == 2 &&
+         (has("-standard-") || has("-highmem-") || has("-highcpu-"));
+}
+
 // A type's family, and its cores, by the names of AWS (m5.2xlarge), Azure (Standard_D8s_v5) and
 // Google (n2-standard-8).
 std::optional<std::pair<std::string, std::int64_t>> family_and_cores(std::string_view type) {
+  if (!has_known_scheme(type)) return std::nullopt;
   constexpr std::int64_t kMostCores = 4096;
   constexpr std::string_view kDigits = "0123456789";
   std::size_t begin = type.rfind('-') + 1;
@@ -172,7 +187,7 @@ class ShapeFinder {
       zones = zones_of(*pool);
     }
     for (NodeShape& kind : kinds) {
-      if (!name.empty()) make_initialized(kind.node);
+      if (!name.empty()) set_label(kind.node.labels, kInitializedLabel, "true");
       for (const std::string& zone : zones) shapes.push_back(in_zone(kind, zone));
     }
   }
@@ -212,12 +227,6 @@ class ShapeFinder {
       }
       if (!has_label(node.labels, each.key)) set_label(node.labels, each.key, each.values.front());
     }
-  }
-
-  static void make_initialized(SnapshotNode& node) {
-    set_label(node.labels, "karpenter.sh/initialized", "true");
-    std::erase_if(node.taints,
-                  [](const auto& each) { return each.key.starts_with("karpenter.sh/"); });
   }
 
   // Nodes of one type are still different kinds if pods can tell them apart.
@@ -346,7 +355,7 @@ std::vector<NodeShape> known_shapes(const SnapshotCluster& cluster, const Prices
   const ShapeFinder finder(cluster, prices);
   for (const auto& [name, nodes] : members) {
     const auto pool = std::ranges::find(pools, name, &NodePool::name);
-    if (pool != pools.end() ? pool->is_static : !pools.empty()) continue;
+    if (pool != pools.end() ? !pool->can_grow() : !pools.empty()) continue;
     finder.add(name, pool != pools.end() ? &*pool : nullptr, nodes, shapes);
   }
   return shapes;

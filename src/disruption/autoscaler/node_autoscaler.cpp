@@ -11,6 +11,8 @@
 #include "base/text.hpp"
 #include "cluster/snapshot_cluster.hpp"
 #include "cluster/taints.hpp"
+#include "disruption/autoscaler/cluster_autoscaler_rules.hpp"
+#include "disruption/autoscaler/karpenter_rules.hpp"
 #include "document/scalar_parsers.hpp"
 #include "kube/objects/autoscaler_names.hpp"
 
@@ -189,9 +191,22 @@ void read_pod_flags(const SnapshotPod& pod, bool overridden, NodeAutoscaling& fo
 
 }  // namespace
 
-std::string_view autoscaler_name(NodeAutoscaler autoscaler) {
-  return autoscaler == NodeAutoscaler::kKarpenter ? "Karpenter" : "cluster-autoscaler";
-}
+const NodeAutoscaler kClusterAutoscalerKind{
+    .name = "cluster-autoscaler",
+    .rules = cluster_autoscaler::rules,
+    .has_threshold = true,
+    .waiting =
+        "By default it waits until a node has been unneeded for 10 minutes (20 if it is not "
+        "ready), and for 10 minutes after a scale-up.",
+    .model =
+        "This is a model of cluster-autoscaler with its default timers and expander, in which a "
+        "group can grow in each of its zones and every node starts."};
+const NodeAutoscaler kKarpenterKind{
+    .name = "Karpenter",
+    .rules = karpenter::rules,
+    .consolidates = true,
+    .waiting = "It waits while it expects a pending pod to go there.",
+    .model = "This is a model of Karpenter with its default timers, in which every node starts."};
 
 std::string ClusterAutoscalerFlags::set(std::string_view flag) {
   if (flag.starts_with("--")) flag.remove_prefix(2);
@@ -230,28 +245,13 @@ std::string KarpenterFlags::set(std::string_view flag) {
   return fmt::format("{} must be {}, got {}", flag_name(flag), expected, tightfit::quoted(text));
 }
 
-NodeAutoscaler NodeAutoscaling::of(const SnapshotNode& node) const {
-  if (chosen) return *chosen;
-  const bool is_karpenters = !value_at(node.labels, kNodePoolLabel).empty() ||
-                             (shows_karpenter && !shows_cluster_autoscaler);
-  return is_karpenters ? NodeAutoscaler::kKarpenter : NodeAutoscaler::kClusterAutoscaler;
-}
-
-bool NodeAutoscaling::has(NodeAutoscaler autoscaler) const {
-  if (chosen) return chosen == autoscaler;
-  return autoscaler == NodeAutoscaler::kKarpenter ? shows_karpenter
-                                                  : shows_cluster_autoscaler || !shows_karpenter;
-}
-
-NodeAutoscaler NodeAutoscaling::main() const {
-  using enum NodeAutoscaler;
-  return has(kKarpenter) && (pools_have_most_nodes || !has(kClusterAutoscaler))
-             ? kKarpenter
-             : kClusterAutoscaler;
+const NodeAutoscaler& NodeAutoscaling::of(const SnapshotNode& node) const {
+  if (running.size() == 1) return *running.front();
+  return value_at(node.labels, kNodePoolLabel).empty() ? kClusterAutoscalerKind : kKarpenterKind;
 }
 
 NodeAutoscaling find_node_autoscaling(const Snapshot& snapshot, Semantics semantics,
-                                      std::optional<NodeAutoscaler> chosen,
+                                      const NodeAutoscaler* chosen,
                                       const std::vector<std::string>& flags) {
   NodeAutoscaling found;
   found.chosen = chosen;
@@ -271,7 +271,13 @@ NodeAutoscaling find_node_autoscaling(const Snapshot& snapshot, Semantics semant
     }
   }
   found.shows_karpenter = found.shows_karpenter || in_pools > 0;
-  found.pools_have_most_nodes = 2 * in_pools > snapshot.nodes.size();
+  if (chosen != nullptr) {
+    found.running = {chosen};
+  } else if (found.shows_karpenter) {
+    if (!found.shows_cluster_autoscaler) found.running.clear();
+    const bool leads = 2 * in_pools > snapshot.nodes.size();
+    found.running.insert(leads ? found.running.begin() : found.running.end(), &kKarpenterKind);
+  }
   if (found.pod != nullptr) {
     read_pod_flags(*found.pod, has_flags, found);
   } else if (found.is_assumed()) {

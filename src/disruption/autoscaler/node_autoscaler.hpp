@@ -2,6 +2,7 @@
 // Which node autoscaler a cluster has, and how it is configured.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -19,10 +20,19 @@ namespace tightfit {
 // The minor of the oldest release of cluster-autoscaler whose rules are known.
 inline constexpr int kOldestAutoscaler = 34;
 
-enum class NodeAutoscaler : std::uint8_t { kClusterAutoscaler, kKarpenter };
+class AutoscalerRules;
 
-// "cluster-autoscaler", "Karpenter".
-std::string_view autoscaler_name(NodeAutoscaler autoscaler);
+// One kind of node autoscaler. Kinds are compared by their addresses.
+struct NodeAutoscaler {
+  std::string_view name;
+  const AutoscalerRules& (*rules)();
+  bool has_threshold = false;  // It removes only nodes that are below a utilization.
+  bool consolidates = false;   // It moves pods whenever a cheaper set of nodes holds them.
+  std::string_view waiting;    // This sentence says why a removable node may still be there.
+  std::string_view model;      // This sentence says what a forecast simplifies.
+};
+extern const NodeAutoscaler kClusterAutoscalerKind;
+extern const NodeAutoscaler kKarpenterKind;
 
 // cluster-autoscaler's flags, with its defaults.
 struct ClusterAutoscalerFlags {
@@ -69,10 +79,11 @@ struct KarpenterFlags {
 
 // Refers to the snapshot. Many threads can read it.
 struct NodeAutoscaling {
-  std::optional<NodeAutoscaler> chosen;  // by the user, for all nodes
+  const NodeAutoscaler* chosen = nullptr;  // by the user, for all nodes
   bool shows_karpenter = false;
   bool shows_cluster_autoscaler = false;
-  bool pools_have_most_nodes = false;
+  // These run, or are assumed to. The one with most nodes is the first, and answers name it.
+  std::vector<const NodeAutoscaler*> running = {&kClusterAutoscalerKind};
   ClusterAutoscalerFlags flags;
   KarpenterFlags karpenter;
   const SnapshotPod* pod = nullptr;  // cluster-autoscaler's, which the flags were read from
@@ -84,21 +95,25 @@ struct NodeAutoscaling {
   std::int64_t now = 0;
 
   // Whose rules apply to the node. A cluster may have both.
-  NodeAutoscaler of(const SnapshotNode& node) const;
-  bool has(NodeAutoscaler autoscaler) const;
-  // The one that an answer names, and whose settings it may advise to change.
-  NodeAutoscaler main() const;
+  const NodeAutoscaler& of(const SnapshotNode& node) const;
+  bool has(const NodeAutoscaler& kind) const { return std::ranges::count(running, &kind) > 0; }
+  bool has_threshold() const {
+    return std::ranges::any_of(running, &NodeAutoscaler::has_threshold);
+  }
+  bool consolidates() const { return std::ranges::any_of(running, &NodeAutoscaler::consolidates); }
   bool is_at_least(int minor, int patch) const {
     return minor_version > minor ||
            (minor_version == minor && patch_version.value_or(patch) >= patch);
   }
   // Whether nothing tells that the cluster has an autoscaler at all.
-  bool is_assumed() const { return !chosen && !shows_karpenter && !shows_cluster_autoscaler; }
+  bool is_assumed() const {
+    return chosen == nullptr && !shows_karpenter && !shows_cluster_autoscaler;
+  }
 };
 
 // `flags` override those of cluster-autoscaler's pod; each must be one that a set() accepts.
 NodeAutoscaling find_node_autoscaling(const Snapshot& snapshot, Semantics semantics,
-                                      std::optional<NodeAutoscaler> chosen,
+                                      const NodeAutoscaler* chosen,
                                       const std::vector<std::string>& flags);
 
 // The node's group by the labels of EKS, GKE, AKS and kops; "" if it has none.

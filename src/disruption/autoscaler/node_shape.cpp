@@ -19,6 +19,11 @@ NodeShape shape_like(const SnapshotNode& node, const std::string& group, NodeId 
   SnapshotNode& fresh = shape.node;
   std::erase_if(fresh.labels, [](const auto& label) { return label.key == kHostnameLabel; });
   std::erase_if(fresh.taints, [](const auto& each) { return is_transient_taint(each.key); });
+  if (!value_at(node.labels, kNodePoolLabel).empty() &&
+      value_at(node.labels, kInitializedLabel).empty()) {
+    fresh.labels.push_back({std::string(kInitializedLabel), "true"});
+    std::ranges::sort(fresh.labels, {}, &schedule::Label::key);
+  }
   fresh.images.clear();
   fresh.annotations.clear();
   fresh.unschedulable = fresh.not_ready = fresh.terminating = false;

@@ -20,8 +20,6 @@
 
 namespace tightfit {
 
-inline constexpr std::string_view kNoPlaceRule = "NoPlaceToMovePods";
-
 // Karpenter launches a cheaper node for the pods that fit nowhere else, and removes this one.
 struct NodeReplacement {
   const SnapshotNode* node = nullptr;
@@ -41,7 +39,8 @@ struct OversizedNode {
 // The answer for one node, if no other node is removed.
 struct NodeAnswer {
   const SnapshotNode* node = nullptr;
-  NodeAutoscaler autoscaler = NodeAutoscaler::kClusterAutoscaler;
+  const NodeAutoscaler* autoscaler = nullptr;
+  std::vector<std::string> remarks;  // see RuleFindings
   bool being_deleted = false;
   std::vector<Blocker> blockers;  // all, those of the node itself first; none: it can be removed
   std::optional<NodeUtilization> utilization;  // Karpenter has no threshold
@@ -80,7 +79,7 @@ struct ScaleDownForecast {
   // The remaining nodes before that: whether a pod is still there, and the new pods.
   std::vector<bool> stays;  // by PodId
   std::vector<std::pair<const SnapshotPod*, schedule::NodeId>> arrived;
-  std::vector<std::string_view> kept_by;  // by NodeId: the rule, if no other one applies
+  std::vector<const KeepRule*> kept_by;  // by NodeId: the rule, if no other one applies
   // How many nodes go in the runs.
   std::size_t fewest = 0;
   std::size_t most = 0;
@@ -89,8 +88,8 @@ struct ScaleDownForecast {
 // The answer for a cluster. Moved pods add up: all of `removable` can go together, also with all of
 // `blocked` or with all of `at_higher_threshold`.
 struct ScaleDownAnswer {
-  std::vector<NodeAutoscaler> autoscalers;  // whose rules were applied
-  bool is_assumed = false;                  // nothing tells that the cluster has an autoscaler
+  std::vector<const NodeAutoscaler*> autoscalers;  // whose rules were applied
+  bool is_assumed = false;  // nothing tells that the cluster has an autoscaler
   std::size_t node_count = 0;
   SnapshotNodes removable;
   std::size_t fewest = 0;  // that go in a run of the forecast; `removable` is of the median one

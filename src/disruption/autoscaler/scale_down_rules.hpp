@@ -14,6 +14,7 @@
 
 #include "cluster/budgets.hpp"
 #include "cluster/workloads.hpp"
+#include "disruption/autoscaler/keep_rules.hpp"
 #include "disruption/autoscaler/node_autoscaler.hpp"
 #include "explain/budget_cause.hpp"
 #include "explain/free_room.hpp"
@@ -48,7 +49,7 @@ struct ThresholdCause {
 
 // One reason why a node stays.
 struct Blocker {
-  std::string_view rule;             // docs/cli/explain-node.md lists them
+  const KeepRule* rule = nullptr;
   const SnapshotPod* pod = nullptr;  // null: the reason is the node or its group
   std::string message;               // follows the pod's name, or stands alone; no full stop
   std::string remedy;                // a sentence; a cause may lead to a better one
@@ -63,8 +64,15 @@ struct RuleFindings {
   bool is_empty = false;     // for Karpenter, which then looks for no room
   bool is_settling = false;  // within Karpenter's consolidateAfter, so it takes no moved pods
   bool drifts = false;       // Karpenter replaces it for that, whatever its consolidation policy
+  // These sentences tell what the autoscaler makes of the node, apart from the blockers.
+  std::vector<std::string> remarks;
   std::vector<Blocker> blockers;
   std::vector<std::string> doubts;  // what may keep the node although no rule here does
+
+  // Returns the rule that keeps the node whatever its pods are, or null.
+  const KeepRule* rule_of_node() const {
+    return blockers.empty() || blockers.front().pod != nullptr ? nullptr : blockers.front().rule;
+  }
 };
 
 using NodePods = std::vector<const SnapshotPod*>;
@@ -88,6 +96,9 @@ class ScaleDownFacts {
   // Whether some node of a NodePool has the label. Hand-written inputs omit Karpenter's labels.
   bool shows_label(std::string_view key) const { return pool_labels_.contains(key); }
 
+  // Returns how many nodes cluster-autoscaler counts as unready.
+  std::int64_t unready_nodes() const { return unready_nodes_; }
+
   const Snapshot& snapshot;
   const NodeAutoscaling& autoscaling;
   Budgets budgets;
@@ -96,8 +107,10 @@ class ScaleDownFacts {
  private:
   std::map<std::string_view, PoolSize> pools_;
   std::set<std::string_view> pool_labels_;
+  std::int64_t unready_nodes_ = 0;
   std::vector<NodePool> node_pools_;  // with the changes that KarpenterFlags ask for
-  std::map<std::string_view, const NodeClaim*> claims_;  // by node
+  // The shape of new nodes has the name of a node, but not its NodeClaim.
+  std::map<const SnapshotNode*, const NodeClaim*> claims_;
 };
 
 // Says why these budgets of the pod block: there are several, or the one allows no disruption.
@@ -107,88 +120,50 @@ std::string annotation_remedy(const SnapshotPod& pod);
 // Both autoscalers let some pods pass that the API server then refuses to evict.
 std::optional<Blocker> check_eviction(const SnapshotPod& pod, const BudgetList& matching);
 
-// Source: core/scaledown and simulator/drainability of kubernetes-sigs/cluster-autoscaler at
-// 33c3f97. `pods` never has expendable ones: cluster-autoscaler does not see them.
-namespace cluster_autoscaler {
+// The size below which a group of nodes does not shrink.
+struct GroupMinimum {
+  std::string_view group;  // It refers to the node.
+  std::int64_t nodes = 0;
+};
 
-// All but the threshold and the size of the node group, which change as other nodes are removed.
-RuleFindings check(const ScaleDownFacts& facts, const SnapshotNode& node, const NodePods& pods);
-// The part of check() for one pod: all that keep its node, in the order in which the log would
-// name them.
-std::vector<Blocker> check_pod(const ScaleDownFacts& facts, const SnapshotPod& pod);
-// `id`: of the node in the cluster, which tells the devices in use.
-NodeUtilization utilization(const NodeAutoscaling& autoscaling, const SnapshotNode& node,
-                            const NodePods& pods, const schedule::Cluster& cluster,
-                            schedule::NodeId id);
-bool is_underutilized(const NodeAutoscaling& autoscaling, const NodeUtilization& used);
-Blocker not_underutilized(const NodeAutoscaling& autoscaling, const NodeUtilization& used);
-// `used`: as utilization() returns it for the same arguments, with the threshold that applies.
-ThresholdCause threshold_cause(const NodeAutoscaling& autoscaling, const SnapshotNode& node,
-                               const NodePods& pods, const NodeUtilization& used);
-// `size`: of the group, without nodes that are being deleted.
-std::optional<Blocker> check_group(const ClusterAutoscalerFlags& flags, std::string_view group,
-                                   std::int64_t size);
-// Whether a running pod needs a place on another node.
-bool moves(const SnapshotPod& pod);
-// Whether the pod should have ended long ago, and so counts for nothing. `now`: seconds since 1970.
-bool is_long_terminating(const SnapshotPod& pod, std::int64_t now);
-// Whether a budget that allows nothing keeps the node from being unneeded. Other pods only use it.
-bool heeds_budgets(const SnapshotPod& pod);
+// What one kind of node autoscaler does with nodes and pods. `explain node`, `drain` and forecasts
+// all ask it. It has no state, so many threads can call it.
+class AutoscalerRules {
+ public:
+  AutoscalerRules() = default;
+  AutoscalerRules(const AutoscalerRules&) = delete;
+  AutoscalerRules& operator=(const AutoscalerRules&) = delete;
+  virtual ~AutoscalerRules() = default;
 
-}  // namespace cluster_autoscaler
+  // Returns what keeps the node at all times. `is_empty` is RuleFindings::is_empty.
+  virtual std::vector<Blocker> check_node(const ScaleDownFacts& facts, const SnapshotNode& node,
+                                          bool is_empty) const = 0;
+  // Returns all that the pod keeps its node by. `started` is in seconds since 1970, or 0 if it is
+  // not known. `must_move` is false if the autoscaler looks for no room for the node's pods.
+  virtual std::vector<Blocker> check_pod(const ScaleDownFacts& facts, const SnapshotPod& pod,
+                                         std::int64_t started, bool must_move) const = 0;
+  // Applies both, and the rules of the moment that the input shows. It leaves out the threshold
+  // and the minimum, which change as other nodes are removed.
+  // REQUIRES: it sees() all the pods.
+  virtual RuleFindings check(const ScaleDownFacts& facts, const SnapshotNode& node,
+                             const NodePods& pods) const = 0;
 
-// Source: pkg/controllers/disruption of kubernetes-sigs/karpenter at 2266468.
-namespace karpenter {
+  virtual bool sees(const ScaleDownFacts& facts, const schedule::Pod& pod) const = 0;
+  // Returns whether the pod needs a place on another node before its own one can go.
+  virtual bool moves(const ScaleDownFacts& facts, const SnapshotPod& pod) const = 0;
+  // Returns whether it counts on the room of this node, which another autoscaler may own.
+  virtual bool takes_moved_pods(const ScaleDownFacts& facts, const SnapshotNode& node) const = 0;
+  virtual std::optional<GroupMinimum> minimum_of(const ScaleDownFacts& facts,
+                                                 const SnapshotNode& node) const = 0;
 
-// The rules that its flags can lift.
-inline constexpr std::string_view kClaimsRule = "ResourceClaim";
-inline constexpr std::string_view kPreferenceRule = "Preference";
-inline constexpr std::string_view kSpotRule = kSpotGate;
+  // Returns what is assumed about its flags. It can change an answer that rests on them.
+  virtual Caveats assumed_flags(const NodeAutoscaling& autoscaling) const = 0;
+  // Returns the faults of the cluster for which it adds no nodes, as clauses.
+  virtual std::vector<std::string> troubles(const ScaleDownFacts& facts) const = 0;
+};
 
-inline constexpr std::string_view kConsolidatingPolicy = "WhenEmptyOrUnderutilized";
-// What consolidating() puts in place of Never.
-inline constexpr std::string_view kUsualDelay = "5m";
-
-inline constexpr const char* kMissingPools =
-    "NodePools are missing from the input (kubectl get nodepools), so this assumes their defaults";
-
-// All rules, for a node as the input shows it.
-RuleFindings check(const ScaleDownFacts& facts, const SnapshotNode& node, const NodePods& pods);
-// The parts of check() that a simulation needs, in which pods and time move on. The first has the
-// rules that hold at all times. `started`: when the pod did, in seconds since 1970; 0: not known.
-std::vector<Blocker> check_node(const ScaleDownFacts& facts, const SnapshotNode& node,
-                                bool is_empty);
-std::vector<Blocker> check_pod(const ScaleDownFacts& facts, const SnapshotPod& pod,
-                               std::int64_t started, bool must_move);
-// Whether evicting the pod costs nothing. A node with only such pods counts as empty.
-bool is_free(const SnapshotPod& pod);
-// Whether the blocker also keeps a node that has drifted.
-bool stops_drift(const Blocker& blocker);
-// In seconds since 1970; 0: not known. Without a NodeClaim it is the last start of a pod.
-std::int64_t last_pod_event(const ScaleDownFacts& facts, const SnapshotNode& node,
-                            const NodePods& pods);
-// consolidateAfter in seconds; 0 for Never.
-std::int64_t delay_of(const NodePool& pool);
-// How many further nodes the budgets without a schedule let Karpenter disrupt for that reason:
-// "Empty", "Underutilized" or "Drifted".
-std::int64_t allowed_disruptions(const NodePool& pool, std::string_view reason,
-                                 ScaleDownFacts::PoolSize size);
-// Returns the NodePool with the least change by which Karpenter consolidates nodes with pods.
-// Returns nothing if it does so already, or if the NodePool has a fixed size.
-std::optional<NodePool> consolidating(const NodePool& pool);
-bool moves(const SnapshotPod& pod);
-// Whether the pod needs a place on another node even while it terminates.
-bool is_awaited(const SnapshotPod& pod);
-bool is_initialized(const SnapshotNode& node);
-bool is_being_deleted(const SnapshotNode& node);
-// Returns what Karpenter asks of a node for the pod, in the order in which it lowers its demands.
-// It begins with the first term of a required node affinity, and with preferences as requirements.
-// Returns none if the pod has neither several terms nor preferences.
-std::vector<schedule::Pod> demands_of(const schedule::Pod& pod, bool respects_preferences);
-// Returns a PreferNoSchedule taint for which Karpenter does not move the pod there, or null.
-const schedule::Taint* soft_taint(const Snapshot& snapshot, const SnapshotNode& node,
-                                  const schedule::Pod& pod);
-
-}  // namespace karpenter
+// Returns the troubles() of all autoscalers that the cluster is known to have. Thread-safe.
+std::vector<std::string> autoscaler_troubles(const Snapshot& snapshot,
+                                             const NodeAutoscaling& autoscaling);
 
 }  // namespace tightfit

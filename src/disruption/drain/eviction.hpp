@@ -21,6 +21,8 @@ namespace tightfit {
 
 using NodeList = std::vector<schedule::NodeId>;
 
+struct NodeAutoscaling;
+
 struct DrainRules {
   // The flags of `kubectl drain` with the same names.
   bool force = false;                 // also pods without a controller, which are not created again
@@ -28,7 +30,8 @@ struct DrainRules {
   bool disable_eviction = false;      // PodDisruptionBudgets do not count
   // Percent of the remaining nodes' cpu, and of their memory, that pods may request.
   std::int64_t max_utilization = 90;
-  bool assume_complete = false;  // kNotSimulated is only a warning for a named node
+  bool assume_complete = false;                  // kNotSimulated is only a warning for a named node
+  const NodeAutoscaling* autoscaling = nullptr;  // null: as the input shows it
 };
 
 enum class HoldReason : std::uint8_t {
@@ -54,6 +57,8 @@ enum class HoldReason : std::uint8_t {
   kControlPlane,  // detail: "the only one", "one of 3"
   kLastOfZone,    // detail: the zone
   kLastNode,
+  kGroupMinimum,    // detail: the node group
+  kPendingPod,      // the pod waits for room on such a node; detail: the resource
   kMaxUtilization,  // detail: "cpu 93.5%"
   kRolloutStalls,   // of the pod's workload; detail: why its new pod fits nowhere
   kNotVerified,     // no plan with this node was found that passes all replays

@@ -27,11 +27,21 @@ bool takes_pods(const SnapshotNode& node) {
 RemainingNodes::RemainingNodes(const Scene& scene, const DrainReplay& replay,
                                const DrainRules& rules)
     : pods_(&replay.pods()), max_utilization_(rules.max_utilization) {
+  const Snapshot& snapshot = scene.snapshot();
+  const NodeAutoscaling autoscaling =
+      rules.autoscaling != nullptr
+          ? *rules.autoscaling
+          : find_node_autoscaling(snapshot, snapshot.semantics, nullptr, {});
+  const ScaleDownFacts facts(snapshot, autoscaling);
   for (NodeId id = 0; id < scene.node_count(); ++id) {
     NodeShare node{zone_name(scene.node(id)), takes_pods(scene.node(id)), false, {}};
     node.untainted =
         node.schedulable && schedule::untolerated_taint(scene.node(id).taints, {}) == nullptr;
     if (node.schedulable) node.lost.add_node(replay.cluster(), id);
+    if (const SnapshotNode& own = scene.node(id);
+        !own.terminating && !has_taint(own, kToBeDeletedTaint)) {
+      node.minimum = autoscaling.of(own).rules().minimum_of(facts, own);
+    }
     count(node, 1);
     for (const PodOnNode& each : replay.pods()[id]) {
       if (!needs_node(each.pod->fate)) continue;
@@ -50,6 +60,7 @@ void RemainingNodes::count(const NodeShare& node, int sign) {
   }
   if (node.untainted) untainted_.add(node.lost, sign);
   utilization_.add(node.lost, sign);
+  if (node.minimum) groups_[node.minimum->group] += sign;
 }
 
 RemainingNodes::BudgetUses RemainingNodes::uses_after(NodeId node) const {
@@ -83,6 +94,9 @@ std::vector<Hold> RemainingNodes::objections(NodeId node) const {
   }
 
   const NodeShare& share = nodes_[node];
+  if (share.minimum && groups_.at(share.minimum->group) <= share.minimum->nodes) {
+    holds.push_back({nullptr, HoldReason::kGroupMinimum, std::string(share.minimum->group)});
+  }
   const auto is_last = [&](const NodeCount& nodes) {
     if (share.untainted) return nodes.untainted == 1;
     return (share.schedulable ? nodes.schedulable : nodes.all) == 1;

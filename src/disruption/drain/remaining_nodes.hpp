@@ -6,13 +6,14 @@
 #include <string_view>
 #include <vector>
 
+#include "disruption/autoscaler/scale_down_rules.hpp"
 #include "disruption/drain/drain_replay.hpp"
 #include "disruption/drain/utilization.hpp"
 
 namespace tightfit {
 
-// The limits that apply to drained nodes together, wherever their pods go: zones, utilization, and
-// budgets that deleted pods use up. Only nodes that take pods count as capacity.
+// The limits that apply to drained nodes together, wherever their pods go: zones, minimums,
+// utilization, and budgets that deleted pods use up. Only nodes that take pods count as capacity.
 class RemainingNodes {
  public:
   // Call it before any drain. The arguments must outlive this. A copy is independent.
@@ -35,6 +36,7 @@ class RemainingNodes {
     bool schedulable = false;
     bool untainted = false;  // it takes any pod
     Utilization lost;        // what the sums lose with the node
+    std::optional<GroupMinimum> minimum{};
   };
   struct BudgetUse {
     std::int64_t deleted = 0;
@@ -51,6 +53,7 @@ class RemainingNodes {
   std::vector<NodeShare> nodes_;
   NodeCount total_;
   std::map<std::string_view, NodeCount> zones_;
+  std::map<std::string_view, std::int64_t> groups_;  // the sizes of those with a minimum
   Utilization utilization_;
   Utilization untainted_;  // an idle pool behind a taint can hide that the others are full
   BudgetUses budgets_;

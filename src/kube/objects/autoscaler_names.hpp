@@ -27,6 +27,7 @@ inline constexpr std::array<std::string_view, 7> kAutoscalerAnnotations = {
 inline constexpr std::string_view kDeletionCost = "controller.kubernetes.io/pod-deletion-cost";
 
 inline constexpr std::string_view kNodePoolLabel = "karpenter.sh/nodepool";
+inline constexpr std::string_view kInitializedLabel = "karpenter.sh/initialized";
 inline constexpr std::string_view kCapacityTypeLabel = "karpenter.sh/capacity-type";
 inline constexpr std::string_view kInstanceTypeLabel = "node.kubernetes.io/instance-type";
 

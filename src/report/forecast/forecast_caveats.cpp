@@ -5,9 +5,9 @@
 
 #include "explain/scheduler_caveats.hpp"
 #include "report/explain_words.hpp"
+#include "report/forecast/autoscaler_words.hpp"
 #include "report/forecast/forecast_report.hpp"
 #include "report/forecast/job_words.hpp"
-#include "report/forecast/karpenter_words.hpp"
 #include "simulate/forecast/ending_pods.hpp"
 #include "simulate/forecast/hidden_changes.hpp"
 
@@ -88,7 +88,7 @@ void doubt_scenario(const Forecaster& forecaster, Caveats& caveats) {
   if (scenario.period && scenario.loss.kind != NodeLoss::Kind::kNone) {
     assume(caveats, kMayBeWorse,
            fmt::format("{} is assumed to get new nodes where the lost ones were",
-                       autoscaler_name(scenario.period->autoscaling.main())));
+                       scenario.period->autoscaling.running.front()->name));
   }
   const std::size_t tried = most_nodes_tried(snapshot.pods.size());
   if (scenario.loss.kind == NodeLoss::Kind::kWorstNode && tried < scene.node_count()) {
@@ -112,7 +112,7 @@ void doubt_scenario(const Forecaster& forecaster, Caveats& caveats) {
                 {{CaveatKind::kNoPrice,
                   "node group " + shape.group + " has no price and counts as free", kMayCostMore}});
   }
-  add_caveats(caveats, karpenter_caveats(forecaster));
+  add_caveats(caveats, autoscaler_caveats(forecaster));
 }
 
 }  // namespace

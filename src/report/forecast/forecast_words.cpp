@@ -8,8 +8,8 @@
 #include "base/text.hpp"
 #include "hpa/autoscaler_model.hpp"
 #include "report/explain_words.hpp"
+#include "report/forecast/autoscaler_words.hpp"
 #include "report/forecast/job_words.hpp"
-#include "report/forecast/karpenter_words.hpp"
 #include "report/forecast/loss_words.hpp"
 #include "report/forecast/recommendation_words.hpp"
 #include "report/scale_down_report.hpp"
@@ -448,36 +448,10 @@ void add_hook_assumptions(const Forecaster& forecaster, std::vector<std::string>
   add("do not run, since this is an upgrade", skipped);
 }
 
-void add_cluster_autoscaler(const Forecaster& forecaster, std::vector<std::string>& all) {
-  const Period& period = *forecaster.scenario().period;
-  const ClusterAutoscalerFlags& flags = period.autoscaling.flags;
-  std::vector<std::string> limits;
-  const std::vector<std::string> groups = forecaster.groups().names();
-  for (const std::string& group : groups) {
-    const auto most = flags.max_sizes.find(group);
-    if (most == flags.max_sizes.end()) continue;
-    limits.push_back(
-        fmt::format("{} has {} to {} nodes", group, flags.min_sizes.at(group), most->second));
-  }
-  if (limits.size() < groups.size()) {
-    limits.emplace_back(limits.empty() ? "all may shrink to 0 and grow without limit"
-                                       : "the others have no limits");
-  }
-  all.push_back(fmt::format(
-      "cluster-autoscaler removes nodes up to a utilization of {} "
-      "(--autoscaler-flag scale-down-utilization-threshold=N). A node boots in {} (--node-start).",
-      plain_number(flags.threshold), period_text(period.boot)));
-  all.push_back(fmt::format("Node groups ({}): {} (--autoscaler-flag nodes=MIN:MAX:GROUP).",
-                            listed_names(groups), fmt::join(limits, "; ")));
-}
-
 void add_period_assumptions(const Forecaster& forecaster, std::vector<std::string>& all) {
   const Period& period = *forecaster.scenario().period;
-  if (period.autoscaling.has(NodeAutoscaler::kClusterAutoscaler)) {
-    add_cluster_autoscaler(forecaster, all);
-  }
-  if (period.autoscaling.has(NodeAutoscaler::kKarpenter)) {
-    for (std::string& each : karpenter_assumptions(period)) all.push_back(std::move(each));
+  for (std::string& each : autoscaler_assumptions(period, &forecaster)) {
+    all.push_back(std::move(each));
   }
   all.push_back(fmt::format(
       "{} (--rollout-interval). Replicas {} (--trace).",
@@ -514,12 +488,7 @@ std::string_view update_verdict(const ForecastView& view, std::size_t configurat
 
 std::string forecast_caveat(const Forecaster& forecaster) {
   const std::optional<Period>& period = forecaster.scenario().period;
-  if (period && period->autoscaling.main() == NodeAutoscaler::kKarpenter) {
-    return "This is a model of Karpenter with its default timers, in which every node starts.";
-  }
-  return period ? "This is a model of cluster-autoscaler with its default timers and expander, in "
-                  "which a group can grow in each of its zones and every node starts."
-                : "";
+  return period ? std::string(period->autoscaling.running.front()->model) : "";
 }
 
 std::vector<Statement> forecast_summary(const ForecastView& view) {

@@ -98,12 +98,11 @@ std::vector<OptionRow> option_rows(const SuggestView& view) {
 }
 
 std::string node_autoscaler_name(const SuggestView& view) {
-  const NodeAutoscaling& autoscaling = view.cluster().autoscaling;
-  if (autoscaling.has(NodeAutoscaler::kKarpenter) &&
-      autoscaling.has(NodeAutoscaler::kClusterAutoscaler)) {
-    return "cluster-autoscaler or Karpenter";
+  std::string names;
+  for (const NodeAutoscaler* each : view.cluster().autoscaling.running) {
+    names.append(names.empty() ? "" : " or ").append(each->name);
   }
-  return std::string(autoscaler_name(autoscaling.main()));
+  return names;
 }
 
 }  // namespace tightfit

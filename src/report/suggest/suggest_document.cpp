@@ -261,7 +261,7 @@ Json suggestion_json(const SuggestView& view, const SuggestWords& words) {
   if (view.has_options()) add_options(view, words, json);
   for (const BlockingWorkload& each : view.suggestion.blocked.workloads) {
     json["blockingWorkloads"].push_back(
-        {{"workload", each.name}, {"nodes", each.nodes.size()}, {"rule", each.example.rule}});
+        {{"workload", each.name}, {"nodes", each.nodes.size()}, {"rule", each.example.rule->name}});
   }
   for (const IdleWorkload& each : view.idle.workloads) {
     json["idleRequests"].push_back(idle_json(each));

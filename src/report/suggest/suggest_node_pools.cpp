@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "disruption/autoscaler/karpenter_rules.hpp"
 #include "report/scale_down_report.hpp"
 #include "report/suggest/suggest_words.hpp"
 
@@ -11,7 +12,7 @@ namespace tightfit {
 
 std::vector<std::string> node_pool_sentences(const SuggestView& view) {
   const NodeAutoscaling& autoscaling = view.cluster().autoscaling;
-  if (!view.period() || !autoscaling.has(NodeAutoscaler::kKarpenter)) return {};
+  if (!view.period() || !autoscaling.has(kKarpenterKind)) return {};
   const Snapshot& snapshot = *view.cluster().snapshot;
   const ScaleDownFacts facts(snapshot, autoscaling);
   std::vector<std::string> sentences;

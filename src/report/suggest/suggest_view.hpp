@@ -26,7 +26,7 @@ struct SuggestView {  // NOLINT(bugprone-exception-escape): moving a Json does n
   AskedQuestion question{};
   // What every forecast over time says, from report/forecast.
   std::vector<std::string> job_assumptions{};
-  std::vector<std::string> karpenter_assumptions{};
+  std::vector<std::string> autoscaler_assumptions{};
   Json history{};
 
   std::string folder{};                 // of the files; "": they are not written

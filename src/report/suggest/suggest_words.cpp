@@ -32,7 +32,7 @@ std::string provider_sentence(const SuggestView& view) {
           ? "The nodes show no provider, so this assumes a self-managed cluster (see --target)."
           : fmt::format("This is advice for {}, because {}.", rules.title, view.provider_evidence);
   if (view.has_options() && view.period() && !rules.allows_threshold &&
-      view.cluster().autoscaling.has(NodeAutoscaler::kClusterAutoscaler)) {
+      view.cluster().autoscaling.has_threshold()) {
     text += fmt::format(" {} does not let you set the autoscaler's threshold.", rules.title);
   }
   if (is_too_old_for_configuration(*view.cluster().snapshot, rules.provider)) {
@@ -303,9 +303,9 @@ void OptionWriter::write_baseline() {
   }
   const bool grows = drift.mean < 0;
   const std::int64_t pending = suggestion_.pending;
-  const std::string does = !grows ? view_.cluster().autoscaling.has(NodeAutoscaler::kKarpenter)
-                                        ? "should still remove or replace nodes"
-                                        : "should still remove nodes"
+  const std::string does = !grows        ? view_.cluster().autoscaling.consolidates()
+                                               ? "should still remove or replace nodes"
+                                               : "should still remove nodes"
                            : pending > 0 ? "adds nodes for " + counted(pending, "Pending pod")
                                          : "adds nodes for rollouts";
   const double share = std::abs(drift.mean);
@@ -442,7 +442,7 @@ void OptionWriter::write_bounds() {
     names.reserve(blocked.workloads.size());
     for (const BlockingWorkload& each : blocked.workloads) {
       names.push_back(fmt::format("{} ({}, {})", each.name, counted_size(each.nodes.size(), "node"),
-                                  each.example.rule));
+                                  each.example.rule->name));
     }
     const ShownSaving saving = bound(view_.advice.by_unblocking);
     words_.bounds.push_back(
@@ -501,14 +501,7 @@ void OptionWriter::write_assumptions() {
   for (const std::string& each : view_.job_assumptions) {
     (period->has_history ? words_.details : all).push_back(each);
   }
-  if (view_.cluster().autoscaling.has(NodeAutoscaler::kClusterAutoscaler)) {
-    const bool has_limits = !view_.cluster().autoscaling.flags.max_sizes.empty();
-    all.push_back(fmt::format(
-        "Node groups {}. A node boots in {}.",
-        has_limits ? "keep their known limits" : "may shrink to 0 and grow without limit",
-        spelled_period(period->boot)));
-  }
-  all.insert(all.end(), view_.karpenter_assumptions.begin(), view_.karpenter_assumptions.end());
+  all.insert(all.end(), view_.autoscaler_assumptions.begin(), view_.autoscaler_assumptions.end());
   if (!view_.prices.empty()) {
     all.push_back(fmt::format("A month is 730 hours at the mean rate of the first {}.", span()));
   }

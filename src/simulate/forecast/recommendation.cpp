@@ -16,7 +16,7 @@ bool spares_evictions(const Forecaster& forecaster, const ComparedConfiguration&
                       const ComparedConfiguration& after) {
   constexpr double kLeastSpared = 10;
   const std::optional<Period>& period = forecaster.scenario().period;
-  if (!period || !period->autoscaling.has(NodeAutoscaler::kKarpenter)) return false;
+  if (!period || !period->autoscaling.consolidates()) return false;
   const std::size_t place = *forecaster.find(MeasureId::kEvictions);
   const double days = static_cast<double>(period->duration) / (24.0 * loop::kHour);
   const auto pods = static_cast<double>(forecaster.cluster().state.pods().size());

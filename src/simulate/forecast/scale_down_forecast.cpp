@@ -108,8 +108,7 @@ ScaleDownAnswer forecast_scale_down(const Scene& scene, const Configuration& con
                                     const NodeAutoscaling& autoscaling, const Prices& prices) {
   ScaleDownForecast forecast;
   if (std::ranges::any_of(scene.snapshot().nodes, [&](const SnapshotNode& node) {
-        return autoscaling.of(node) == NodeAutoscaler::kClusterAutoscaler &&
-               !is_control_plane(node);
+        return autoscaling.of(node).has_threshold && !is_control_plane(node);
       })) {
     forecast = median_run(scene, configuration, autoscaling);
   } else {

@@ -41,13 +41,18 @@ void add_period(Digest& digest, const Period& period) {
              flags.ignore_daemon_sets, flags.ignore_mirror_pods, flags.skip_system_pods,
              flags.skip_local_storage, flags.skip_custom_controllers, flags.system_pod_seconds,
              flags.min_replica_count, flags.expendable_priority);
+  // Parts of earlier releases, which knew only the defaults, keep their key.
+  if (const ClusterAutoscalerFlags usual; flags.ok_unready_count != usual.ok_unready_count ||
+                                          flags.max_unready_percent != usual.max_unready_percent) {
+    digest.add(flags.ok_unready_count, flags.max_unready_percent);
+  }
   for (const auto& [group, least] : flags.min_sizes) {
     digest.add(group, least, flags.max_sizes.at(group));
   }
-  if (period.autoscaling.has(NodeAutoscaler::kKarpenter)) {
+  if (period.autoscaling.has(kKarpenterKind)) {
     const KarpenterFlags& own = period.autoscaling.karpenter;
     digest.add(own.respects_preferences, own.ignores_claims, own.replaces_spot,
-               period.autoscaling.has(NodeAutoscaler::kClusterAutoscaler));
+               period.autoscaling.has(kClusterAutoscalerKind));
   }
   if (!period.trace) return;
   for (const ScaleChange& change : period.trace->trace->changes) {

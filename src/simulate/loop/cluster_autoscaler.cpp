@@ -66,11 +66,36 @@ void ClusterAutoscaler::scan(ClusterState& state, schedule::Schedulers& schedule
   autoscaling_.now = taken_ + now / kSecond;
   if (join_nodes(state)) return;  // the scheduler goes first
   next_scan_ = now + kScanInterval;
-  scale_up(state);
+  check_health(state);
+  if (!is_unhealthy_) scale_up(state);
   if (draining_) drain(state);
+  if (is_unhealthy_) return;
   check_budgets(state);
   find_unneeded(state, schedulers);
   if (now >= paused_until_) scale_down(state, schedulers);
+}
+
+// No node of the input becomes ready, so only the number of nodes changes the result.
+void ClusterAutoscaler::check_health(const ClusterState& state) {
+  const std::size_t nodes = state.cluster().node_count();
+  if (facts_.unready_nodes() == 0 || std::exchange(checked_nodes_, nodes) == nodes) return;
+  std::map<std::string, std::int64_t> unready;
+  std::int64_t all = 0;
+  for (schedule::NodeId id = 0; id < state.nodes().size(); ++id) {
+    const LiveNode& node = state.nodes()[id];
+    if (node.source != nullptr && cluster_autoscaler::counts_as_unready(facts_, *node.source)) {
+      ++unready[groups_.group_of(id, node)];
+      ++all;
+    }
+  }
+  const ClusterAutoscalerFlags& flags = autoscaling_.flags;
+  is_unhealthy_ = cluster_autoscaler::is_unhealthy(flags, all, static_cast<std::int64_t>(nodes));
+  unhealthy_groups_.clear();
+  for (const auto& [group, count] : unready) {
+    if (cluster_autoscaler::is_unhealthy(flags, count, sizes_[group])) {
+      unhealthy_groups_.insert(group);
+    }
+  }
 }
 
 // A small cluster rests for hours between two rollouts. The scans and searches that remain keep
@@ -136,7 +161,7 @@ void ClusterAutoscaler::scale_up(ClusterState& state) {
   const GroupLimits limits = limits_of(state, groups_, autoscaling_.flags, booting);
   std::vector<Expansion> offers;
   for (const NodeShape& shape : groups_.shapes()) {
-    if (!shape.is_usual || !is_own(shape.node)) continue;
+    if (!shape.is_usual || !is_own(shape.node) || unhealthy_groups_.contains(shape.group)) continue;
     const std::int64_t most =
         std::min({kMostNodesAtOnce, kMostNodesInAll - bill_.nodes, limits.room_for(shape)});
     if (most > 0) offers.push_back({&shape, most});

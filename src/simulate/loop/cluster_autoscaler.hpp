@@ -8,11 +8,13 @@
 #include <deque>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <unordered_map>
 #include <vector>
 
-#include "disruption/autoscaler/scale_down_rules.hpp"
+#include "disruption/autoscaler/cluster_autoscaler_rules.hpp"
+#include "simulate/loop/autoscaler_model.hpp"
 #include "simulate/loop/event_loop.hpp"
 #include "simulate/loop/node_bill.hpp"
 #include "simulate/loop/node_drain.hpp"
@@ -25,7 +27,7 @@ inline constexpr Millis kSearchInterval = kMinute;
 
 // Not thread-safe. The arguments of the constructor must outlive it. Meanwhile only Karpenter may
 // add and delete nodes, too.
-class ClusterAutoscaler final : public PeriodicController {
+class ClusterAutoscaler final : public AutoscalerModel {
  public:
   // `boot`: from the request for a node until it takes pods. `bill` gets the nodes that come and
   // go.
@@ -38,14 +40,12 @@ class ClusterAutoscaler final : public PeriodicController {
   void scan(ClusterState& state, schedule::Schedulers& schedulers) override;
   void skip_idle_scans(const ClusterState& state, Millis until) override;
 
-  // No further node is taken away.
-  void stop_scale_down() { paused_until_ = next_search_ = INT64_MAX; }
+  void stop_scale_down() override { paused_until_ = next_search_ = INT64_MAX; }
   void set_threshold(double threshold);
   bool has_unneeded() const { return !unneeded_.empty(); }
   // The rule by which the node stayed when it was last tried.
-  std::string_view kept_by(schedule::NodeId node) const { return statuses_[node].kept_by; }
-  // Whether a node is booting or being drained.
-  bool is_busy() const { return !booting_.empty() || draining_.has_value(); }
+  const KeepRule* kept_by(schedule::NodeId node) const { return statuses_[node].kept_by; }
+  bool is_busy() const override { return !booting_.empty() || draining_.has_value(); }
 
  private:
   // What the rules say of a pod.
@@ -65,10 +65,11 @@ class ClusterAutoscaler final : public PeriodicController {
     std::optional<bool> is_kept;  // whatever its pods are
     std::uint64_t version = 0;    // of the node, when `is_eligible` was found
     bool is_eligible = false;
+    bool is_unready = false;
     Millis recheck = 0;  // of an ineligible node: some rules depend on the time
     std::optional<Millis> unneeded_since;
     Millis next_trial = 0;
-    std::string_view kept_by = "NotUnneededOtherReason";
+    const KeepRule* kept_by = &keep::kNotUnneededOtherReason;
     // The pod that fitted nowhere in the last trial, and until when it may stand for a trial.
     const schedule::Pod* stuck = nullptr;
     Millis stuck_until = 0;
@@ -104,8 +105,9 @@ class ClusterAutoscaler final : public PeriodicController {
 
   // In cluster_autoscaler.cpp.
   bool is_own(const SnapshotNode& node) const {
-    return autoscaling_.of(node) == NodeAutoscaler::kClusterAutoscaler;
+    return &autoscaling_.of(node) == &kClusterAutoscalerKind;
   }
+  void check_health(const ClusterState& state);
   bool join_nodes(ClusterState& state);
   void scale_up(ClusterState& state);
 
@@ -147,6 +149,7 @@ class ClusterAutoscaler final : public PeriodicController {
   const NodeGroups& groups_;
   NodeAutoscaling autoscaling_;  // its time moves with the clock
   ScaleDownFacts facts_;
+  const AutoscalerRules& rules_ = cluster_autoscaler::rules();
   bool has_expendable_pods_;
   std::int64_t taken_;
   Millis boot_;
@@ -163,6 +166,9 @@ class ClusterAutoscaler final : public PeriodicController {
   std::vector<NodeStatus> statuses_;  // by NodeId
   std::vector<schedule::NodeId> unneeded_;
   std::optional<Drain> draining_;
+  std::size_t checked_nodes_ = 0;  // how many the cluster had in check_health()
+  bool is_unhealthy_ = false;
+  std::set<std::string> unhealthy_groups_;
   Millis next_search_ = 0;
   Millis paused_until_ = 0;
   LiveBudgets budgets_;

@@ -26,10 +26,6 @@ std::vector<const schedule::Pod*> daemons_of(ClusterState& state, const NodeShap
   return daemons_for(state, add_node_like(state.cluster(), shape, "offer"), shape);
 }
 
-bool serves_pods(const SnapshotNode& node) {
-  return !is_out_of_service(node) && karpenter::is_initialized(node);
-}
-
 }  // namespace
 
 std::vector<const NodeShape*> karpenters_shapes(const Snapshot& snapshot, const NodeGroups& groups,
@@ -39,7 +35,7 @@ std::vector<const NodeShape*> karpenters_shapes(const Snapshot& snapshot, const 
   for (const NodeShape& shape : groups.shapes()) {
     const std::string_view name = value_at(shape.node.labels, kNodePoolLabel);
     const auto pool = std::ranges::find(pools, name, &NodePool::name);
-    const bool grows = pool != pools.end() ? !pool->is_static : pools.empty();
+    const bool grows = pool != pools.end() ? pool->can_grow() : pools.empty();
     if (grows && (!name.empty() || !autoscaling.shows_karpenter)) shapes.push_back(&shape);
   }
   return shapes;
@@ -62,12 +58,12 @@ Karpenter::Karpenter(ClusterState& state, const Configuration& configuration,
   statuses_.resize(state.nodes().size());
   for (NodeId id = 0; id < state.nodes().size(); ++id) {
     const SnapshotNode* const node = state.nodes()[id].source;
-    if (node == nullptr || autoscaling_.of(*node) != NodeAutoscaler::kKarpenter ||
+    if (node == nullptr || &autoscaling_.of(*node) != &kKarpenterKind ||
         (value_at(node->labels, kNodePoolLabel).empty() && autoscaling_.shows_karpenter)) {
       continue;
     }
     adopt(state, id);
-    if (karpenter::is_being_deleted(*node)) begin_command(state, id, nullptr);
+    if (karpenter::is_being_deleted(facts_, *node)) begin_command(state, id, nullptr);
   }
 }
 
@@ -76,7 +72,8 @@ void Karpenter::adopt(const ClusterState& state, NodeId id) {
   const NodePool* const pool = facts_.pool_of(*node.source);
   NodeStatus& status = statuses_[id] = {pool != nullptr ? pool : &default_pool_, state.now()};
   status.delay = karpenter::delay_of(*status.pool) * kSecond;
-  status.is_in_service = serves_pods(*node.source);
+  status.is_in_service = rules_.takes_moved_pods(facts_, *node.source);
+  status.is_initialized = karpenter::is_initialized(facts_, *node.source);
   if (node.shape != nullptr) return;
   NodePods pods;
   for (const schedule::PodId pod : state.cluster().node(id).pods) {
@@ -85,7 +82,11 @@ void Karpenter::adopt(const ClusterState& state, NodeId id) {
   const std::int64_t last = karpenter::last_pod_event(facts_, *node.source, pods);
   status.first_event = std::min<std::int64_t>(0, last - taken_) * kSecond;
   const NodeClaim* const claim = facts_.claim_of(*node.source);
-  status.is_drifted = claim != nullptr && claim->is_drifted;
+  if (claim == nullptr) return;
+  status.is_drifted = claim->is_drifted;
+  if (claim->is_consolidatable) status.first_event = std::min(status.first_event, -status.delay);
+  if (claim->grace_seconds) status.grace = *claim->grace_seconds * kSecond;
+  if (claim->expiry_time > 0) status.expiry = (claim->expiry_time - taken_) * kSecond;
 }
 
 void Karpenter::scan(ClusterState& state, schedule::Schedulers& /*schedulers*/) {
@@ -95,6 +96,7 @@ void Karpenter::scan(ClusterState& state, schedule::Schedulers& /*schedulers*/) 
   statuses_.resize(state.nodes().size());
   if (join_nodes(state)) return;  // the scheduler goes first
   if (has_new_demand(state)) provision(state);
+  if (now >= std::max(paused_until_, next_expiry_)) expire(state);
   // The scheduler has to place the evicted pods before Karpenter counts on the room.
   const std::int64_t evicted = state.counts().evicted;
   std::erase_if(commands_, [&](const Command& each) { return drain(state, each); });
@@ -106,7 +108,8 @@ void Karpenter::skip_idle_scans(const ClusterState& state, Millis until) {
   if (until <= next_scan_ || is_busy() || state.version() != searched_ || has_new_demand(state)) {
     return;
   }
-  const Millis idle = std::max<Millis>(0, std::min(until, next_candidate_) - next_scan_);
+  const Millis idle =
+      std::max<Millis>(0, std::min({until, next_candidate_, next_expiry_}) - next_scan_);
   next_scan_ += (idle + kPollInterval - 1) / kPollInterval * kPollInterval;
 }
 
@@ -135,7 +138,7 @@ bool Karpenter::has_new_demand(const ClusterState& state) const {
 bool Karpenter::takes_pods(const ClusterState& state, NodeId id) const {
   const SnapshotNode* const node = state.nodes()[id].source;
   return node != nullptr && !statuses_[id].is_leaving &&
-         (statuses_[id].is_in_service || serves_pods(*node));
+         (statuses_[id].is_in_service || rules_.takes_moved_pods(facts_, *node));
 }
 
 void Karpenter::provision(ClusterState& state) {

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // A model of Karpenter with its default timers. Its rules, and how it finds room for pods, are
-// those of disruption/autoscaler. It consolidates one node with pods at a time, and no node
-// expires. Source: pkg/controllers/provisioning and disruption of kubernetes-sigs/karpenter 1.14.1.
+// those of disruption/autoscaler. It consolidates one node with pods at a time. Only nodes of the
+// input expire. Source: pkg/controllers/provisioning and disruption of
+// kubernetes-sigs/karpenter 1.14.1.
 #pragma once
 
 #include <cstdint>
@@ -13,8 +14,9 @@
 #include <utility>
 #include <vector>
 
+#include "disruption/autoscaler/karpenter_rules.hpp"
 #include "disruption/autoscaler/karpenter_scheduling.hpp"
-#include "disruption/autoscaler/scale_down_rules.hpp"
+#include "simulate/loop/autoscaler_model.hpp"
 #include "simulate/loop/event_loop.hpp"
 #include "simulate/loop/node_bill.hpp"
 #include "simulate/loop/node_drain.hpp"
@@ -28,7 +30,7 @@ std::vector<const NodeShape*> karpenters_shapes(const Snapshot& snapshot, const 
 
 // Not thread-safe. The arguments of the constructor must outlive it. Meanwhile only
 // cluster-autoscaler may add and delete nodes, too.
-class Karpenter final : public PeriodicController {
+class Karpenter final : public AutoscalerModel {
  public:
   // `boot`: from the request for a node until it takes pods. `bill` gets the nodes that come and
   // go.
@@ -41,10 +43,8 @@ class Karpenter final : public PeriodicController {
   void scan(ClusterState& state, schedule::Schedulers& schedulers) override;
   void skip_idle_scans(const ClusterState& state, Millis until) override;
 
-  // No further node is taken away.
-  void stop_disruption() { paused_until_ = INT64_MAX; }
-  // Whether a node is booting or being drained.
-  bool is_busy() const { return !booting_.empty() || !commands_.empty(); }
+  void stop_scale_down() override { paused_until_ = INT64_MAX; }
+  bool is_busy() const override { return !booting_.empty() || !commands_.empty(); }
 
  private:
   struct NodeStatus {
@@ -53,6 +53,9 @@ class Karpenter final : public PeriodicController {
     Millis delay = 0;                // its consolidateAfter
     bool is_drifted = false;
     bool is_leaving = false;
+    bool is_initialized = false;
+    std::optional<Millis> grace{};  // its terminationGracePeriod
+    Millis expiry = INT64_MAX;
     bool is_in_service = false;  // and initialized
     // What the rules say. It holds for this version of the node, and until `recheck`.
     std::uint64_t version = 0;
@@ -73,6 +76,8 @@ class Karpenter final : public PeriodicController {
     bool blocks_moving = false;  // unless its node counts as empty
     bool may_change = false;     // so the rules are asked each time
     BudgetList budgets{};
+    bool is_protected = false;        // by its annotation
+    bool stops_forced_drift = false;  // of a node with a terminationGracePeriod
   };
   // The removal of a node.
   struct Command {
@@ -114,6 +119,7 @@ class Karpenter final : public PeriodicController {
                 bool for_drift);
   void begin_command(ClusterState& state, schedule::NodeId id, const karpenter::Offer* replacement);
   void extend_streak(const ClusterState& state);
+  void expire(ClusterState& state);
   void disrupt(ClusterState& state);
   bool drain(ClusterState& state, const Command& command);
 
@@ -121,6 +127,7 @@ class Karpenter final : public PeriodicController {
   const NodeGroups& groups_;
   NodeAutoscaling autoscaling_;  // its time moves with the clock
   ScaleDownFacts facts_;
+  const AutoscalerRules& rules_ = karpenter::rules();
   karpenter::Offers offers_;
   LiveBudgets budgets_;
   NodePool default_pool_;  // of nodes whose NodePool the input lacks
@@ -139,6 +146,7 @@ class Karpenter final : public PeriodicController {
   std::vector<Command> commands_;
   Streak streak_;
   Millis paused_until_ = 0;
+  Millis next_expiry_ = 0;
   // No node becomes a candidate before that time, while the cluster has this version.
   Millis next_candidate_ = 0;
   std::uint64_t searched_ = 0;

@@ -72,9 +72,13 @@ const Karpenter::PodRules& Karpenter::rules_of(const ClusterState& state, const 
   const std::int64_t started = pod.in_input && pod.source->start_time > 0
                                    ? pod.source->start_time
                                    : taken_ + since / kSecond;
-  rules = {!karpenter::check_pod(facts_, *pod.source, started, false).empty(),
-           !karpenter::check_pod(facts_, *pod.source, started, true).empty(),
+  const std::vector<Blocker> blockers = rules_.check_pod(facts_, *pod.source, started, true);
+  rules = {!rules_.check_pod(facts_, *pod.source, started, false).empty(), !blockers.empty(),
            !protection.empty() && protection != "true", facts_.budgets.matching(*pod.source)};
+  for (const Blocker& each : blockers) {
+    rules.is_protected |= each.rule == &keep::kDoNotDisruptPod;
+    rules.stops_forced_drift |= karpenter::stops_drift(each, true);
+  }
   return rules;
 }
 
@@ -86,6 +90,7 @@ void Karpenter::inspect(const ClusterState& state, NodeId id) {
   status.recheck = INT64_MAX;
   bool blocks = false;
   bool blocks_moving = false;
+  bool stops_forced_drift = false;
   std::int64_t moving = 0;
   for (const schedule::PodId each : state.cluster().node(id).pods) {
     const LivePod& pod = state.pod(state.index_of(each));
@@ -97,24 +102,26 @@ void Karpenter::inspect(const ClusterState& state, NodeId id) {
     if (rules.blocks && rules.may_change) status.recheck = state.now() + 5 * kMinute;
     blocks = blocks || rules.blocks;
     blocks_moving = blocks_moving || rules.blocks_moving;
+    stops_forced_drift = stops_forced_drift || rules.stops_forced_drift;
     moving += karpenter::is_free(*pod.source) ? 0 : 1;
   }
   status.is_empty = moving == 0;
   status.worth = static_cast<double>(offers_.cost_of(*node.source, node.price)) /
                  static_cast<double>(1 + moving);
-  const std::vector<Blocker> blockers =
-      karpenter::check_node(facts_, *node.source, status.is_empty);
+  const std::vector<Blocker> blockers = rules_.check_node(facts_, *node.source, status.is_empty);
   const bool is_held = status.is_empty ? blocks : blocks_moving;
   status.may_consolidate = !is_held && blockers.empty();
-  status.may_drift =
-      !is_held && status.is_drifted && std::ranges::none_of(blockers, karpenter::stops_drift);
+  status.may_drift = status.is_drifted && !(is_held && (!status.grace || stops_forced_drift)) &&
+                     std::ranges::none_of(blockers, [](const Blocker& each) {
+                       return karpenter::stops_drift(each, false);
+                     });
 }
 
 Karpenter::PoolSizes Karpenter::pool_sizes(const ClusterState& state) const {
   PoolSizes sizes;
   for (NodeId id = 0; id < statuses_.size(); ++id) {
     const NodeStatus& status = statuses_[id];
-    if (status.pool == nullptr) continue;
+    if (!status.is_initialized) continue;
     const LiveNode& node = state.nodes()[id];
     ScaleDownFacts::PoolSize& size = sizes[status.pool];
     ++size.nodes;
@@ -172,6 +179,7 @@ bool Karpenter::try_node(ClusterState& state, NodeId id, const GroupLimits& limi
     if (!pod.is_active() && karpenter::is_awaited(*pod.source)) return false;
   }
   for (const PodIndex index : leaving) {
+    if (for_drift && status.grace) break;
     const LivePod& pod = state.pod(index);
     if (!budgets_.may_evict(state, pod, rules_of(state, pod).budgets)) return false;
   }
@@ -255,6 +263,18 @@ void Karpenter::extend_streak(const ClusterState& state) {
   }
 }
 
+// An expired node goes without a trial, and its pods wait for new nodes.
+void Karpenter::expire(ClusterState& state) {
+  next_expiry_ = INT64_MAX;
+  for (NodeId id = 0; id < statuses_.size(); ++id) {
+    if (statuses_[id].expiry > state.now()) {
+      next_expiry_ = std::min(next_expiry_, statuses_[id].expiry);
+    } else if (!statuses_[id].is_leaving) {
+      begin_command(state, id, nullptr);
+    }
+  }
+}
+
 void Karpenter::disrupt(ClusterState& state) {
   if (state.version() == searched_ && state.now() < next_candidate_) return;
   searched_ = state.version();
@@ -293,14 +313,18 @@ void Karpenter::disrupt(ClusterState& state) {
   }
 }
 
-// Returns whether the node has gone. Karpenter waits for a budget as long as it takes.
+// Returns whether the node has gone. Karpenter waits for budgets and protected pods until the
+// terminationGracePeriod is over, and for ever without one.
 bool Karpenter::drain(ClusterState& state, const Command& command) {
   if (state.now() < command.drain_from) return false;
+  const std::optional<Millis> grace = statuses_[command.node].grace;
+  const bool is_forced = grace && state.now() >= command.drain_from + *grace;
   bool waits = false;
   for (const PodIndex index : leaving_pods(state, command.node)) {
     const LivePod& pod = state.pod(index);
     if (pod.serial > command.last_serial) continue;
-    if (budgets_.may_evict(state, pod, rules_of(state, pod).budgets)) {
+    const PodRules& rules = rules_of(state, pod);
+    if (is_forced || (!rules.is_protected && budgets_.may_evict(state, pod, rules.budgets))) {
       state.evict(index);
     } else {
       waits = true;

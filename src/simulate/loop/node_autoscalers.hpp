@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include <optional>
+#include <memory>
+#include <vector>
 
 #include "simulate/loop/cluster_autoscaler.hpp"
 #include "simulate/loop/karpenter.hpp"
@@ -31,8 +32,7 @@ class NodeAutoscalers final : public PeriodicController {
 
  private:
   Bill bill_;
-  std::optional<ClusterAutoscaler> cluster_autoscaler_;
-  std::optional<Karpenter> karpenter_;
+  std::vector<std::unique_ptr<AutoscalerModel>> models_;
 };
 
 }  // namespace tightfit::loop

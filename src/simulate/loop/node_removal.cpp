@@ -51,8 +51,7 @@ std::vector<PodIndex> ClusterAutoscaler::leaving_pods(const ClusterState& state,
   std::vector<PodIndex> pods;
   for (const schedule::PodId id : state.cluster().node(node).pods) {
     const LivePod& pod = state.pod(state.index_of(id));
-    if (pod.is_active() && cluster_autoscaler::moves(*pod.source) &&
-        !autoscaling_.flags.ignores(*pod.spec)) {
+    if (pod.is_active() && rules_.moves(facts_, *pod.source) && rules_.sees(facts_, *pod.spec)) {
       pods.push_back(state.index_of(id));
     }
   }
@@ -65,11 +64,11 @@ const ClusterAutoscaler::PodRules& ClusterAutoscaler::rules_of(const SnapshotPod
   PodRules& rules = known->second;
   if (!is_new && !rules.may_change) return rules;
   rules = {.may_change = pod.deletion_time > 0, .budgets = facts_.budgets.matching(pod)};
-  for (const Blocker& each : cluster_autoscaler::check_pod(facts_, pod)) {
+  for (const Blocker& each : rules_.check_pod(facts_, pod, pod.start_time, true)) {
     // The controller of a manifest exists by now.
-    if (each.rule == "ControllerNotFound" && pod.state == PodState::kTemplate) continue;
+    if (each.rule == &keep::kControllerNotFound && pod.state == PodState::kTemplate) continue;
     rules.blocks = true;
-    rules.expires = rules.expires || each.rule == "UnmovableKubeSystemPod";
+    rules.expires = rules.expires || each.rule->ends_with_time;
   }
   rules.may_change = rules.may_change || rules.expires;
   return rules;
@@ -99,15 +98,16 @@ bool ClusterAutoscaler::find_eligibility(const ClusterState& state, schedule::No
   status.recheck = INT64_MAX;
   status.is_eligible = false;
   if (!status.is_kept) {
+    status.is_unready = !cluster_autoscaler::unready_cause(facts_, *node.source).empty();
     status.is_kept = groups_.group_of(id, node).empty() || !is_own(*node.source) ||
-                     !cluster_autoscaler::check(facts_, *node.source, {}).blockers.empty();
+                     !rules_.check_node(facts_, *node.source, false).empty();
   }
   if (*status.is_kept || is_surely_utilized(state, id)) return false;
   NodePods pods;
   pods.reserve(state.cluster().node(id).pods.size());
   for (const schedule::PodId pod : state.cluster().node(id).pods) {
     const SnapshotPod* const source = state.pod(state.index_of(pod)).source;
-    if (!has_expendable_pods_ || !autoscaling_.flags.ignores(*source)) pods.push_back(source);
+    if (!has_expendable_pods_ || rules_.sees(facts_, *source)) pods.push_back(source);
   }
   status.is_eligible = cluster_autoscaler::is_underutilized(
       autoscaling_,
@@ -167,7 +167,7 @@ ClusterAutoscaler::Plan ClusterAutoscaler::begin_trial(ClusterState& state,
                                                        schedule::Schedulers& schedulers) const {
   for (std::size_t i = 0; has_expendable_pods_ && i < state.pods().size(); ++i) {
     const LivePod& pod = state.pods()[i];
-    if (pod.node != schedule::kNoNode && autoscaling_.flags.ignores(*pod.spec)) {
+    if (pod.node != schedule::kNoNode && !rules_.sees(facts_, *pod.spec)) {
       state.cluster().remove_pod(pod.id);
     }
   }
@@ -177,7 +177,7 @@ ClusterAutoscaler::Plan ClusterAutoscaler::begin_trial(ClusterState& state,
   plan.closed.resize(state.nodes().size());
   for (schedule::NodeId id = 0; id < state.nodes().size(); ++id) {
     const LiveNode& node = state.nodes()[id];
-    plan.closed[id] = node.source == nullptr || is_out_of_service(*node.source) ||
+    plan.closed[id] = node.source == nullptr || !rules_.takes_moved_pods(facts_, *node.source) ||
                       (draining_ && draining_->node == id);
     if (!plan.closed[id]) plan.order.push_back(id);
   }
@@ -216,7 +216,7 @@ bool ClusterAutoscaler::try_moves(ClusterState& state, schedule::NodeId node,
     const auto is_it = [&](const schedule::Pod& each) { return &each == &pod; };
     status.stuck = std::ranges::any_of(with_volumes, is_it) ? nullptr : &pod;  // those end here
     status.stuck_until = state.now() + kHour;
-    status.kept_by = "NoPlaceToMovePods";
+    status.kept_by = &keep::kNoPlaceToMovePods;
   };
   const auto moves = simulate_removal(state.cluster(), node, pods,
                                       {configuration_, choose, stuck, plan.schedulers});
@@ -287,7 +287,7 @@ void ClusterAutoscaler::check_budgets(ClusterState& state) {
     if (fits_budgets(state, status.budgeted, charges)) {
       charge(status.budgeted, charges);
     } else {
-      status.kept_by = "NotEnoughPdb";
+      status.kept_by = &keep::kNotEnoughPdb;
       give_up(state, node);
     }
   }
@@ -353,7 +353,7 @@ std::vector<schedule::NodeId> ClusterAutoscaler::find_candidates(ClusterState& s
     } else if (with_pods >= kMostUnneededWithPods) {
       continue;
     } else if (!fits_budgets(state, statuses_[node].budgeted, charges)) {
-      statuses_[node].kept_by = "NotEnoughPdb";
+      statuses_[node].kept_by = &keep::kNotEnoughPdb;
       give_up(state, node);
     } else if (is_still_stuck(state, schedulers, node, places)) {
       give_up(state, node);
@@ -390,7 +390,7 @@ void ClusterAutoscaler::find_unneeded(ClusterState& state, schedule::Schedulers&
       const std::vector<Budgeted> budgeted = budgeted_of(state, pods);
       // check_budgets() has seen the others.
       if (!statuses_[node].unneeded_since && !fits_budgets(state, budgeted, charges)) {
-        statuses_[node].kept_by = "NotEnoughPdb";
+        statuses_[node].kept_by = &keep::kNotEnoughPdb;
       } else {
         goes[node] = try_moves(state, node, pods, plan);
       }
@@ -399,7 +399,8 @@ void ClusterAutoscaler::find_unneeded(ClusterState& state, schedule::Schedulers&
         statuses_[node].hints.clear();
       }
       if (goes[node]) charge(budgeted, charges);
-      plan.closed[node] = goes[node] || is_out_of_service(*state.nodes()[node].source);
+      plan.closed[node] =
+          goes[node] || !rules_.takes_moved_pods(facts_, *state.nodes()[node].source);
     }
   }
   for (const schedule::NodeId node : order) {
@@ -410,8 +411,7 @@ void ClusterAutoscaler::find_unneeded(ClusterState& state, schedule::Schedulers&
 void ClusterAutoscaler::scale_down(ClusterState& state, schedule::Schedulers& schedulers) {
   std::vector<schedule::NodeId> due;
   for (const schedule::NodeId node : unneeded_) {
-    const Millis wait =
-        state.nodes()[node].source->not_ready ? kUnneededTimeIfUnready : kUnneededTime;
+    const Millis wait = statuses_[node].is_unready ? kUnneededTimeIfUnready : kUnneededTime;
     if (state.now() >= *statuses_[node].unneeded_since + wait && is_eligible(state, node)) {
       due.push_back(node);
     }
@@ -467,7 +467,7 @@ void ClusterAutoscaler::drain(ClusterState& state) {
   } else if (state.now() >= draining_->deadline) {
     draining_.reset();
     state.set_taint(node, std::nullopt);
-    statuses_[node].kept_by = "NotEnoughPdb";
+    statuses_[node].kept_by = &keep::kNotEnoughPdb;
     give_up(state, node);
     paused_until_ = std::max(paused_until_, state.now() + kDelayAfterFailure);
   }

@@ -4,6 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "disruption/autoscaler/karpenter_rules.hpp"
 #include "explain/phrases.hpp"
 #include "lint/rewrite.hpp"
 #include "simulate/forecast/scenario.hpp"
@@ -71,7 +72,7 @@ OwnedChange consolidate_pools(const Suggestion& suggestion) {
   for (const NodePool& pool : cluster.snapshot->node_pools) {
     if (karpenter::consolidating(pool)) names.push_back(pool.name);
   }
-  if (!suggestion.period || !cluster.autoscaling.has(NodeAutoscaler::kKarpenter) || names.empty()) {
+  if (!suggestion.period || !cluster.autoscaling.has(kKarpenterKind) || names.empty()) {
     return nullptr;
   }
   return std::make_unique<ConsolidatePools>((names.size() == 1 ? "NodePool " : "the NodePools ") +

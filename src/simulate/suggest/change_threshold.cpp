@@ -72,7 +72,7 @@ OwnedChange raise_threshold(const Suggestion& suggestion) {
   const Situation& cluster = *suggestion.situation;
   const ClusterAutoscalerFlags& flags = cluster.autoscaling.flags;
   const auto is_its_node = [&](const SnapshotNode& node) {
-    return cluster.autoscaling.of(node) == NodeAutoscaler::kClusterAutoscaler;
+    return cluster.autoscaling.of(node).has_threshold;
   };
   if (!suggestion.period || std::ranges::none_of(cluster.snapshot->nodes, is_its_node) ||
       !flags.scale_down_enabled || flags.threshold >= kHigherThreshold || cluster.keeps_threshold ||

@@ -214,7 +214,7 @@ class Search {
 
   bool has_gke_threshold() const {
     return cluster_.provider == Provider::kGke && made_.period &&
-           !cluster_.autoscaling.has(NodeAutoscaler::kKarpenter) &&
+           !cluster_.autoscaling.consolidates() &&
            cluster_.autoscaling.flags.threshold < kHigherThreshold;
   }
 
@@ -226,8 +226,7 @@ class Search {
     // Today's pods tell nothing about those of a trace.
     // Under Karpenter, packing may spare evictions where it frees no node.
     return is_gke_profile ||
-           ((options_.trace || cluster_.autoscaling.has(NodeAutoscaler::kKarpenter)) &&
-            packs(candidate)) ||
+           ((options_.trace || cluster_.autoscaling.consolidates()) && packs(candidate)) ||
            placement.places_more() ||
            (packs(candidate) && (placement.frees_capacity || placement.is_too_full));
   }

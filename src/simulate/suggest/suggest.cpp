@@ -25,7 +25,7 @@ Scenario scenario_for(const SuggestionInput& input, const SuggestionOptions& opt
   const NodeAutoscaling& autoscaling = options.situation.autoscaling;
   const bool has_no_autoscaler =
       options.has_fixed_nodes ||
-      (!autoscaling.flags.scale_down_enabled && !autoscaling.has(NodeAutoscaler::kKarpenter)) ||
+      (!autoscaling.flags.scale_down_enabled && !autoscaling.consolidates()) ||
       (autoscaling.is_assumed() && !could_have_autoscaler(input.scene.snapshot()));
   if (needs_history || (has_no_autoscaler && !options.trace)) {
     // No workload restarts until a change says so.

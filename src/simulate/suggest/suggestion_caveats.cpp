@@ -23,11 +23,10 @@ Caveats caveats_over_time(const Suggestion& suggestion) {
     caveats.push_back({kind, std::move(sentence), kMayDiffer});
   };
   const NodeAutoscaling& autoscaling = cluster.autoscaling;
-  if (suggestion.period && !autoscaling.is_assumed() &&
-      autoscaling.has(NodeAutoscaler::kClusterAutoscaler)) {
+  if (suggestion.period && !autoscaling.is_assumed() && autoscaling.has_threshold()) {
     // Whoever names the autoscaler or its flags says that the others have their defaults.
     add_caveats(caveats, autoscaling.caveats,
-                autoscaling.chosen && autoscaling.pod == nullptr ? 0 : kAnyEffect);
+                autoscaling.chosen != nullptr && autoscaling.pod == nullptr ? 0 : kAnyEffect);
   }
   if (suggestion.baseline == Baseline::kAssumedAutoscaler) {
     doubt(CaveatKind::kNodeAutoscaler,
@@ -46,7 +45,7 @@ Caveats caveats_over_time(const Suggestion& suggestion) {
                     "is off; if it is on, pass --autoscaler cluster-autoscaler",
                     provider.title));
   }
-  if (!autoscaling.flags.scale_down_enabled && autoscaling.main() != NodeAutoscaler::kKarpenter) {
+  if (!autoscaling.flags.scale_down_enabled && autoscaling.running.front()->has_threshold) {
     doubt(CaveatKind::kNodeAutoscaler,
           "cluster-autoscaler removes no node; --autoscaler-flag scale-down-enabled=true shows "
           "what it would save");
