@@ -2,6 +2,7 @@
 #include "cli/study_options.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "base/shell_word.hpp"
 #include "base/time.hpp"
@@ -9,7 +10,9 @@
 #include "cli/manifest_policy.hpp"
 #include "cli/scheduler_choice.hpp"
 #include "cli/text_file.hpp"
+#include "explain/phrases.hpp"
 #include "kube/source/byte_source.hpp"
+#include "report/forecast/autoscaler_words.hpp"
 #include "report/forecast/forecast_report.hpp"
 
 namespace tightfit::cli {
@@ -115,15 +118,60 @@ class StudyAnswer {
     }
     Answer answer = forecast_report(view);
     qualify(answer, forecast_caveats(forecaster, configurations_));
-    answer.status = gate(forecaster.measures(), made.comparison, Bounds::kEveryRun);
+    add_caveats(answer.caveats, omitted_autoscaler(forecaster, configurations_, made));
+    const auto losses = single_losses(scenario.loss, scene_);
+    const bool judges_each = !conditions_.empty() && !losses.empty();
+    if (judges_each) RETURN_IF_FAILED(check_losses(forecaster, made, losses, answer));
+    // The worst loss can also be that of added nodes, which have no name in the input.
+    const bool adds = scenario.finds_additions || !scenario.additions.empty();
+    if (!judges_each || (adds && answer.status == ExitCode::kFine)) {
+      RETURN_IF_FAILED(check(forecaster, made, "", answer));
+    }
+    return answer;
+  }
+
+  // No loss is the worst one by all measures, so each is judged as if the user had named it.
+  std::optional<Failure> check_losses(const Forecaster& worst, const Forecast& made,
+                                      const std::map<std::string, NodeLoss>& losses,
+                                      Answer& answer) const {
+    constexpr std::size_t kMostNamed = 4;
+    const std::string kind =
+        worst.scenario().loss.kind == NodeLoss::Kind::kWorstZone ? "zone " : "node ";
+    std::vector<std::string> failing;
+    std::optional<Failure> undecided;
+    for (const auto& [name, loss] : losses) {
+      Scenario scenario = worst.scenario();
+      scenario.loss = loss;
+      const Forecaster one(measurer_, worst.cluster(), worst.groups(), std::move(scenario));
+      const Forecast then =
+          make_forecast(one, configurations_, {options_.orders, options_.seed}, &made);
+      if (auto failure = check(one, then, " without " + kind + name, answer)) {
+        undecided = std::move(failure);
+      }
+      if (answer.status != ExitCode::kFine) failing.push_back(name);
+      if (failing.size() == kMostNamed) break;
+    }
+    if (failing.empty()) return undecided;
+    answer.status = ExitCode::kFindings;
+    answer.warnings.push_back(fmt::format(
+        "--fail-on fails for the loss of {}{}{}.", kind, fmt::join(failing, " or "),
+        failing.size() == kMostNamed && losses.size() > kMostNamed ? ", and maybe for more" : ""));
+    if (style_.is_document()) answer.document["failingLosses"] = failing;
+    return std::nullopt;
+  }
+
+  // Sets the status of the answer. `where` ends the message of a failing condition.
+  std::optional<Failure> check(const Forecaster& forecaster, const Forecast& made,
+                               const std::string& where, Answer& answer) const {
+    answer.status = gate(forecaster.measures(), made.comparison, Bounds::kEveryRun, where);
     for (const auto& each : made.configurations) {
       RETURN_IF_FAILED(heed(each.details.volumes, answer));
     }
-    if (answer.status != ExitCode::kFine) return answer;
+    if (answer.status != ExitCode::kFine) return std::nullopt;
     const auto hidden = find_hidden_failure(forecaster, configurations_, conditions_, options_);
-    if (!hidden) return answer;
+    if (!hidden) return std::nullopt;
     const auto& [other, then] = *hidden;
-    gate(other.measures(), then.comparison, Bounds::kEveryRun);
+    gate(other.measures(), then.comparison, Bounds::kEveryRun, where);
     std::vector<std::string> lines = forecast_warnings({other, then, listing_});
     lines.insert(lines.begin(), "--fail-on cannot pass if a change of env or the like rolls out " +
                                     manifest_names(other, *other.scenario().hidden_changes));
@@ -215,13 +263,14 @@ class StudyAnswer {
   }
 
   // Logs the conditions that fail, and those that pass only on the median.
-  ExitCode gate(const std::vector<Measure>& measures, const Comparison& comparison,
-                Bounds bounds) const {
+  ExitCode gate(const std::vector<Measure>& measures, const Comparison& comparison, Bounds bounds,
+                const std::string& where = "") const {
     ExitCode code = ExitCode::kFine;
     for (const Breach& breach : judge(conditions_, comparison, bounds)) {
       const std::string& text = breach.condition->text;
       const Measure& measure = measures[breach.condition->measure];
-      const std::string with = breach.configuration.empty() ? "" : " with " + breach.configuration;
+      const std::string with =
+          (breach.configuration.empty() ? "" : " with " + breach.configuration) + where;
       if (breach.fails) {
         const auto value = [&](std::int64_t each) {
           return measure_text(measure, each, OutputFormat::kWide);

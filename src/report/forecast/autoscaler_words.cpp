@@ -152,4 +152,23 @@ std::vector<std::string> autoscaler_assumptions(const Period& period, const Fore
   return all;
 }
 
+Caveats omitted_autoscaler(const Forecaster& forecaster,
+                           const std::vector<Configuration>& configurations, const Forecast& made) {
+  if (forecaster.scenario().period || forecaster.updates().empty()) return {};
+  const Snapshot& snapshot = forecaster.measurer().scene().snapshot();
+  const NodeAutoscaling autoscaling = find_node_autoscaling(snapshot, snapshot.semantics, {}, {});
+  if (autoscaling.is_assumed()) return {};
+  std::vector<std::string> names;
+  for (const std::size_t update :
+       stalls_without_autoscaler(forecaster, configurations, made, autoscaling)) {
+    names.push_back(forecaster.updates()[update].manifest.pod->name);
+  }
+  if (names.empty()) return {};
+  return {{CaveatKind::kNodeAutoscaler,
+           fmt::format("this forecast leaves out {}, whose new nodes would let the update of {} "
+                       "finish; --duration 1h includes it",
+                       autoscaling.running.front()->name, listed_names(names)),
+           kMayBeBetter}};
+}
+
 }  // namespace tightfit

@@ -22,4 +22,8 @@ const NodePool* pool_with_unknown_type(const Forecaster& forecaster,
 std::vector<std::string> autoscaler_assumptions(const Period& period,
                                                 const Forecaster* detailed = nullptr);
 
+// Returns a caveat if updates stall only because the forecast leaves out a running node autoscaler.
+Caveats omitted_autoscaler(const Forecaster& forecaster,
+                           const std::vector<Configuration>& configurations, const Forecast& made);
+
 }  // namespace tightfit

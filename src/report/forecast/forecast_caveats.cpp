@@ -92,7 +92,8 @@ void doubt_scenario(const Forecaster& forecaster, Caveats& caveats) {
   }
   const std::size_t tried = most_nodes_tried(snapshot.pods.size());
   if (scenario.loss.kind == NodeLoss::Kind::kWorstNode && tried < scene.node_count()) {
-    assume(caveats, kMayBeWorse,
+    // --fail-on tries the other nodes itself.
+    assume(caveats, kMayDiffer,
            fmt::format("only the {} likeliest of {} nodes were tried as the worst one", tried,
                        scene.node_count()));
   }

@@ -55,6 +55,9 @@ Json loss_json(const LossResult& loss) {
   }
   json["controlPlaneFailure"] =
       loss.control_plane ? Json(cause_name(loss.control_plane->cause)) : Json();
+  if (!loss.most_down.empty()) {
+    json["mostWorkloadsDown"] = {{"name", loss.most_down}, {"workloads", loss.down_there}};
+  }
   Json& delayed = json["untilDeleted"] = Json::array();
   for (const DelayedWorkload& each : loss.delayed) {
     delayed.push_back(

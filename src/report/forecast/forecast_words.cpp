@@ -290,6 +290,14 @@ class Story {
     const LossResult& loss = details_.loss;
     const std::string nodes = counted(std::ssize(loss.nodes), "node");
     const std::string named = loss.nodes.size() == 1 ? loss.nodes.front() : nodes;
+    if (!loss.most_down.empty()) {
+      say(with_clause(
+              fmt::format("The loss of {} {} takes down {}", loss.zone.empty() ? "node" : "zone",
+                          loss.most_down, counted(std::ssize(loss.down_there), "workload")),
+              "no replica is left of " + listed_names(loss.down_there)),
+          true);
+      has_loss_verdict_ = true;
+    }
     if (sentences_.empty() && view_.count() == 1) {
       // Each run chooses its own worst zone or node, so the ranges are not those of a named one.
       tell_loss_verdict(!loss.zone.empty()                                  ? "the worst zone"
@@ -298,7 +306,10 @@ class Story {
                                                                             : named);
     }
     std::string text = "Without " + named + ",";
-    if (!loss.zone.empty()) {
+    if (!loss.most_down.empty() && !loss.control_plane) {
+      text = fmt::format("The loss of {} leaves the most pods without a node. Without it,",
+                         loss.zone.empty() ? "node " + named : "zone " + loss.zone);
+    } else if (!loss.zone.empty()) {
       text = fmt::format("The worst zone to lose is {}. Without its {},", loss.zone, nodes);
     } else if (scenario_.loss.kind == NodeLoss::Kind::kWorstNode) {
       text = fmt::format("The worst node to lose is {}. Without it,", fmt::join(loss.nodes, ""));

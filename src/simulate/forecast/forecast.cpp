@@ -243,13 +243,14 @@ Status check_scenario(const Forecaster& forecaster) {
 
 Forecast make_forecast(const Forecaster& forecaster,
                        const std::vector<Configuration>& configurations,
-                       const ComparisonOptions& options) {
+                       const ComparisonOptions& options, const Forecast* added) {
   const Scenario& scenario = forecaster.scenario();
   std::vector<ConfigurationForecast> results(configurations.size());
   std::vector<std::uint64_t> seeds(options.orders);
   std::iota(seeds.begin(), seeds.end(), options.seed);
   for_each_index(results.size(), 1, options.threads, [&](std::size_t i) {
-    results[i].additions = scenario.finds_additions
+    results[i].additions = added != nullptr ? added->configurations[i].additions
+                           : scenario.finds_additions
                                ? find_additions(forecaster, configurations[i], seeds)
                                : scenario.additions;
   });
@@ -295,6 +296,32 @@ std::optional<std::pair<Forecaster, Forecast>> find_hidden_failure(
     }
   }
   return std::nullopt;
+}
+
+std::set<std::size_t> stalls_without_autoscaler(const Forecaster& forecaster,
+                                                const std::vector<Configuration>& configurations,
+                                                const Forecast& made,
+                                                const NodeAutoscaling& autoscaling) {
+  std::set<std::size_t> cured;
+  for (std::size_t i = 0; i < configurations.size(); ++i) {
+    const ConfigurationForecast& own = made.configurations[i];
+    if (std::ranges::none_of(own.details.stalls, &Stall::needs_room)) continue;
+    Scenario scenario = forecaster.scenario();
+    // Each new pod of a rollout may need a node of its own.
+    scenario.period = {24 * loop::kHour, 0, Period().boot, autoscaling, std::nullopt};
+    const Forecaster other(forecaster.measurer(), forecaster.cluster(), forecaster.groups(),
+                           std::move(scenario));
+    ScenarioRun run(other, configurations[i], own.additions, own.shown);
+    run.run(/*for_details=*/false);
+    const std::vector<std::int64_t> values = run.values();
+    for (std::size_t update = 0; update < own.details.stalls.size(); ++update) {
+      if (own.details.stalls[update].needs_room &&
+          values[other.place(update, UpdateValue::kFinished)] != 0) {
+        cured.insert(update);
+      }
+    }
+  }
+  return cured;
 }
 
 }  // namespace tightfit

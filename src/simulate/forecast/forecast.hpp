@@ -126,15 +126,23 @@ struct Forecast {
   std::vector<PlacementVerdict> placements{};         // see check_placements(); none for a shard
 };
 
-// The result does not depend on the number of threads. Progress counts runs.
+// The result does not depend on the number of threads. Progress counts runs. With `added`, the
+// nodes that this earlier forecast has found are added, and no others are looked for.
 Forecast make_forecast(const Forecaster& forecaster,
                        const std::vector<Configuration>& configurations,
-                       const ComparisonOptions& options);
+                       const ComparisonOptions& options, const Forecast* added = nullptr);
 
 // Looks for manifests whose pods look as before, and whose rollout would make a condition fail.
 // Returns the first such forecast, whose scenario names them in `hidden_changes`.
 std::optional<std::pair<Forecaster, Forecast>> find_hidden_failure(
     const Forecaster& forecaster, const std::vector<Configuration>& configurations,
     const std::vector<Condition>& conditions, const ComparisonOptions& options);
+
+// Returns the updates that stall in `made`, which has no period, and that finish if the node
+// autoscaler acts. They are places in Forecaster::updates().
+std::set<std::size_t> stalls_without_autoscaler(const Forecaster& forecaster,
+                                                const std::vector<Configuration>& configurations,
+                                                const Forecast& made,
+                                                const NodeAutoscaling& autoscaling);
 
 }  // namespace tightfit

@@ -251,10 +251,19 @@ LossResult lose_nodes(loop::EventLoop& events, const NodeLoss& loss, bool finds_
   using Harm = std::tuple<bool, std::int64_t, std::int64_t, std::int64_t>;
   std::vector<Harm> harms(candidates.size());
   std::unique_ptr<LossTrial> worst_trial;
+  std::size_t most_down = 0;
+  std::vector<std::string> down_there;
   for (std::size_t i = 0, worst = 0; i < candidates.size() && candidates.size() > 1; ++i) {
     auto trial = std::make_unique<LossTrial>(events, control_plane, candidates[i]);
     const LossResult& tried = trial->result();
     harms[i] = {tried.control_plane.has_value(), tried.missing, tried.down, tried.displaced};
+    if (!tried.control_plane && tried.down > std::ssize(down_there)) {
+      most_down = i;
+      down_there.clear();
+      for (const HitWorkload& hit : tried.workloads) {
+        if (hit.survivors == 0) down_there.push_back(hit.title);
+      }
+    }
     if (i > 0 && harms[i] <= harms[worst]) continue;
     worst = i;
     worst_trial = std::move(trial);
@@ -267,6 +276,7 @@ LossResult lose_nodes(loop::EventLoop& events, const NodeLoss& loss, bool finds_
   };
   const std::vector<NodeId>& worst = nodes_of(std::ranges::max_element(harms));
   std::string zone = by_zone ? name_of(worst) : "";
+  std::string down_name = down_there.empty() ? "" : name_of(candidates[most_down]);
   std::string next_worst;
   const auto next = std::ranges::max_element(
       harms, {}, [](const Harm& harm) { return std::pair(!std::get<bool>(harm), harm); });
@@ -278,6 +288,10 @@ LossResult lose_nodes(loop::EventLoop& events, const NodeLoss& loss, bool finds_
                                              : delete_nodes(events, control_plane, worst);
   result.zone = std::move(zone);
   result.next_worst = std::move(next_worst);
+  if (std::ssize(down_there) > result.down) {
+    result.most_down = std::move(down_name);
+    result.down_there = std::move(down_there);
+  }
   if (outage) result.delayed = find_delays(*outage, state);
   return result;
 }
@@ -383,6 +397,22 @@ Result<NodeLoss, std::string> find_loss(const std::vector<std::string>& words, c
     }
   }
   return loss;
+}
+
+std::map<std::string, NodeLoss> single_losses(const NodeLoss& worst, const Scene& scene) {
+  const bool by_zone = worst.kind == NodeLoss::Kind::kWorstZone;
+  std::map<std::string, NodeLoss> losses;
+  if (!by_zone && worst.kind != NodeLoss::Kind::kWorstNode) return losses;
+  for (const SnapshotNode& node : scene.snapshot().nodes) {
+    const std::string name = by_zone ? std::string(zone_name(node)) : node.name;
+    if (name.empty()) continue;
+    NodeLoss& loss = losses[name];
+    // Only a selector also covers added nodes.
+    if (loss.names.empty() && !scene.cluster().find_node(name)) add_named_loss(name, scene, loss);
+    loss.kind = NodeLoss::Kind::kChosen;
+    loss.names.insert(node.name);
+  }
+  return losses;
 }
 
 }  // namespace tightfit

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -45,10 +46,17 @@ struct LossResult {
   std::optional<ControlPlaneFailure> control_plane;  // then no pod is replaced
   std::string next_worst;  // if it fails: the worst node or zone that it outlives; "": none
   std::vector<DelayedWorkload> delayed;
+  // Another node or zone whose loss takes more workloads down, and these workloads; "": none.
+  std::string most_down;
+  std::vector<std::string> down_there;
 };
 
 // Reads names of nodes, label selectors, "worst-node" or "worst-zone". An error is one line.
 Result<NodeLoss, std::string> find_loss(const std::vector<std::string>& words, const Scene& scene);
+
+// Returns the losses among which kWorstNode or kWorstZone chooses, by the name of the node or zone.
+// Returns none for other kinds. Thread-safe.
+std::map<std::string, NodeLoss> single_losses(const NodeLoss& worst, const Scene& scene);
 
 // Each try copies the cluster, so in a large one only so many nodes are tried for kWorstNode: those
 // with the most workloads that have no other node, then those with the most pods.
