@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "cli/cluster_input.hpp"
 
+#include <fmt/format.h>
 #include <poll.h>
 #include <sys/ioctl.h>
 #include <sys/stat.h>
@@ -15,6 +16,8 @@
 #include "cli/flag_values.hpp"
 #include "cli/log.hpp"
 #include "cli/text_file.hpp"
+#include "cluster/routing.hpp"
+#include "explain/phrases.hpp"
 #include "explain/request_explanation.hpp"
 #include "kube/devices/device_counts.hpp"
 #include "kube/source/input_gaps.hpp"
@@ -169,6 +172,14 @@ Result<Snapshot, Failure> InputOptions::read(Invocation& invocation, const Reade
   }
   for (const Finding& warning : snapshot.warnings) log_warning(to_string(warning));
   RETURN_IF_FAILED(accept_input(snapshot, scope, invocation));
+  if (const std::size_t once_routed = apply_routing(snapshot); once_routed > 0) {
+    invocation.caveats.push_back(
+        {CaveatKind::kAssumption,
+         fmt::format("the scheduler {} no longer runs, so the cluster's scheduler is assumed to "
+                     "place the successors of its {}",
+                     kChartProfile, counted(static_cast<std::int64_t>(once_routed), "pod")),
+         0});
+  }
   if (invocation.input.gaps.empty() && !invocation.assume_complete && !has_all_pods(snapshot)) {
     warn_of_one_namespace(snapshot);
   }
@@ -296,6 +307,24 @@ std::string candidates_text(const Snapshot& snapshot, const std::vector<const Sn
   return text;
 }
 
+// A webhook may add containers to the pods of a workload. These pods then tell more than its
+// template.
+const SnapshotPod* with_injected_containers(const Snapshot& snapshot, const SnapshotPod& asked) {
+  if (!asked.has_workload || asked.workload_kind != "Deployment") return &asked;
+  const auto containers = [](const SnapshotPod& pod) {
+    return pod.pod.containers.size() + pod.pod.init_containers.size();
+  };
+  for (const SnapshotPod& pod : snapshot.pods) {
+    if (is_reschedulable(pod) && pod.namespace_name == asked.namespace_name &&
+        pod.controller == asked.controller && containers(pod) > containers(asked)) {
+      log_note("the pods of " + pod_title(asked) +
+               " have containers that its template lacks: this is about " + pod_title(pod));
+      return &pod;
+    }
+  }
+  return &asked;
+}
+
 // An error if the input has a pod with this name that cannot be read.
 std::optional<Failure> unreadable_pod(const Snapshot& snapshot, const PodQuery& query,
                                       const std::string& name) {
@@ -377,7 +406,7 @@ Result<const SnapshotPod*, Failure> choose_pod(const Snapshot& snapshot, const P
                    {"no pod is given; without a node are " + candidates_text(snapshot, unplaced)}};
   }
   const auto found = find_pods(snapshot, query, name);
-  if (found.size() == 1) return found.front();
+  if (found.size() == 1) return with_injected_containers(snapshot, *found.front());
   if (found.empty()) {
     if (const auto unreadable = unreadable_pod(snapshot, query, name)) return *unreadable;
     if (const auto own = find_controlled_pods(snapshot, query, name); !own.empty()) {

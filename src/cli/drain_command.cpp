@@ -140,7 +140,7 @@ class DrainCommand final : public Command {
     const bool evicts = std::ranges::any_of(plan.nodes, [](const DrainedNode& node) {
       return !node.moved.empty() || !node.deleted.empty();
     });
-    add_caveats(listing.caveats, found, evicts ? kMayBeWorse : 0);
+    add_caveats(listing.caveats, found, evicts ? kMayBeWorse | kMayNotStart : 0);
     if (!shows_warnings_on_screen(listing.style)) {
       for (const std::string& warning : drain_warnings(scene, plan, listing).all()) {
         log_warning(warning);

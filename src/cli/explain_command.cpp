@@ -149,6 +149,7 @@ class ExplainCommand final : public Command {
     if (own && !answer.placement.kubelet && !is_static(chosen)) {
       add_caveats(out.caveats, scheduler_caveats(snapshot, {&chosen}, *configuration),
                   answer.placement.placed() ? kAnyEffect : 0);
+      add_caveats(out.caveats, unloaded_config(snapshot, {&chosen}, *configuration));
     }
     if (own && !answer.placement.placed() && !answer.creation && !answer.victims) {
       add_limits(loop::limits_in_the_way(snapshot, autoscaling.flags, *profile, chosen), style,

@@ -158,7 +158,7 @@ class CapacityCommand final : public Command {
     const schedule::Profile* profile = nullptr;
     CapacityListing listing;
     add_caveats(listing.caveats, scheduler_caveats(*input.snapshot, pods, *configuration),
-                kMayFitOtherwise);
+                kMayFitOtherwise | kMayNotStart);
     for (const SnapshotPod* pod : pods) {
       ASSIGN_OR_RETURN(own, placing_profile(*configuration, *pod));
       if (profile != nullptr && profile != own) {

@@ -102,6 +102,7 @@ class ScoreCommand final : public Command {
     listing.sort_by = sort_by_;
     Answer answer = report(keep_cluster(*input.snapshot, asked), scored, plugins, listing);
     add_caveats(answer.caveats, scheduler_caveats(*input.snapshot, asked, *configuration));
+    add_caveats(answer.caveats, unloaded_config(*input.snapshot, asked, *configuration));
     return answer;
   }
 

@@ -16,23 +16,14 @@ namespace tightfit::cli {
 namespace {
 
 // The verdict depends on all caveats, also on those of the forecast.
-Caveats caveats_of(const Suggestion& suggestion, std::size_t once_routed, bool trusts_input) {
+Caveats caveats_of(const Suggestion& suggestion, bool trusts_input) {
   Caveats caveats;
   if (!suggestion.options.empty()) {
     caveats = forecast_caveats(*suggestion.forecaster, leading_configurations(suggestion));
   } else if (suggestion.withheld == Withheld::kNeedsHistory) {
     caveats = snapshot_of_jobs_caveats(*suggestion.situation->snapshot, /*with_remedy=*/false);
   }
-  caveats = suggestion_caveats(suggestion, caveats, trusts_input);
-  if (once_routed > 0) {
-    caveats.push_back(
-        {CaveatKind::kAssumption,
-         fmt::format("the scheduler {} no longer runs, so the cluster's scheduler is assumed to "
-                     "place the successors of its {}",
-                     kChartProfile, counted(static_cast<std::int64_t>(once_routed), "pod")),
-         0});
-  }
-  return caveats;
+  return suggestion_caveats(suggestion, caveats, trusts_input);
 }
 
 void describe_period(SuggestView& view) {
@@ -160,7 +151,6 @@ class SuggestCommand final : public Command {
     ASSIGN_OR_RETURN(snapshot, cluster_.read(invocation, read));
     cluster.objects = std::move(snapshot);
     if (cluster.objects.nodes.empty()) return no_nodes(cluster_.inputs);
-    const std::size_t once_routed = forget_former_routing(cluster.objects, kChartProfile);
     ASSIGN_OR_RETURN(found, search_.search(cluster.objects, prices, invocation));
     const Suggestion& suggestion = found->suggestion;
     if (found->input->placement.measurer().scene().asked_count() == 0 && !found->trace) {
@@ -169,7 +159,7 @@ class SuggestCommand final : public Command {
     }
 
     const IdleRequests idle = find_idle_requests(cluster);
-    const Caveats caveats = caveats_of(suggestion, once_routed, invocation.assume_complete);
+    const Caveats caveats = caveats_of(suggestion, invocation.assume_complete);
     const Advice advice = make_advice(
         suggestion, idle, qualify_outcome(Answer{.caveats = caveats}, invocation).value().caveats);
     SuggestView view{.suggestion = suggestion,

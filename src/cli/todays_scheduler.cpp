@@ -10,6 +10,7 @@
 #include "cli/scheduler_choice.hpp"
 #include "cluster/predicates.hpp"
 #include "cluster/scheduler_names.hpp"
+#include "explain/scheduler_caveats.hpp"
 #include "kube/objects/chart_pods.hpp"
 
 namespace tightfit::cli {
@@ -22,12 +23,22 @@ void doubt_routing(const Snapshot& snapshot, TodaysScheduler& today) {
   const std::vector<std::string>& names = today.release->scheduler_names;
   std::size_t all = 0;
   std::size_t placed = 0;
+  std::size_t routed = 0;
   for (const SnapshotPod& pod : snapshot.pods) {
     if (!is_reschedulable(pod) || !release_of(pod).empty()) continue;
     ++all;
-    placed += std::ranges::count(names, pod.scheduler_name) > 0 ? 1 : 0;
+    if (std::ranges::count(names, pod.scheduler_name) == 0) continue;
+    ++(pod.routing == Routing::kNone ? placed : routed);
   }
   if (2 * placed >= all) return;
+  if (2 * (placed + routed) >= all) {
+    today.caveats.push_back({CaveatKind::kAssumption,
+                             fmt::format("the release {} has only {} of {} pods, and gets {} more "
+                                         "when they are created again; restart them, and ask again",
+                                         today.release->title(), placed, all, routed),
+                             kMayDiffer});
+    return;
+  }
   today.caveats.push_back(
       {CaveatKind::kAssumption,
        fmt::format("the release {} has only {} of {} pods, and this assumes that the others stay "
@@ -92,7 +103,15 @@ Result<TodaysScheduler, Failure> load_todays_scheduler(const std::string& file,
     doubt_routing(snapshot, today);
     return today;
   }
-  if (file.empty()) today.configuration.name = "default";
+  if (file.empty()) {
+    today.configuration.name = "default";
+    today.caveats = unknown_config(snapshot);
+  } else if (today.source == TodaysSource::kFile) {
+    // Every saving is measured from this file.
+    const SnapshotPod any;
+    today.caveats = unloaded_config(snapshot, {&any}, today.configuration);
+    for (Caveat& each : today.caveats) each.effect = kMayDiffer;
+  }
   const std::string evidence = packing_profile_evidence(snapshot, provider);
   if (file.empty() && !evidence.empty()) {
     today.source = TodaysSource::kPackingProfile;

@@ -39,6 +39,7 @@ std::int64_t seconds_ignored_at(std::int64_t now, const SnapshotPod& pod) {
 SchedulerNames served_names(const Snapshot& snapshot, std::span<const Configuration> running) {
   SchedulerNames names = {std::string(kDefaultScheduler)};
   for (const SnapshotPod& pod : snapshot.pods) {
+    if (pod.routing != Routing::kNone) names.insert(pod.scheduler_name);
     if (pod.state == PodState::kTemplate) continue;
     if (!pod.node_name.empty() || was_tried(pod)) names.insert(pod.scheduler_name);
   }

@@ -97,7 +97,7 @@ Caveats study_caveats(const Scene& scene, const std::vector<const SnapshotPod*>&
   Caveats caveats;
   for (const Configuration& each : configurations) {
     add_caveats(caveats, not_considered(scene.snapshot_cluster(), pods, each),
-                configurations.size() > 1 ? kAnyEffect : kMayFitOtherwise);
+                configurations.size() > 1 ? kAnyEffect : kMayFitOtherwise | kMayNotStart);
   }
   add_caveats(caveats, replaced_schedulers(pods, configurations));
   return caveats;

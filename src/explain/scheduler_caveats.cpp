@@ -12,7 +12,10 @@
 #include "cluster/scheduler_names.hpp"
 #include "cluster/selector_text.hpp"
 #include "cluster/unlisted_resources.hpp"
+#include "cluster/workloads.hpp"
 #include "explain/idle_scheduler.hpp"
+#include "kube/objects/own_scheduler.hpp"
+#include "schedule/plugins/plugin.hpp"
 
 namespace tightfit {
 namespace {
@@ -75,7 +78,26 @@ Caveats scheduler_caveats(const Snapshot& snapshot, const std::vector<const Snap
                        "scheduler checks that by itself and finds enough",
                        first_few(unlisted, " and ")));
   }
+  for (const schedule::Profile& profile : configuration.profiles) {
+    if (schedule::has_filter(profile, schedule::Plugin::kNodeResourcesFit) ||
+        !profile.unmodelled.empty() ||
+        (!configuration.takes_all && asked_names(pods, {profile.scheduler_name}).empty())) {
+      continue;
+    }
+    assume(kMayNotStart, fmt::format("the profile {} lacks the filter of NodeResourcesFit, so it "
+                                     "also chooses full nodes, whose kubelets reject the pods",
+                                     profile.scheduler_name));
+  }
+  if (configuration.name.empty() && !asked_names(pods, {std::string(kDefaultScheduler)}).empty()) {
+    add_caveats(caveats, unknown_config(snapshot));
+  }
   if (configuration.takes_all) return caveats;
+  if (const auto guessed = std::ranges::find(pods, Routing::kAssumed, &SnapshotPod::routing);
+      guessed != pods.end()) {
+    assume(kMayDiffer, fmt::format("the input lacks the chart's routing, and this assumes that new "
+                                   "pods in the namespace {} are routed to {}, as other pods were",
+                                   (*guessed)->namespace_name, (*guessed)->scheduler_name));
+  }
   for (const auto& [name, release] : configuration.assumed) {
     if (asked_names(pods, {name}).empty()) continue;
     assume(kMayDiffer, fmt::format("the input lacks the ConfigMap {}{}, so {} is assumed to score "
@@ -110,6 +132,30 @@ Caveats replaced_schedulers(const std::vector<const SnapshotPod*>& pods,
                                    name)});
   }
   return caveats;
+}
+
+Caveats unknown_config(const Snapshot& snapshot) {
+  const SnapshotPod* const pod = own_scheduler(snapshot, /*has_config=*/true);
+  if (pod == nullptr) return {};
+  return {{CaveatKind::kAssumption,
+           fmt::format("{} runs with --config={}, and this assumes kube-scheduler's defaults; -c "
+                       "takes that file",
+                       pod_title(*pod), *pod->scheduler_config),
+           kMayDiffer}};
+}
+
+Caveats unloaded_config(const Snapshot& snapshot, const std::vector<const SnapshotPod*>& pods,
+                        const Configuration& configuration) {
+  if (configuration.name.empty() || configuration.name == "default" ||
+      (!configuration.takes_all && configuration.others.contains(kDefaultScheduler)) ||
+      asked_names(pods, {std::string(kDefaultScheduler)}).empty()) {
+    return {};
+  }
+  const SnapshotPod* const pod = own_scheduler(snapshot, /*has_config=*/false);
+  if (pod == nullptr) return {};
+  return {{CaveatKind::kAssumption,
+           fmt::format("{} runs without --config, so {} is not in effect in the cluster",
+                       pod_title(*pod), configuration.name)}};
 }
 
 }  // namespace tightfit

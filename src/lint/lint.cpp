@@ -11,6 +11,7 @@
 #include "config/embedded_config.hpp"
 #include "core/semantics.hpp"
 #include "kube/devices/device_counts.hpp"
+#include "kube/objects/own_scheduler.hpp"
 #include "lint/deployment_rules.hpp"
 #include "rules/rules.hpp"
 
@@ -26,6 +27,8 @@ void advise(const RuleInput& input, const EmbeddedConfig* embedded, std::string_
   lint_cluster_resources(input);
   lint_cluster_labels(input);
   lint_cluster_profiles(input);
+  lint_unloaded_config(input);
+  lint_resource_filter(input);
   lint_shapes(input);
   lint_tightfit_args(input);
   lint_crowding(input);
@@ -119,6 +122,9 @@ std::optional<Target> parse_target(std::string_view name) {
 ClusterFacts collect_facts(const Snapshot& snapshot) {
   ClusterFacts facts;
   facts.nodes = snapshot.nodes.size();
+  if (const SnapshotPod* const own = own_scheduler(snapshot, /*has_config=*/false)) {
+    facts.unconfigured_scheduler = own->name;
+  }
   facts.device_only_zones = find_device_only_zones(snapshot);
   for (const SnapshotNode& node : snapshot.nodes) {
     const schedule::Resources& resources = node.allocatable;

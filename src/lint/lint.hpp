@@ -75,6 +75,8 @@ std::string findings_line(std::string_view text, std::string_view file, Semantic
 void lint_weights(const RuleInput& input);
 void lint_cluster_labels(const RuleInput& input);
 void lint_cluster_profiles(const RuleInput& input);
+void lint_unloaded_config(const RuleInput& input);
+void lint_resource_filter(const RuleInput& input);
 void lint_shapes(const RuleInput& input);
 void lint_tightfit_args(const RuleInput& input);
 void lint_packing(const RuleInput& input);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The names of profiles, compared with those that pods ask for.
+// Profiles that place no pod, or that place pods where they cannot run.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -47,6 +47,39 @@ void lint_cluster_profiles(const RuleInput& input) {
                          fmt::format("no pod has the schedulerName {}, so this profile places none",
                                      tightfit::quoted(name)));
     }
+  }
+}
+
+void lint_unloaded_config(const RuleInput& input) {
+  const auto& cluster = input.options.cluster;
+  if (!cluster || cluster->unconfigured_scheduler.empty() || input.root() == nullptr ||
+      std::ranges::count(input.config.profiles, "default-scheduler", &DecodedProfile::name) == 0) {
+    return;
+  }
+  input.problems.add(rules::kConfigNotLoaded, *input.root(), FieldPath(),
+                     fmt::format("the pod {} runs without --config, so this file is not in effect",
+                                 cluster->unconfigured_scheduler));
+}
+
+void lint_resource_filter(const RuleInput& input) {
+  const FieldPath root;
+  const FieldPath list = root.child("profiles");
+  for (std::size_t i = 0; i < input.config.profiles.size(); ++i) {
+    const DecodedProfile& profile = input.config.profiles[i];
+    const auto is_foreign = [&](const EnabledPlugin& each) {
+      return !is_known_plugin(each.name, profile.plugins.semantics);
+    };
+    const auto checks_room = [&](const EnabledPlugin& each) {
+      return each.name == "NodeResourcesFit" || each.name == "TightFit" || is_foreign(each);
+    };
+    if (profile.value == nullptr ||
+        std::ranges::any_of(profile.plugins.multi_point.enabled, is_foreign) ||
+        std::ranges::any_of(plugins_at(profile.plugins, ExtensionPoint::kFilter), checks_room)) {
+      continue;
+    }
+    input.problems.add(rules::kNoResourceFilter, *profile.value, list.index(i),
+                       "the filter of NodeResourcesFit is disabled, so pods also go to full nodes, "
+                       "whose kubelets reject them");
   }
 }
 

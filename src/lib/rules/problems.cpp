@@ -47,6 +47,8 @@ const std::vector<const Rule*>& all_rules() {
         &kResourceNotOnNodes,
         &kLabelNotOnNodes,
         &kUnusedProfile,
+        &kConfigNotLoaded,
+        &kNoResourceFilter,
         &kMisspeltScheduler,
         &kRequestedNotScored,
         &kShapeFlat,

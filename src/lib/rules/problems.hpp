@@ -93,6 +93,10 @@ inline constexpr Rule kLabelNotOnNodes{"label-not-on-nodes", kWarning,
                                        "No node of the cluster has the label"};
 inline constexpr Rule kUnusedProfile{"unused-profile", kNote,
                                      "No pod of the cluster names the profile"};
+inline constexpr Rule kConfigNotLoaded{"config-not-loaded", kNote,
+                                       "The cluster's kube-scheduler runs without --config"};
+inline constexpr Rule kNoResourceFilter{"no-resource-filter", kNote,
+                                        "No filter checks whether a node has room for a pod"};
 inline constexpr Rule kMisspeltScheduler{
     "misspelt-scheduler", kWarning, "Pods of the cluster wait for a scheduler of a similar name"};
 inline constexpr Rule kRequestedNotScored{"requested-not-scored", kWarning,

@@ -33,6 +33,7 @@ struct ClusterFacts {
   // By the name of a DeviceClass: the most devices that a node has of it.
   std::map<std::string, std::int64_t, std::less<>> devices;
   std::map<std::string, std::string> device_only_zones;  // see find_device_only_zones()
+  std::string unconfigured_scheduler;  // the pod of kube-scheduler, if it has no --config
 
   // Nodes that some pods require and need much of. collect_facts() leaves this list empty.
   struct NeededNodes {

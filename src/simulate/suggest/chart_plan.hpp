@@ -7,13 +7,11 @@
 #include <string>
 #include <string_view>
 
+#include "cluster/routing.hpp"
 #include "simulate/suggest/candidates.hpp"
 #include "simulate/suggest/unrouted_pods.hpp"
 
 namespace tightfit {
-
-// The schedulerName of a new release.
-inline constexpr const char* kChartProfile = "tightfit";
 
 // What the pods of a release show.
 struct ReleaseState {

@@ -8,19 +8,12 @@
 #include "cluster/chart_release.hpp"
 #include "cluster/predicates.hpp"
 #include "cluster/provider.hpp"
+#include "cluster/routing.hpp"
 #include "cluster/scheduler_names.hpp"
 #include "cluster/workloads.hpp"
 
 namespace tightfit {
 namespace {
-
-std::set<std::string> extended_requests_of(const SnapshotPod& pod) {
-  std::set<std::string> names;
-  for (const schedule::ScalarAmount& each : pod.filter_request.scalars) {
-    if (each.amount > 0 && is_extended_resource_name(each.name)) names.insert(each.name);
-  }
-  return names;
-}
 
 bool could_be_routed(const SnapshotPod& pod) {
   return is_reschedulable(pod) && !is_provider_namespace(pod.namespace_name);
@@ -80,32 +73,6 @@ UnroutedPods find_unrouted_pods(const Snapshot& snapshot) {
     }
   }
   return found;
-}
-
-std::size_t forget_former_routing(Snapshot& snapshot, std::string_view routed_name) {
-  const auto runs_our_scheduler = [](const SnapshotPod& pod) {
-    const auto is_ours = [](std::string_view name) {
-      return name.find("tightfit-scheduler") != name.npos;
-    };
-    return std::ranges::any_of(pod.images, is_ours) ||
-           std::ranges::any_of(pod.pod.containers, is_ours, &Container::name);
-  };
-  if (std::ranges::count(snapshot.pods, routed_name, &SnapshotPod::scheduler_name) == 0 ||
-      std::ranges::any_of(snapshot.pods, runs_our_scheduler)) {
-    return 0;
-  }
-  const RoutingSurvey survey(snapshot);
-  const Workloads workloads(snapshot);
-  std::size_t forgotten = 0;
-  for (SnapshotPod& pod : snapshot.pods) {
-    if (pod.state != PodState::kBound || pod.scheduler_name != routed_name) continue;
-    const auto source = survey.templates.find(workloads.owner_of(pod));
-    if (source != survey.templates.end() && source->second->scheduler_name == kDefaultScheduler) {
-      pod.scheduler_name = kDefaultScheduler;
-      ++forgotten;
-    }
-  }
-  return forgotten;
 }
 
 }  // namespace tightfit

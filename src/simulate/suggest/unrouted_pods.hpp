@@ -30,9 +30,4 @@ struct UnroutedPods {
 // A pod whose scheduler differs from that of its template shows a webhook. Thread-safe.
 UnroutedPods find_unrouted_pods(const Snapshot& snapshot);
 
-// After the chart is uninstalled, running pods keep the schedulerName that routing gave them, and
-// their successors will not have it. Gives these pods the name of their template again, and returns
-// how many they are. Changes nothing while any pod runs our scheduler.
-std::size_t forget_former_routing(Snapshot& snapshot, std::string_view routed_name);
-
 }  // namespace tightfit
