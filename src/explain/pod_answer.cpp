@@ -91,6 +91,20 @@ void find_ways_out(SnapshotCluster& cluster, PodAnswer& answer) {
   // It would read as if the resize preempted them.
   if (pending_resize(pod) == nullptr) find_preemption(cluster, answer);
   answer.oversize = find_oversize(cluster, placement);
+  for (const schedule::ScalarAmount& each : placement.asked.filter_request.scalars) {
+    const auto lacks_it = [&](const schedule::Refusal& refusal) {
+      return std::ranges::count(refusal.resources, each.name) > 0;
+    };
+    if (std::ranges::none_of(placement.account.refusals, lacks_it)) continue;
+    for (DeviceOffer& offer : find_device_offers(cluster.snapshot(), each.name)) {
+      // The offer tells more than the guesses that the plugin is down or that the name is misspelt.
+      if (answer.oversize && answer.oversize->resource == each.name) {
+        answer.oversize->listed = false;
+        answer.oversize->meant.clear();
+      }
+      answer.offers.push_back(std::move(offer));
+    }
+  }
   if (!answer.victims && pod.state == PodState::kPending) {
     answer.departure = find_departure(cluster, placement);
   }
@@ -198,6 +212,12 @@ PodAnswer explain_pod(SnapshotCluster& cluster, const SnapshotPod& pod,
       explain_pod(cluster, pod, configuration.profiles[own.value_or(0)], rival, competitors);
   if (answer.placement.kubelet) return answer;
   answer.idle = find_idle_scheduler(cluster.snapshot(), pod, own.has_value());
+  for (const schedule::Profile& each : configuration.profiles) {
+    if (pod.scheduler_name == kDefaultScheduler && !configuration.takes_all &&
+        each.scheduler_name != kDefaultScheduler) {
+      answer.other_profiles.push_back(each.scheduler_name);
+    }
+  }
   if (own) return answer;
   answer.unserved = similar_scheduler(configuration, pod.scheduler_name);
   for (const schedule::Profile& each : configuration.profiles) {

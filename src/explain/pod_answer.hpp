@@ -14,6 +14,7 @@
 #include "cluster/placement.hpp"
 #include "core/node_score.hpp"
 #include "explain/caveat.hpp"
+#include "explain/device_offers.hpp"
 #include "explain/free_room.hpp"
 #include "explain/idle_scheduler.hpp"
 #include "explain/workload_cause.hpp"
@@ -279,6 +280,9 @@ struct PodAnswer {
   // Set if no scheduler seems to run for its schedulerName: to a similar name, or to "".
   std::optional<std::string> unserved;
   std::vector<std::string> given_profiles;  // then: the names of those that -c has given
+  std::vector<std::string>
+      other_profiles;               // of a pod of default-scheduler: what else it could name
+  std::vector<DeviceOffer> offers;  // if it fits nowhere
   std::optional<IdleScheduler> idle;
   // Topology keys of its preferences and anti-affinity that no node has.
   std::vector<std::string> missing_spread_keys;

@@ -18,6 +18,8 @@
 #include "report/cluster_report.hpp"
 #include "report/deprecated_members.hpp"
 #include "report/explain_words.hpp"
+#include "report/lead_words.hpp"
+#include "report/node_side_words.hpp"
 #include "report/render/amount_text.hpp"
 #include "report/render/table.hpp"
 #include "report/replica_words.hpp"
@@ -57,11 +59,13 @@ class TextAnswer {
     compare_message();
     say(claim_text(cluster_, answer_.placement));
     if (answer_.oversize) say(oversize_text(*answer_.oversize));
+    say_all(offer_sentences(answer_));
     say(workload_cause_text(cluster_, answer_));
     say(room_text(answer_));
     if (answer_.remedy) say_remedy(remedy_text(cluster_, *answer_.remedy));
     for (const std::string& note : missing_key_texts(answer_)) say(note);
     say(replica_limit_text(cluster_, answer_));
+    say_all(lead_sentences(cluster_, answer_));
     note_tie();
     compare_nodes();
     add_arithmetic();
@@ -90,6 +94,11 @@ class TextAnswer {
   std::string ranked(std::size_t rank) const { return name(answer_.placement.node(rank)); }
 
   void say(const std::string& sentence) { out_.say(sentence); }
+  void say_all(const std::vector<std::string>& sentences) {
+    std::string text;
+    for (const std::string& each : sentences) text += (text.empty() ? "" : " ") + each;
+    say(text);
+  }
   void begin() { out_.put("\n"); }
 
   void say_remedy(std::string text) {
@@ -366,6 +375,7 @@ class TextAnswer {
               " instead of " + std::to_string(influence.weight) + ".";
     }
     say(text);
+    say(outvoting_text(answer_));
   }
 
   // Names the objects that are missing in the dump.
@@ -470,6 +480,11 @@ void add_causes(const SnapshotCluster& cluster, const PodAnswer& answer, Json& d
   const SnapshotPod& pod = *answer.placement.pod;
   if (answer.creation) document["notCreated"] = creation_json(*answer.creation);
   if (pod.gated) document["schedulingGates"] = pod.gates;
+  for (const std::string& each : lead_sentences(cluster, answer)) document["lead"].push_back(each);
+  if (const std::string text = outvoting_text(answer); !text.empty()) {
+    document["lead"].push_back(text);
+  }
+  for (const std::string& each : offer_sentences(answer)) document["notes"].push_back(each);
   for (const std::string& note : missing_key_texts(answer)) document["notes"].push_back(note);
   const auto add = [&](const Obstacle& obstacle, schedule::NodeId node) {
     const std::string detail = obstacle_text(obstacle, OutputFormat::kWide);

@@ -11,6 +11,7 @@
 #include "explain/causes.hpp"
 #include "explain/status_message.hpp"
 #include "report/cause_words.hpp"
+#include "report/node_side_words.hpp"
 #include "report/removal_words.hpp"
 #include "report/render/amount_text.hpp"
 #include "report/render/statement.hpp"
@@ -272,7 +273,7 @@ std::string headline(const SnapshotCluster& cluster, const PodAnswer& answer) {
   }
   switch (pod.state) {
     case PodState::kTerminal:
-      return text + title + " has finished. " + outcome("If it were created again, it");
+      return text + title + pod_state_text(pod) + " " + outcome("If it were created again, it");
     case PodState::kTemplate:
       if (!pod.gates.empty() && text.empty()) {
         return "A pod of " + title +
@@ -314,7 +315,7 @@ std::string headline(const SnapshotCluster& cluster, const PodAnswer& answer) {
     case PodState::kBound:
       break;
   }
-  return text + title + " is on " + pod.node_name + ". " + outcome("Placed now, it");
+  return text + title + pod_state_text(pod) + " " + outcome("Placed now, it");
 }
 
 std::string failure_message(const SnapshotCluster& cluster, const Placement& placement) {
@@ -431,7 +432,8 @@ std::string short_obstacle_text(const Obstacle& obstacle) {
     if (shortage.allocatable == 0) {
       text += "no " + shortage.name;
     } else if (shortage.requested > shortage.allocatable) {
-      text += amount_text(shortage.name, shortage.allocatable) + " " + shortage.name + " in total";
+      text += amount_text(shortage.name, shortage.allocatable) + " " + shortage.name +
+              (shortage.name.find('/') == std::string::npos ? " in total" : " allocatable");
     } else {
       text += amount_text(shortage.name, free_amount(shortage)) + " " + shortage.name + " free";
     }

@@ -94,6 +94,12 @@ Json outcome_json(const ForecastView& view, std::size_t configuration) {
         text_or_null(std::string(value_at(shape->node.labels, kInstanceTypeLabel)));
     item["nodes"] = nodes;
   }
+  std::set<std::string_view> removed;
+  for (const SnapshotNode& node : forecaster.measurer().scene().snapshot().nodes) {
+    removed.insert(node.name);
+  }
+  for (const NamedNode& node : result.details.nodes) removed.erase(node.name);
+  if (forecaster.scenario().period) json["removedNodes"] = removed;
   json["nodesByGroup"] = result.details.group_sizes;
   json["exceededLimits"] = limits_json(result.details.limits);
   const bool has_loss = forecaster.scenario().loss.kind != NodeLoss::Kind::kNone;

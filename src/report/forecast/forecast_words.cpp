@@ -296,7 +296,6 @@ class Story {
                           loss.most_down, counted(std::ssize(loss.down_there), "workload")),
               "no replica is left of " + listed_names(loss.down_there)),
           true);
-      has_loss_verdict_ = true;
     }
     if (sentences_.empty() && view_.count() == 1) {
       // Each run chooses its own worst zone or node, so the ranges are not those of a named one.
@@ -319,7 +318,9 @@ class Story {
     Range down = range(MeasureId::kWorkloadsDown);
     if (loss.control_plane) down = {down.lowest - 1, down.highest - 1};
     if (down.highest == 0) {
-      if (!loss.control_plane && !has_loss_verdict_) say("Every workload keeps a replica.");
+      if (!loss.control_plane && !has_loss_verdict_ && loss.most_down.empty()) {
+        say("Every workload keeps a replica.");
+      }
       return;
     }
     std::vector<std::string> names;
