@@ -291,8 +291,8 @@ esac
     def test_live_clusters_and_their_snapshots(self):
         items = cluster(wants(), *holder("train-0", "a", [0, 1]), meta(workload("new", **WITH_TEMPLATE), uid="u"))
         no_slices = [each for each in items if each["kind"] != "ResourceSlice"]
-        for objects, served, forbidden, expected in ((items, ["resourceslices"], False, "^team/new-1 would go to b"),
-                                                     (no_slices, ["resourceslices"], False, "^team/new-1 fits nowhere: "),
+        for objects, served, forbidden, expected in ((items, ["resourceslices"], False, "^A pod of team/deployment/new would go to b"),
+                                                     (no_slices, ["resourceslices"], False, "^A pod of team/deployment/new would fit nowhere"),
                                                      (items, ["resourceslices"], True, "^Not sure: .*resourceClaim g"),
                                                      (items, [], False, "^Not sure: .*resourceClaim g")):
             self.kubectl(objects, served, forbidden)

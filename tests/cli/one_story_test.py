@@ -1,0 +1,115 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: Apache-2.0
+"""On seeded clusters, all commands tell the same story. TIGHTFIT_CLUSTERS sets how many are tried."""
+import csv
+import json
+import os
+import pathlib
+import tempfile
+import unittest
+
+from launcher import launch, main
+from seeded_clusters import GPU, KUBECTL, ZONE, listing, seeded_cluster
+from small_cluster import workload
+
+# These rules keep a node whatever happens to the other nodes.
+LASTING = {"NotAutoscaled", "NotInitialized", "NotEnoughPdb", "NodeGroupMinSizeReached"}
+
+
+class OneStory(unittest.TestCase):
+    def setUp(self):
+        self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        (self.folder / "kubectl").write_text(KUBECTL)
+        (self.folder / "kubectl").chmod(0o755)
+
+    def on_all(self, check):
+        for seed in range(int(os.environ.get("TIGHTFIT_CLUSTERS", "36"))):
+            self.items = seeded_cluster(seed)
+            self.nodes = {each["metadata"]["name"]: each for each in self.items if each["kind"] == "Node"}
+            (self.folder / "cluster").write_text(listing(self.items))
+            with self.subTest(seed=seed):
+                check(seed)
+
+    def call(self, line, *more, source=("-f", "cluster")):
+        done = launch(*line.split(), *more, *source, "--assume-complete", cwd=self.folder,
+                      env={**os.environ, "PATH": f"{self.folder}:{os.environ['PATH']}"})
+        self.assertIn(done.returncode, (0, 1), done.stderr)
+        return done
+
+    def ask(self, line, **options):
+        return json.loads(self.call(line + " -o json", **options).stdout)
+
+    def test_a_live_read_a_dump_and_a_snapshot_give_the_same_answers(self):
+        def check(_):
+            (self.folder / "snapshot").write_text(self.call("snapshot", source=()).stdout)
+            for line in ("explain deployment/w1", "explain node/n2", "drain", "simulate --duration 1h --runs 2",
+                         "suggest --fixed-nodes --no-files --runs 3"):
+                dump, live, stored = (self.ask(line, source=source) for source in (("-f", "cluster"), (), ("-f", "snapshot")))
+                # These members repeat the flags of the question.
+                for key in dump.keys() - {"cluster", "next", "steps", "routes"}:
+                    self.assertEqual((line, key, live[key], stored[key]), (line, key, dump[key], dump[key]))
+        self.on_all(check)
+
+    def test_explain_score_and_simulate_name_the_same_node(self):
+        def nodes_of(manifest):
+            (self.folder / "new").write_text(json.dumps(manifest))
+            placed = csv.DictReader(self.call("simulate --manifests new -o csv").stdout.splitlines())
+            return {self.ask("explain deployment/new -f new")["node"] or "",
+                    self.call("score deployment/new -f new --top 1 -o name").stdout.strip().removeprefix("node/"),
+                    *[row["NODE"] for row in placed if "new" in row["POD"]][:1]}
+
+        def check(seed):
+            named = nodes_of(workload("new", cpu="700m"))
+            named |= nodes_of(workload("new", cpu="700m", schedulerName="tightfit" if seed % 2 else "default-scheduler"))
+            self.assertEqual(len(named), 1, named)
+        self.on_all(check)
+
+    def test_drain_explain_node_and_the_forecast_agree_on_each_node(self):
+        def check(_):
+            explained = {name: self.ask("explain node/" + name) for name in self.nodes}
+            kept = {name for name, each in explained.items() if LASTING & {blocker["rule"] for blocker in each["blockers"]}}
+            can_go = {name for name, each in explained.items() if each["removable"]}
+            drain = self.ask("drain")
+            by_drain = set(drain["nodeAutoscaling"]["removable"]["nodes"])
+            self.assertFalse(by_drain & kept)
+            # What drain holds and the autoscaler removes has a reason of its own, and the reverse has a rule.
+            for each in drain["nodes"]:
+                self.assertNotEqual(each["drained"], bool(each["holds"]))
+                rules = {blocker["rule"] for blocker in explained[each["name"]]["blockers"]}
+                self.assertEqual("NotEnoughPdb" in rules, "DisruptionBudget" in {hold["reason"] for hold in each["holds"]})
+            # A Pending pod brings new nodes, after which the question is another one.
+            if any(each["metadata"]["name"] == "train" for each in self.items):
+                return
+            outcome = self.ask("simulate --duration 2h --rollout-interval 0 --runs 1")["outcome"]
+            gone = set(outcome.get("removedNodes", ()))
+            self.assertFalse(gone & kept)
+            self.assertEqual(bool(by_drain), bool(can_go))
+            if not any(each["replacement"] for each in explained.values()):
+                median = outcome["median"]
+                self.assertEqual(bool(gone) or median["nodes"] < len(self.nodes), bool(can_go))
+        self.on_all(check)
+
+    def test_no_command_advertises_a_change_without_the_harm_that_another_finds(self):
+        def check(_):
+            drained = [each["name"] for each in self.ask("drain")["nodes"] if each["drained"]]
+            for name in drained:
+                self.assertNotIn("NodeGroupMinSizeReached", self.call("explain node/" + name).stdout)
+            if any(each["metadata"]["name"] == "train" for each in self.items):
+                self.assertIn("Insufficient " + GPU, self.ask("explain")["message"])
+                self.assertFalse([name for name in drained if GPU in self.nodes[name]["status"]["allocatable"]])
+            if drained:
+                self.assertEqual(self.ask("simulate --runs 5 --remove-nodes " + ",".join(drained))["outcome"]["median"]["podsLost"], 0)
+        self.on_all(check)
+
+    def test_the_check_of_the_worst_zone_fails_exactly_if_that_of_a_named_zone_does(self):
+        def check(_):
+            zones = {each["metadata"]["labels"].get(ZONE) for each in self.nodes.values()} - {None}
+            for condition in ("workloadsDown > 0", "podsLost > 1", "nodesUsed < 3"):
+                fails = {zone: self.call("simulate --runs 5 --remove-nodes", zone, "--fail-on", condition).returncode == 1
+                         for zone in (*zones, "worst-zone")}
+                self.assertEqual(fails.pop("worst-zone"), any(fails.values()), (condition, fails))
+        self.on_all(check)
+
+
+if __name__ == "__main__":
+    main()
