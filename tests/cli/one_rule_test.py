@@ -50,10 +50,12 @@ class Autoscalers(unittest.TestCase):
         guarded = meta(pod("job-0", "a"), annotations={"karpenter.sh/do-not-disrupt": "true"})
         for spec, drifted in ({}, "True"), ({"expireAfter": "720h10m"}, "False"):
             status = {"nodeName": "a", "conditions": [{"type": "Drifted", "status": drifted}]}
-            for grace, hours, gone in ({}, 3, []), ({"terminationGracePeriod": "2h"}, 1, []), ({"terminationGracePeriod": "2h"}, 3, ["a"]):
+            for grace, gone in ({}, []), ({"terminationGracePeriod": "2h"}, ["a"]):
                 claim = meta(thing("karpenter.sh/v1", "NodeClaim", "a", "", spec=spec | grace, status=status), creationTimestamp=OLD)
-                answer = document([pool_node("a"), node_pool(), guarded, claim], *PERIOD, f"--duration={hours}h")
-                self.assertEqual(answer["outcome"]["removedNodes"], gone, (spec, grace, hours))
+                answer = document([pool_node("a"), node_pool(), guarded, claim], *PERIOD, "--duration=3h")
+                self.assertEqual(answer["outcome"]["removedNodes"], gone, (spec, grace))
+                if grace and not spec:  # The replacement runs beside the drifted node for two hours.
+                    self.assertEqual(answer["outcome"]["median"]["nodeHours"], 5)
 
     def test_a_node_pool_that_is_not_ready_does_not_grow(self):
         for ready, nodes in ("True", 2), ("False", 1):
@@ -63,7 +65,7 @@ class Autoscalers(unittest.TestCase):
     def test_drain_stops_at_the_minimum_and_warns_for_named_nodes(self):
         items = [*(node(name, {GROUP: "main"}) for name in "abcd"), system_pod("cluster-autoscaler", "a", "--nodes=3:6:main")]
         self.assertEqual(sum(each["drained"] for each in document(items, "drain")["nodes"]), 1)
-        self.assertIn("below its minimum", said(items, "drain", "b", "c"))
+        self.assertIn("below its minimum", run(items, "drain", "b", "c").stderr)
 
 
 class Schedulers(unittest.TestCase):

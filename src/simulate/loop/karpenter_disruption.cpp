@@ -299,6 +299,14 @@ void Karpenter::disrupt(ClusterState& state) {
                     !allows(status.is_empty ? "Empty" : "Underutilized"))) {
       continue;
     }
+    // A replacement stays nominated for the pods that wait out a terminationGracePeriod.
+    if (std::ranges::any_of(commands_, [&](const Command& each) {
+          const Millis joined_after = status.first_event - each.drain_from;
+          return statuses_[each.node].grace && state.nodes()[id].shape != nullptr &&
+                 joined_after >= 0 && joined_after <= kValidation;
+        })) {
+      continue;
+    }
     if (status.is_empty) {
       begin_command(state, id, nullptr);
       ++size.disrupted;
