@@ -192,6 +192,7 @@ class ValidateCommand final : public Command {
   std::optional<Failure> check(const LintOptions& options, LintedFile& file) const {
     if (!fix_) {
       file.report = lint_configuration(file.text, options);
+      tell_of_migration(file.text, options, file.report);
       return std::nullopt;
     }
     FixResult result = fix_configuration(file.text, options);

@@ -83,7 +83,10 @@ void lint_deployment(const RuleInput& input, const EmbeddedConfig* embedded,
   LeaseUse lease = lease_use(input);
   bool flags_name_lease = false;
   if (embedded != nullptr) {
-    if (embedded->origin == Origin::kInstaller || embedded->field.ends_with("rawConfig")) return;
+    if (embedded->origin == Origin::kInstaller || embedded->origin == Origin::kHelmValues ||
+        embedded->field.ends_with("rawConfig")) {
+      return;
+    }
     if (embedded->origin == Origin::kLaterDocument) {
       input.problems.add(rules::kLaterDocument, input.root()->offset, "",
                          "kube-scheduler reads only the first document of a file; give it this one "

@@ -260,9 +260,14 @@ class RewriteRound {
     if (wanted.is_string() && !is_empty && text_[begin] == '|') {
       const std::size_t body = after_line(text_, begin);
       const std::size_t word = text_.find_first_not_of(" \r\n", body);
-      return edits.push_back({body, slot.end,
-                              reindented(wanted.get<std::string>(), 0,
-                                         word - line_start(text_, word), line_break(text_))});
+      std::string lines = reindented(wanted.get<std::string>(), 0, word - line_start(text_, word),
+                                     line_break(text_));
+      lines.erase(lines.find_last_not_of(" \r\n") + 1);
+      return edits.push_back({body, text_.find_last_not_of(" \r\n", slot.end - 1) + 1, lines});
+    }
+    if (!is_empty && text_[begin] == '>') {
+      return edits.push_back(
+          {begin, text_.find_last_not_of(" \r\n", slot.end - 1) + 1, inline_text});
     }
     if (in_flow) return edits.push_back({begin, slot.end, inline_text});
     if (slot.member == nullptr) {
@@ -318,7 +323,9 @@ void replace_config(Tree& tree, const EmbeddedConfig& config, const Tree& old,
   if (tree.is_string()) {
     const auto& text = tree.get_ref<const std::string&>();
     if (text == config.text) {
-      tree = changed;
+      // A block with "|-" has no last line break, and one with "|+" may have several.
+      tree = changed.substr(0, changed.find_last_not_of("\r\n") + 1) +
+             text.substr(text.find_last_not_of("\r\n") + 1);
     } else if (const auto inner = find_embedded_configs(text); inner.size() == 1) {
       tree = rewrite_embedded(text, inner.front(), changed).value_or(text);
     }
@@ -331,6 +338,11 @@ void replace_config(Tree& tree, const EmbeddedConfig& config, const Tree& old,
       if (!tree.contains(key)) now.erase(key);
     }
     tree = std::move(now);
+    return;
+  }
+  if (config.origin == EmbeddedConfig::Origin::kHelmValues && tree.is_object() &&
+      tree.contains("profiles") && same_tree(tree["profiles"], old["profiles"])) {
+    tree.update(without_identity(read_tree(changed)));
     return;
   }
   if (!tree.is_structured()) return;

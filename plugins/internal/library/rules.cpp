@@ -15,5 +15,6 @@
 #include "rules/plugin_rules.cpp"
 #include "rules/problems.cpp"
 #include "rules/resource_rules.cpp"
+#include "rules/templates.cpp"
 #include "rules/verdict.cpp"
 // NOLINTEND(bugprone-suspicious-include)

@@ -184,6 +184,8 @@ class JsonStream {
         more = read_bare_list();
       } else if (first == '=' && at_log(window_)) {
         more = skip_log(window_, sink_);
+      } else if (first == '#' || is_yaml_marker(window_.text(), "---")) {
+        return read_yaml_stream(window_, sink_);  // as kubectl does
       } else {
         more = stop(window_.position(), "expected an object, got " + shown(window_.text()));
       }

@@ -10,7 +10,7 @@ namespace tightfit {
 
 bool is_yaml_marker(std::string_view line, std::string_view marker) {
   return line.starts_with(marker) &&
-         (line.size() == marker.size() || line.find_first_of(" \t\r\n", marker.size()) == 3);
+         (line.size() == marker.size() || line.find_first_of(" \t\r\n#", marker.size()) == 3);
 }
 
 namespace {
@@ -55,6 +55,8 @@ class YamlStream {
   }
 
   bool read_document() {
+    // kubectl splits at this line, although YAML wants a space before the comment.
+    if (line_at(0).starts_with("---#")) window_.advance(3);
     std::size_t size = 0;
     bool directives = false;  // only directives so far: the document has not begun
     for (;;) {

@@ -11,6 +11,7 @@
 #include "config/installer_config.hpp"
 #include "config/profile_reader.hpp"
 #include "document/document.hpp"
+#include "document/scalar_parsers.hpp"
 
 namespace tightfit {
 
@@ -139,6 +140,8 @@ class Search {
       }
       return;
     }
+    const char* const coded = begins(value, "kind", "Secret") ? "data" : "binaryData";
+    if (const Value* const data = value.find(coded)) add_base64(*data, path.child(coded));
     // The kind decides, because a plugin's arguments have an apiVersion of the same group.
     if (begins(value, "kind", kKind)) return add_mapping(value, path);
     if (auto config = installer_config(value, path, document, text_)) {
@@ -159,6 +162,16 @@ class Search {
 
   void add_text(const Value& value, const FieldPath& path) {
     found.push_back({value.text, path.str(), offsets_of(value)});
+  }
+
+  void add_base64(const Value& data, const FieldPath& path) {
+    for (const Member& entry : data.members) {
+      const std::optional<std::string> text = decode_base64(entry.value->text);
+      if (!text || !is_config(*text)) continue;
+      found.push_back({*text, path.key(entry.key).str(),
+                       std::vector(text->size() + 1,
+                                   static_cast<std::uint32_t>(begin_ + entry.value->offset))});
+    }
   }
 
   // Texts may hold files, such as the Helm values of an Argo CD Application.
@@ -209,7 +222,10 @@ class Search {
 std::vector<EmbeddedConfig> find_configs(std::string_view file, int depth) {
   if (file.size() > kMaxTextBytes) return {};
   const auto has = [file](std::string_view word) { return file.find(word) != file.npos; };
-  if (!has("scheduler") && !has("Scheduler") && !has("nodeResource")) return {};
+  if (!has("scheduler") && !has("Scheduler") && !has("nodeResource") && !has("plugin") &&
+      !has("Secret") && !has("binaryData")) {
+    return {};
+  }
   const Document first = parse_document(file);
   std::optional<EmbeddedConfig::Origin> of_documents;
   if (first.root != nullptr) {
@@ -224,12 +240,8 @@ std::vector<EmbeddedConfig> find_configs(std::string_view file, int depth) {
     }
   }
   Search search(depth, of_documents);
-  for (std::size_t begin = 0; begin < file.size();) {
-    const std::size_t end = first.json ? file.size() : next_document(file, begin);
-    std::string_view document = file.substr(begin, end - begin);
-    if (document.ends_with("\n---")) document.remove_suffix(3);
-    search.search(document, begin);
-    begin = end;
+  for (const std::string_view document : split_documents(file)) {
+    search.search(document, static_cast<std::size_t>(document.data() - file.data()));
   }
   return std::move(search.found);
 }

@@ -15,6 +15,7 @@ struct EmbeddedConfig {
   enum class Origin : std::uint8_t {
     kNested,         // a string or a mapping in another object
     kInstaller,      // kops, kubespray or Talos completes it for the cluster's own scheduler
+    kHelmValues,     // a chart completes it, in a way that the file does not show
     kLaterDocument,  // a YAML document behind objects of other kinds
     kEks,            // Amazon EKS's kubeSchedulerConfig: the arguments of NodeResourcesFit alone
   };

@@ -28,7 +28,8 @@ class ConfigWriter {
     config_.origin = origin;
   }
 
-  EmbeddedConfig write(const std::vector<Member>& members, std::string field) {
+  EmbeddedConfig write(const std::vector<Member>& members, std::string field,
+                       bool is_profile = false) {
     const std::size_t first = members.front().offset;
     const auto add_default = [&](const std::string& key, std::string_view value) {
       if (std::none_of(members.begin(), members.end(),
@@ -39,8 +40,9 @@ class ConfigWriter {
     append("--- {", first);
     add_default("apiVersion", kGroupVersion);
     add_default("kind", "KubeSchedulerConfiguration");
-    append("\n", first);
+    append(is_profile ? "profiles: [{\n" : "\n", first);
     write_members(members, config_.origin == EmbeddedConfig::Origin::kEks);
+    if (is_profile) append("]}", at_);
     move_to(std::min(text_.find('\n', at_), text_.size()));
     config_.offsets.push_back(static_cast<std::uint32_t>(at_));
     config_.field = std::move(field);
@@ -159,6 +161,42 @@ bool is_eks_setting(const Value& map) {
          });
 }
 
+// Whether the file may be the values of a chart. A configuration that lacks its kind is not. The
+// value `policy` of our own chart changes the profile, so those values have to be rendered.
+bool may_be_values(const Value& root) {
+  if (const Value* const kind = root.find("kind")) return kind->text == "HelmRelease";
+  const Value* const policy = root.find("policy");
+  return root.kind == ValueKind::kMap && root.find("apiVersion") == nullptr &&
+         root.find("profiles") == nullptr && (policy == nullptr || policy->text.empty());
+}
+
+std::optional<EmbeddedConfig> values_config(const Value& map, const FieldPath& path,
+                                            const Document& document, std::string_view text) {
+  const auto lists = [&](std::string_view list, std::string_view key) {
+    const Value* const found = map.find(list);
+    return found != nullptr && !found->items.empty() && found->items.front()->find(key) != nullptr;
+  };
+  const bool is_profile = lists("pluginConfig", "args");
+  const bool has_profiles = lists("profiles", "schedulerName") ||
+                            lists("profiles", "pluginConfig") || lists("profiles", "plugins");
+  if ((!is_profile && !has_profiles) || !may_be_values(*document.root)) return std::nullopt;
+  std::vector<Member> members = map.members;
+  std::erase_if(members, [&](const Member& each) {
+    if (each.key == "percentageOfNodesToScore") return false;
+    if (!is_profile) return each.key != "profiles" && each.key != "extenders";
+    // Some charts have their own form of the plugins.
+    if (each.key == "plugins") {
+      return each.value->members.empty() || each.value->find("enabled") != nullptr ||
+             each.value->find("disabled") != nullptr;
+    }
+    return each.key != "pluginConfig" && each.key != "schedulerName";
+  });
+  // A file with nothing but a profile is a piece of a configuration.
+  if (&map == document.root && members.size() == map.members.size()) return std::nullopt;
+  return ConfigWriter(document, text, EmbeddedConfig::Origin::kHelmValues)
+      .write(members, path.str(), is_profile);
+}
+
 }  // namespace
 
 std::optional<EmbeddedConfig> installer_config(const Value& map, const FieldPath& path,
@@ -178,7 +216,7 @@ std::optional<EmbeddedConfig> installer_config(const Value& map, const FieldPath
   std::string keys;
   for (const std::string_view key : talos_keys(map)) {
     config = config->find(key);
-    if (config == nullptr) return std::nullopt;
+    if (config == nullptr) return values_config(map, path, document, text);
     keys.append(keys.empty() ? "" : ".").append(key);
   }
   if (config->members.empty()) return std::nullopt;

@@ -106,15 +106,6 @@ NodeProperties node_properties(std::string_view text) {
   return properties;
 }
 
-std::size_t next_document(std::string_view file, std::size_t begin) {
-  constexpr std::string_view kMark = "\n---";
-  for (std::size_t at = file.find(kMark, begin); at != file.npos; at = file.find(kMark, at + 1)) {
-    const std::size_t end = at + kMark.size();
-    if (end == file.size() || std::string_view(" \t\r\n").find(file[end]) != file.npos) return end;
-  }
-  return file.size();
-}
-
 Document parse_document(std::string_view text, const DocumentLimits& limits) {
   if (text.size() > limits.text_bytes) {
     Document document;
@@ -123,6 +114,52 @@ Document parse_document(std::string_view text, const DocumentLimits& limits) {
     return document;
   }
   return is_json(text) ? read_json(text, limits) : read_yaml(text, limits);
+}
+
+namespace {
+
+// Where the next YAML document begins: after a line "---", or at the end of the file.
+std::size_t next_document(std::string_view file, std::size_t begin) {
+  constexpr std::string_view kMark = "\n---";
+  for (std::size_t at = file.find(kMark, begin); at != file.npos; at = file.find(kMark, at + 1)) {
+    const std::size_t end = at + kMark.size();
+    if (end == file.size() || std::string_view(" \t\r\n#").find(file[end]) != file.npos) return end;
+  }
+  return file.size();
+}
+
+// Returns the length of the object in JSON that another one follows, or else of the whole text.
+std::size_t first_json_length(std::string_view text) {
+  if (!is_json(text)) return text.size();
+  int depth = 0;
+  bool in_string = false;
+  for (std::size_t at = 0; at < text.size(); ++at) {
+    const char c = text[at];
+    if (c == '"') in_string = !in_string;
+    if (c == '\\') ++at;
+    if (in_string) continue;
+    if (c == '{') ++depth;
+    if (c == '}' && --depth == 0) return is_json(text.substr(at + 1)) ? at + 1 : text.size();
+  }
+  return text.size();
+}
+
+}  // namespace
+
+std::vector<std::string_view> split_documents(std::string_view file) {
+  std::vector<std::string_view> parts;
+  for (std::size_t begin = file.starts_with("---#") ? 3 : 0, end = 0; begin < file.size();
+       begin = end) {
+    end = next_document(file, begin);
+    // YAML allows a tab after the mark, but not at the beginning of a text.
+    if (begin > 0) begin = std::min(end, file.find_first_not_of(" \t", begin));
+    std::string_view rest = file.substr(begin, end - begin);
+    if (rest.ends_with("\n---")) rest.remove_suffix(3);
+    do {
+      rest.remove_prefix(parts.emplace_back(rest.substr(0, first_json_length(rest))).size());
+    } while (!rest.empty());
+  }
+  return parts;
 }
 
 }  // namespace tightfit

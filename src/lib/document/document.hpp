@@ -141,9 +141,6 @@ struct Document {
 // "{", as kube-scheduler does. An empty text is null.
 Document parse_document(std::string_view text, const DocumentLimits& limits = {});
 
-// Where the next YAML document begins: after a line "---", or at the end of the file.
-std::size_t next_document(std::string_view file, std::size_t begin);
-
 Document read_json(std::string_view text, const DocumentLimits& limits = {});
 
 // The part of a YAML text before a value: a tag, an anchor, and spaces and comments around them.
@@ -157,5 +154,9 @@ NodeProperties node_properties(std::string_view text);
 
 // Reads the first YAML document of `text` and ignores later ones.
 Document read_yaml(std::string_view text, const DocumentLimits& limits = {});
+
+// Splits a file as kubectl does: at lines that begin with "---", and between objects in JSON. The
+// parts refer to the file, and some may be empty. Thread-safe.
+std::vector<std::string_view> split_documents(std::string_view file);
 
 }  // namespace tightfit

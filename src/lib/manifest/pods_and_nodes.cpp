@@ -195,10 +195,8 @@ Result<PodsAndNodes, Finding> read_pods_and_nodes(std::string_view text, Semanti
     text = decoded;
   }
   ManifestsRead read{semantics, are_stored};
-  for (std::size_t begin = 0, end = 0; begin < text.size(); begin = end) {
-    end = next_document(text, begin);
-    std::string_view document = text.substr(begin, end - begin);
-    if (document.ends_with("\n---")) document.remove_suffix(3);
+  for (const std::string_view document : split_documents(text)) {
+    const auto begin = static_cast<std::size_t>(document.data() - text.data());
     read_manifest_document(document, read);
     if (read.errors.empty()) continue;
     Finding& first = read.errors.front();

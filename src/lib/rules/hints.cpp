@@ -21,9 +21,6 @@ namespace {
 
 // For characters that have a meaning in YAML where a value begins.
 Hint syntax_hint(std::string_view text, std::size_t offset) {
-  if (offset > 0 && text.substr(offset - 1, 2) == "{{") {
-    return {"this is a template: check the output of `helm template` instead", {}};
-  }
   if (offset > 0 && text[offset - 1] == '*') return {"write \"*\" in quotes", {}};
   const bool reserved =
       offset < text.size() && (text[offset] == '@' || text[offset] == '`' || text[offset] == '%');
@@ -545,7 +542,7 @@ Hint api_version_hint(const RuleInput& input, const Finding&, std::size_t offset
       std::find_if(std::begin(kRetiredVersions), std::end(kRetiredVersions),
                    [&](const RetiredVersion& version) { return version.name == value->text; });
   if (retired != std::end(kRetiredVersions)) {
-    return {std::string(retired->fate) + ", `tightfit migrate` rewrites the file", {}};
+    return {std::string(retired->fate) + "; see `tightfit migrate`", {}};
   }
   constexpr std::string_view kVersion = "/v1";
   const std::string_view text = value->text;

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "rules/rules.hpp"
+#include "rules/templates.hpp"
 
 namespace tightfit {
 namespace {
@@ -81,6 +82,19 @@ LintReport judge_configuration(std::string_view text, const LintOptions& options
   }
   std::stable_sort(report.problems.begin(), report.problems.end(),
                    [](const Finding& a, const Finding& b) { return a.offset < b.offset; });
+  // The file around a configuration may have such marks in other texts, so only one line counts
+  // there.
+  for (Finding& problem : report.problems) {
+    if (problem.rule->severity != Severity::kError) continue;
+    const std::string_view line = text.substr(text.substr(0, problem.offset).rfind('\n') + 1);
+    const std::string_view advice =
+        template_advice(embedded.empty() ? text : line.substr(0, line.find('\n')));
+    if (advice.empty()) break;
+    problem.message = problem.rule == &rules::kSyntax ? "not YAML" : problem.message;
+    problem.message.append("; ").append(advice);
+    problem.fix.clear();
+    break;
+  }
   return report;
 }
 
