@@ -4,6 +4,7 @@
 
 saving: the table of docs/reference/jobs.md, and the verdicts of `suggest`. It needs Azure's trace: see docs/public-data.md.
 growth: the CPU time for ten times the jobs on ten times the nodes, and the memory for a million rows.
+reading: the CPU time for a recording, against that for a dump of the same size.
 """
 import argparse
 import collections
@@ -13,6 +14,7 @@ import pathlib
 import random
 import statistics
 import tempfile
+import time
 from collections.abc import Iterable
 from typing import Any
 
@@ -119,10 +121,50 @@ def growth(tightfit: str, folder: pathlib.Path, gates: Object) -> bool:
     return bool(runs[1].seconds <= gates["growth"] * runs[0].seconds and runs[2].megabytes < gates["megabytes"])
 
 
+def recorded_pod(number: int, step: int) -> Object:
+    """The pod of a Job when it is created, bound, running, finished and deleted, which are the steps 0 to 4."""
+    def at(second: int) -> str:
+        return time.strftime("%FT%TZ", time.gmtime(BEGIN + 10 * number + second))
+    container = {"name": "main", "image": "ci/runner:1", "resources": {"requests": {"cpu": "10m", "memory": "16Mi"}},
+                 "env": [{"name": f"VARIABLE_{i}", "value": f"the value {i} of job {number}"} for i in range(20)]}
+    state = {"terminated": {"startedAt": at(1), "finishedAt": at(9), "exitCode": 0}} if step > 2 else {"running": {"startedAt": at(1)}}
+    status = {"phase": "Succeeded" if step > 2 else "Running", "startTime": at(1), "containerStatuses": [{"name": "main", "state": state}],
+              "conditions": [{"type": each, "status": "True", "lastTransitionTime": at(1)} for each in ("Initialized", "Ready", "PodScheduled")]}
+    return {"apiVersion": "v1", "kind": "Pod", "status": status if step > 1 else {"phase": "Pending"},
+            "metadata": {"name": f"job-{number}", "namespace": "ci", "uid": str(number), "resourceVersion": str(step),
+                         "creationTimestamp": at(0), "labels": {"job-name": f"job-{number}"}},
+            "spec": {"restartPolicy": "Never", "containers": [container]}}
+
+
+def reading(tightfit: str, folder: pathlib.Path, gates: Object) -> bool:
+    jobs, passes = 8000, True
+    write_cluster(folder / "cluster.json", 3)
+    for form, indent in ("events on one line", None), ("indented pods", 4):
+        dumps = json.JSONEncoder(indent=indent, separators=None if indent else (",", ":")).encode
+        with (folder / "jobs.csv").open("w") as file:
+            for number in range(jobs):
+                for step, event in enumerate(("ADDED", "MODIFIED", "MODIFIED", "MODIFIED", "DELETED")):
+                    pod = recorded_pod(number, step)
+                    print(dumps(pod if indent else {"type": event, "object": pod}), file=file)
+            size = file.tell()
+        pods = size // len(dumps(recorded_pod(jobs, 2)))
+        (folder / "dump.json").write_text('{"kind":"List","items":[' + ",".join(dumps(recorded_pod(i, 2)) for i in range(pods)) + "]}")
+        ratios = []
+        for _ in range(5):
+            answer, own = ask(tightfit, folder, "simulate", "--runs=1", "--duration=1m")
+            peer = cpu_time.run(tightfit, "requests", f"job-{pods - 1}", "-f", str(folder / "dump.json"), "-o", "json")
+            if answer["forecast"]["history"]["jobs"] != jobs or f"job-{pods - 1}" not in str(peer.output):
+                raise SystemExit("a file was not read to its end")
+            ratios.append(own.seconds / peer.seconds)
+        print(f"{form}, {size / 1e6:.0f} MB: {statistics.median(ratios):.2f} ({min(ratios):.2f} to {max(ratios):.2f}) times the time of a dump")
+        passes = passes and statistics.median(ratios) <= gates["of_dump"]
+    return passes
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("tightfit", type=os.path.abspath, help="an optimized build")
-    checks = {"saving": saving, "growth": growth}
+    checks = {"saving": saving, "growth": growth, "reading": reading}
     parser.add_argument("check", choices=checks)
     options = parser.parse_args()
     gates = read_gates("jobs")

@@ -268,7 +268,13 @@ std::vector<Finding> read_trace(ByteSource& source, const std::string& file,
   blocks.read_more();
   std::string& text = blocks.text;
   if (text.starts_with(kByteOrderMark)) text.erase(0, kByteOrderMark.size());
-  const bool is_json = trimmed(text, " \t\r\n").starts_with('{');
+  // nohup and kubectl may have written messages above the first object.
+  const bool is_json =
+      trimmed(text, " \t\r\n").starts_with('{') ||
+      (text.find(R"("Pod")", text.find("\n{")) != std::string::npos && !has_job_heading(text));
+  if (!is_json && text.find("kind: Pod") != std::string::npos && !has_job_heading(text)) {
+    return {{{file, 1, 1}, "has pods in YAML; a recording needs kubectl's --watch and -o json"}};
+  }
   const bool has_jobs = is_json ? text.find(R"("Pod")") < text.find(R"("HPAReplay")")
                                 : has_job_heading(text) &&
                                       !is_trace_heading(TableText(text, is_trace_heading).next());

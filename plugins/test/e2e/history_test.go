@@ -46,6 +46,9 @@ func TestWatchOfKubectlIsAHistory(t *testing.T) {
 	files := []string{recordPods(t, command), recordPods(t, strings.Replace(command, " --output-watch-events", "", 1))}
 	awaitRecorded(t, files, "web-", v1.PodRunning, 2)
 
+	// kubectl fails meanwhile, and the loop has to go on.
+	must(t, plane.RestartAPIServer(t.Context(), func() { time.Sleep(2 * time.Second) }))
+
 	var milliCPU, memory int64
 	for wave := range waves {
 		prefix := fmt.Sprint("job-", wave, "-")

@@ -54,6 +54,7 @@ void TableText::find_separator() {
     separator_ = c;
     return;
   }
+  if (first.find('|') != first.npos) separator_ = '|';  // as Slurm and psql write it
 }
 
 TableRow TableText::next() {
@@ -74,7 +75,7 @@ std::string TableText::number_text(const TableCell& cell) const {
   // English spreadsheets write tabs, but not semicolons, and then 64,000 may be a thousand times
   // more.
   constexpr std::size_t kGroup = 3;
-  if (separator_ == '\t' && text.size() - comma - 1 == kGroup) return text;
+  if (separator_ != ';' && text.size() - comma - 1 == kGroup) return text;
   text[comma] = '.';
   return text;
 }

@@ -24,8 +24,8 @@ inline constexpr std::size_t kMostTableFindings = 10;
 bool may_group_thousands(std::string_view text);
 
 // A table as programs and spreadsheets write it (CSV, RFC 4180). The first line decides whether
-// commas, semicolons or tabs separate the cells. Quoted cells may contain separators, line breaks
-// and doubled quotes. Lines end in any of the usual ways. It refers to the text.
+// commas, semicolons, tabs or bars separate the cells. Quoted cells may contain separators, line
+// breaks and doubled quotes. Lines end in any of the usual ways. It refers to the text.
 class TableText {
  public:
   explicit TableText(std::string_view text);

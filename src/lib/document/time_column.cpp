@@ -60,7 +60,7 @@ std::string rfc_clock(std::string_view text) {
     if (of_twelve < 1 || of_twelve > 12) return "";
     hour = std::to_string(100 + of_twelve % 12 + (pm ? 12 : 0)).substr(1);
   }
-  if (text.ends_with("UTC") || text.ends_with("GMT")) text.remove_suffix(3);
+  if (text.ends_with("UTC")) text.remove_suffix(3);
   std::string zone(trimmed(text));
   if (zone.size() == 3) zone += "00";
   if (zone.size() == 5) zone.insert(3, ":");
@@ -75,6 +75,7 @@ MaybeTime calendar_time(std::string_view text, std::string_view format) {
     if (!take_time_mark(text, mark)) return std::nullopt;
     date[i] = take_time_field(text);
   }
+  if (text.ends_with("GMT")) text.remove_suffix(3);  // Its T is no separator.
   if (date[0].size() != 4) {
     if (mark == "-" && date[2].size() == 2) return std::nullopt;  // the year may be at either end
     std::swap(date[0], date[2]);
@@ -150,6 +151,13 @@ MaybeTime time_in_format(std::string_view text, std::string_view format) {
   return time_in_unit(*number, has_unit ? format : unit_by_size(*number));
 }
 
+// A spreadsheet saves a long number as it shows it: 1.79600E+12 is exact only to three hours.
+// Programs that write all digits have a small e, or no plus sign.
+bool is_rounded_time(std::string_view text, double number) {
+  constexpr std::size_t kMostShown = 8;
+  return number >= 1e9 && text.find("E+") <= kMostShown;
+}
+
 // What else than seconds a number may be in a column that begins with `first`; "" for nothing.
 std::string_view rival_of_seconds(std::string_view text, double number, double first) {
   constexpr double kSerialOf2000 = 36'526;
@@ -191,6 +199,13 @@ void TimeColumn::detect(TableText& rows, std::size_t column) {
     if (column >= row.size()) continue;
     const TableCell& cell = row[column];
     if (const std::optional<double> number = time_number(cell.text)) {
+      if (is_rounded_time(cell.text, *number)) {
+        ambiguity_ = {tightfit::quoted(cell.text) +
+                          " was rounded by a spreadsheet; format the column as a whole number, and "
+                          "export it again from the original",
+                      cell.line, cell.column};
+        return;
+      }
       first = first.value_or(*number);
       const std::string_view rival = rival_of_seconds(cell.text, *number, *first);
       if (rival.empty() || !format_.empty()) return ambiguity_.reset();

@@ -27,8 +27,8 @@ class TimeColumn {
   // heading and the cells.
   TimeColumn(TableText rows, const TableRow& heading, std::size_t column, std::string_view format);
 
-  // Set if the column has two readings: the place of its first cell, and as the text a message that
-  // names both. Do not use read() then.
+  // Set if the column has two readings or is rounded: the place of its first cell, and as the text
+  // a message that says so. Do not use read() then.
   const std::optional<TableCell>& ambiguity() const { return ambiguity_; }
 
   // Milliseconds since 1970; empty if the text is no time.

@@ -11,6 +11,7 @@
 #include "report/forecast/forecast_report.hpp"
 #include "report/forecast/recommendation_words.hpp"
 #include "simulate/forecast/ending_pods.hpp"
+#include "simulate/history/history_doubts.hpp"
 
 namespace tightfit {
 namespace {
@@ -29,6 +30,27 @@ bool has_gaps(const JobHistory& history, const JobTotals& totals) {
   return history.missed_time > std::max(loop::kMinute, (totals.end - totals.begin) / 10);
 }
 
+// Returns "" if every column is read as what its heading says.
+std::string columns_clause(const JobHistory& history) {
+  constexpr std::size_t kMostNamed = 20;
+  std::vector<std::string> read;
+  std::vector<std::string> left_out;
+  bool is_plain = true;
+  for (const ReadColumn& each : history.columns) {
+    const bool is_same = equals_but_for_case(each.heading, each.read_as) && !each.heading.empty();
+    is_plain = is_plain && is_same;
+    if (each.read_as.empty()) {
+      left_out.push_back(tightfit::quoted(each.heading));
+    } else {
+      read.push_back(is_same ? each.read_as
+                             : tightfit::quoted(each.heading) + " as " + each.read_as);
+    }
+  }
+  if (is_plain) return "";
+  return fmt::format("this reads the columns {}, and leaves out {}", listed_names(read, kMostNamed),
+                     left_out.empty() ? "none" : listed_names(left_out, kMostNamed));
+}
+
 }  // namespace
 
 Caveats snapshot_of_jobs_caveats(const Snapshot& snapshot, bool with_remedy) {
@@ -38,9 +60,10 @@ Caveats snapshot_of_jobs_caveats(const Snapshot& snapshot, bool with_remedy) {
       percent_text(share_of_ending_pods(snapshot)));
   if (with_remedy) {
     text += fmt::format(
-        "; packing usually pays in such a cluster; to measure it, record a day with `{}`, and pass "
+        "; packing usually pays in such a cluster; to measure it, record a day with `{} {}`, and "
+        "pass "
         "that file with --trace",
-        kRecordCommand);
+        kRecordLoop, kRecordCommand);
   }
   return {{CaveatKind::kAssumption, std::move(text), kMayDiffer, CaveatId::kJobsWithoutHistory}};
 }
@@ -58,6 +81,12 @@ bool lacks_history(const Forecaster& forecaster) {
 Caveats history_caveats(const JobHistory& history, bool judges) {
   Caveats caveats;
   const JobTotals totals(history);
+  for (std::string& doubt : history_doubts(history)) {
+    caveats.push_back({CaveatKind::kAssumption, std::move(doubt), kMayDiffer});
+  }
+  if (std::string clause = columns_clause(history); !clause.empty()) {
+    caveats.push_back({CaveatKind::kAssumption, std::move(clause)});
+  }
   if (judges && is_too_short(totals)) {
     caveats.push_back(
         {CaveatKind::kAssumption,

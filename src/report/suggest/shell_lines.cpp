@@ -109,7 +109,8 @@ std::vector<std::string> command_parts(const ToolCall& call, const AskedQuestion
                                        const std::string& folder) {
   std::vector<std::string> parts = {tool_words(call.tool, question.program, folder)};
   // The last flags of these two constants would not fit into their first line.
-  if (call.tool == Tool::kDump || call.tool == Tool::kRecorder) {
+  if (call.tool == Tool::kRecorder) parts.emplace(parts.begin(), kRecordLoop);
+  if (call.tool == Tool::kDump) {
     const std::string whole = parts.front();
     const std::size_t end = whole.find(" -A ");
     parts = {whole.substr(0, end), whole.substr(end + 1)};

@@ -43,12 +43,22 @@ void AppendedObjects::begin_object() {
   in_string_ = false;
   const std::string_view rest = std::string_view(blocks_.text).substr(at_);
   const std::size_t key = rest.find_first_not_of(" \t\r\n", 1);
-  if (indented_start_.empty() && key != std::string_view::npos && rest.find("\n ") < key) {
+  if (indented_start_.empty() && key != std::string_view::npos &&
+      rest.substr(0, key).find("\n ") < key) {
     indented_start_ = rest.substr(0, key + 1);
   }
 }
 
-std::optional<std::string_view> AppendedObjects::next() {
+// kubectl writes an object on one line, or closes it at the beginning of a line.
+std::string_view AppendedObjects::likely_object() const {
+  const std::string_view rest = std::string_view(blocks_.text).substr(begin_);
+  const bool is_one_line = rest.starts_with("{\"");
+  const std::size_t end = rest.find(is_one_line ? "\n" : "\n}");
+  return end == std::string_view::npos ? "" : rest.substr(0, is_one_line ? end : end + 2);
+}
+
+std::optional<std::string_view> AppendedObjects::next(
+    const std::function<bool(std::string_view)>& is_json) {
   bool is_escaped = false;
   char before = '\n';
   for (; has_byte(); ++at_) {
@@ -60,6 +70,13 @@ std::optional<std::string_view> AppendedObjects::next() {
     if (c == '{' && (may_begin || begins_anew())) {
       begin_object();
       is_escaped = false;
+      const std::string_view likely = --guesses_left_ > 0 ? likely_object() : "";
+      if (likely.empty() || !is_json(likely)) continue;
+      guesses_left_ += 2;
+      if (likely[1] != '"') line_ += static_cast<std::uint32_t>(std::ranges::count(likely, '\n'));
+      at_ += likely.size();
+      depth_ = 0;
+      return likely;
     } else if (depth_ == 0 || std::exchange(is_escaped, false)) {
       continue;
     } else if (in_string_ || c == '"') {

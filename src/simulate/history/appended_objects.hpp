@@ -5,6 +5,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -23,7 +24,8 @@ class AppendedObjects {
 
   // Returns the next object whose brackets close, or nothing at the end and beyond a limit. The
   // text lasts until the next call. Whatever stands between objects is skipped.
-  std::optional<std::string_view> next();
+  // Counting brackets is slow, so the text up to the likely end is offered to `is_json` first.
+  std::optional<std::string_view> next(const std::function<bool(std::string_view)>& is_json);
 
   std::uint32_t line() const { return first_line_; }       // on which the last object begins
   std::int64_t cut_objects() const { return cut_; }        // that did not close
@@ -33,6 +35,7 @@ class AppendedObjects {
   bool has_byte();
   bool begins_anew() const;
   void begin_object();
+  std::string_view likely_object() const;
 
   TextBlocks& blocks_;
   std::size_t begin_ = 0;  // of the object, in the text of the blocks
@@ -47,6 +50,8 @@ class AppendedObjects {
   // a quote.
   std::string indented_start_;
   std::int64_t cut_ = 0;
+  std::int64_t guesses_left_ =
+      1000;  // A file without line breaks must not be searched again and again.
   std::string problem_;
 };
 

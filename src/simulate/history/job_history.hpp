@@ -18,11 +18,13 @@ namespace tightfit {
 inline constexpr std::size_t kMostJobs = 5'000'000;
 inline constexpr std::size_t kMostJobKinds = 20'000;
 
-// The command that records a history. The API server ends every watch sooner or later, and kubectl
-// then exits with 0, so a loop starts it again. kubectl comes last, so that flags can be appended.
+// The command that records a day. The API server ends every watch sooner or later, and kubectl
+// fails while that server restarts, so a loop starts it again. The loop heeds Ctrl-C, which is
+// signal 2. kubectl comes last, so that flags can be appended.
+inline constexpr std::string_view kRecordLoop =
+    R"(bash -c 'trap exit 2; while ((SECONDS<86400)); do "$@"||sleep 1; done')";
 inline constexpr std::string_view kRecordCommand =
-    R"(sh -c "while \"\$@\"; do sleep 1; done" sh )"
-    "kubectl get pods -A --watch --output-watch-events -o json >> day.json";
+    "sh kubectl get pods -A --watch --output-watch-events -o json >> day.json";
 
 // A row of a table, or a pod of a recording.
 struct JobRun {
@@ -32,10 +34,21 @@ struct JobRun {
   std::uint32_t pods = 1;
 };
 
+struct ReadColumn {
+  std::string heading;
+  std::string read_as{};  // "": the column is left out
+  std::string may_be{};   // a resource that it seems to be about, and that no other column gives
+};
+
 struct JobHistory {
   std::deque<SnapshotPod> kinds;  // templates
   std::vector<JobRun> runs;       // read_trace() sorts them by their start
+  // Only of a table.
+  std::vector<ReadColumn> columns;
+  std::int64_t contradictions = 0;  // rows whose duration is far from the time up to their end
+  std::uint32_t first_contradiction = 0;  // its line
   // Only of a recording.
+  bool shows_no_change = false;  // no pod was seen before and after its start or its end
   std::int64_t cut_objects = 0;  // that are left out, because they were not written whole
   std::int64_t missed_time = 0;  // in ms; pods started meanwhile that the watch did not see start
   std::int64_t pods_with_claims = 0;  // whose volumes or device claims are left out

@@ -20,12 +20,12 @@
 #include "kube/objects/autoscaler_names.hpp"
 #include "simulate/history/job_columns.hpp"
 #include "simulate/history/job_history.hpp"
+#include "simulate/history/job_times.hpp"
 
 namespace tightfit {
 namespace {
 
 constexpr double kMostPodsOfJob = 100'000;
-constexpr double kLongestJobMillis = 366 * 86'400'000.0;
 constexpr std::size_t kLongestRowBytes = std::size_t{8} << 20;
 
 // Returns the length of the whole rows at the beginning of the text. A quoted cell may have line
@@ -56,15 +56,6 @@ std::uint32_t count_lines(std::string_view text) {
   return lines;
 }
 
-// Returns "01h30m00s" for "01:30:00". With one colon it could be hours or minutes, so that stays
-// invalid.
-std::string as_go_duration(std::string text) {
-  if (std::ranges::count(text, ':') != 2) return text;
-  text[text.find(':')] = 'h';
-  text[text.find(':')] = 'm';
-  return text + 's';
-}
-
 // A table does not say which scheduler places its jobs. It is the one that places today's.
 std::string usual_scheduler(const Snapshot& snapshot) {
   std::map<std::string_view, std::pair<std::size_t, std::size_t>> counts;
@@ -79,19 +70,27 @@ std::string usual_scheduler(const Snapshot& snapshot) {
   return std::string(most != counts.end() ? most->first : "default-scheduler");
 }
 
-// A job that selects a pool of nodes has run there, so it tolerates the taints of that pool.
+// A job has run on some node that has its labels and its devices. So it tolerates the taints that
+// all those nodes have.
 void tolerate_selected_nodes(const Snapshot& snapshot, SnapshotPod& pod) {
+  const auto& devices = pod.filter_request.scalars;
+  if (pod.node_selector.empty() && devices.empty()) return;
   const schedule::LabelSelector selector{pod.node_selector, {}};
+  std::optional<std::vector<schedule::Taint>> shared;
   for (const SnapshotNode& node : snapshot.nodes) {
-    if (pod.node_selector.empty() || !selects(selector, node.labels)) continue;
-    for (const schedule::Taint& taint : node.taints) {
-      const bool is_passing = taint_kind(taint.key) != TaintKind::kDedicated;
-      const schedule::Toleration toleration{taint.key, schedule::TolerationOperator::kEqual,
-                                            taint.value, taint.effect};
-      if (!is_passing && std::ranges::count(pod.tolerations, toleration) == 0) {
-        pod.tolerations.push_back(toleration);
-      }
-    }
+    const auto is_missing = [&](const auto& each) {
+      return amount_of(node.allocatable, each.name) < each.amount;
+    };
+    if (!selects(selector, node.labels) || std::ranges::any_of(devices, is_missing)) continue;
+    if (!shared) shared = node.taints;
+    std::erase_if(*shared, [&](const schedule::Taint& each) {
+      return taint_kind(each.key) != TaintKind::kDedicated ||
+             std::ranges::count(node.taints, each) == 0;
+    });
+  }
+  for (const schedule::Taint& taint : shared.value_or(std::vector<schedule::Taint>())) {
+    pod.tolerations.push_back(
+        {taint.key, schedule::TolerationOperator::kEqual, taint.value, taint.effect});
   }
 }
 
@@ -147,16 +146,39 @@ class JobTableReader {
 
   bool read_heading(const TableText& table, const TableRow& heading) {
     if (!is_job_heading(heading)) return stop({"", 1, 1}, "a quoted cell does not end");
-    auto found = find_job_columns(heading);
+    TableText below = table;
+    TableRow first = below.next();
+    while (!first.empty() && first.size() != heading.size()) first = below.next();
+    auto found = find_job_columns(heading, first);
     if (!found.ok()) return stop(found.status(), found.status().text);
     columns_ = std::move(found.value());
     width_ = heading.size();
-    starts_.emplace(table, heading, columns_->start, time_format_);
-    if (const auto& cell = starts_->ambiguity()) return stop(*cell, "start: " + cell->text);
-    if (columns_->duration) return true;
-    ends_.emplace(table, heading, *columns_->end, time_format_);
-    const auto& cell = ends_->ambiguity();
-    return !cell || stop(*cell, "end: " + cell->text);
+    history_.columns = columns_->all;
+    const std::optional<TableCell> cell =
+        times_.emplace(table, heading, *columns_, time_format_).ambiguity();
+    return !cell || stop(*cell, cell->text);
+  }
+
+  // The name of a job may begin with the same sign, but a remark has no start.
+  bool is_comment(const TableRow& row) const {
+    const std::size_t start = columns_->start.place;
+    return row.front().text.starts_with('#') &&
+           (start == 0 || start >= row.size() || row[start].text.find_first_of("0123456789") != 0);
+  }
+
+  // Slurm lists the steps of a job again, and adds up the cpus of its nodes.
+  bool is_one_job(const TableRow& row) {
+    for (std::size_t place = 0; place < row.size(); ++place) {
+      const std::string& id = row[place].text;
+      if (columns_->all[place].heading.starts_with("JobID") && id.find('.') != std::string::npos) {
+        return stop(row[place], "JobID: " + tightfit::quoted(id) +
+                                    " is a step of a job; export only the jobs with sacct -X");
+      }
+    }
+    if (!columns_->nodes || columns_->count || row[*columns_->nodes].text == "1") return true;
+    return stop(row[*columns_->nodes],
+                "nodes: the requests may be those of one node or of all; give those of one, and "
+                "name this column count");
   }
 
   void read_rows(TableText& table) {
@@ -164,7 +186,7 @@ class JobTableReader {
       const TableRow row = table.next();
       if (table.broken()) stop(*table.broken(), "a quoted cell does not end");
       if (row.empty() || is_stopped_) return;
-      if (row.front().text.starts_with('#')) continue;
+      if (is_comment(row)) continue;
       if (row.size() != width_) {
         refuse(row.front(), fmt::format("expected {} cells, got {}", width_, row.size()));
       } else if (history_.runs.size() == kMostJobs) {
@@ -177,18 +199,20 @@ class JobTableReader {
   }
 
   void read_row(const TableText& table, const TableRow& row) {
-    const std::optional<std::int64_t> start = starts_->read(row[columns_->start].text);
-    if (!start) {
-      // Joined exports repeat their heading.
-      if (!is_job_heading(row)) expect(row[columns_->start], "start", kSomeTime);
+    const Result<JobTimes::Span, TableCell> span = times_->read(table, row);
+    // Joined exports repeat their heading.
+    if ((!span.ok() && is_job_heading(row)) || !is_one_job(row) || !has_clear_numbers(table, row)) {
       return;
     }
-    if (!has_clear_numbers(table, row)) return;
-    const std::optional<std::int64_t> duration = read_duration(table, row, *start);
+    if (!span.ok()) refuse(span.status(), span.status().text);
     const std::optional<std::uint32_t> pods = read_count(table, row);
     const std::optional<std::uint32_t> kind = kind_of(table, row);
-    if (!duration || !pods || !kind || *pods == 0) return;
-    history_.runs.push_back({*start, std::max<std::int64_t>(1, *duration), *kind, *pods});
+    if (!span.ok() || !pods || !kind || *pods == 0) return;
+    const auto [start, duration, is_contradicted] = span.value();
+    if (is_contradicted && ++history_.contradictions == 1) {
+      history_.first_contradiction = row.front().line + skipped_lines_;
+    }
+    history_.runs.push_back({start, std::max<std::int64_t>(1, duration), *kind, *pods});
   }
 
   bool has_clear_numbers(const TableText& table, const TableRow& row) {
@@ -205,35 +229,6 @@ class JobTableReader {
            });
   }
 
-  std::optional<std::int64_t> read_duration(const TableText& table, const TableRow& row,
-                                            std::int64_t start) {
-    if (!columns_->duration) {
-      const TableCell& cell = row[*columns_->end];
-      const std::optional<std::int64_t> end = ends_->read(cell.text);
-      if (cell.text.empty()) {
-        return refuse(cell, "end: is empty; give a job that still runs the time of the export");
-      }
-      if (!end) return expect(cell, "end", kSomeTime);
-      if (*end < start || static_cast<double>(*end - start) > kLongestJobMillis) {
-        return expect(cell, "end",
-                      fmt::format("within a year after the start {}",
-                                  tightfit::quoted(row[columns_->start].text)));
-      }
-      return *end - start;
-    }
-    const TableCell& cell = row[*columns_->duration];
-    double millis = -1;
-    if (const std::optional<double> number = parse_real(table.number_text(cell))) {
-      millis = *number * static_cast<double>(columns_->duration_unit);
-    } else if (const std::optional<std::int64_t> nanoseconds =
-                   parse_duration(as_go_duration(cell.text))) {
-      millis = static_cast<double>(*nanoseconds) / 1e6;
-    }
-    if (millis >= 0 && millis <= kLongestJobMillis) return std::llround(millis);
-    return expect(cell, "duration",
-                  "a number of seconds, or such as 1h30m or 01:30:00, up to a year");
-  }
-
   std::optional<std::uint32_t> read_count(const TableText& table, const TableRow& row) {
     if (!columns_->count || row[*columns_->count].text.empty()) return 1;
     const TableCell& cell = row[*columns_->count];
@@ -246,13 +241,17 @@ class JobTableReader {
 
   // Rows whose pods look alike share a kind. They stay jobs of their own.
   std::optional<std::uint32_t> kind_of(const TableText& table, const TableRow& row) {
-    const TableCell& name = row[columns_->name];
+    const TableCell unnamed{"job", row.front().line, 1};
+    const TableCell& name = columns_->name ? row[*columns_->name] : unnamed;
     if (name.text.empty()) return expect(name, "name", "NAME or NAMESPACE/NAME");
     const std::size_t slash = name.text.find('/');
     // CI systems name their jobs freely, with slashes too.
     const bool has_namespace = slash != std::string::npos &&
                                is_dns_subdomain(std::string_view(name.text).substr(0, slash));
-    const std::string name_space = has_namespace ? name.text.substr(0, slash) : "default";
+    std::string name_space = has_namespace ? name.text.substr(0, slash) : "default";
+    if (columns_->name_space && is_dns_subdomain(row[*columns_->name_space].text)) {
+      name_space = row[*columns_->name_space].text;
+    }
     std::string key = name_space;
     for (const RequestColumn& each : columns_->requests) {
       key.append(1, '\0').append(row[each.place].text);
@@ -308,8 +307,18 @@ class JobTableReader {
                                       "the column \"{0} (MiB)\"",
                                       column.resource, tightfit::quoted(cell.text), text));
     }
-    const auto parsed = parse_quantity(plain ? text + column.suffix : with_quantity_suffix(text),
-                                       snapshot_.semantics);
+    const std::string amount =
+        plain ? text + column.suffix : with_quantity_suffix(text, column.is_binary);
+    if (is_bytes && amount.ends_with('m') &&
+        parse_real(amount.substr(0, amount.size() - 1)).value_or(0) < 1000 * kLeastPlainBytes) {
+      return refuse(cell,
+                    fmt::format("{}: the m in {} would be a thousandth of a byte; write Mi or M",
+                                column.resource, tightfit::quoted(cell.text)));
+    }
+    if (column.is_binary && amount.ends_with('c')) {
+      return expect(cell, column.resource, "the memory of a job, and not that of one of its cpus");
+    }
+    const auto parsed = parse_quantity(amount, snapshot_.semantics);
     const Quantity* const quantity = std::get_if<Quantity>(&parsed);
     if (quantity != nullptr && quantity->sign() >= 0 &&
         text.find_first_of("0123456789") != std::string::npos) {
@@ -345,17 +354,13 @@ class JobTableReader {
     return false;
   }
 
-  static constexpr std::string_view kSomeTime =
-      "such as 2026-12-01T08:00:00Z, or seconds since 1970";
-
   const std::string& file_;
   const Snapshot& snapshot_;
   std::string_view time_format_;
   JobHistory& history_;
   std::string scheduler_;
   std::optional<JobColumns> columns_;
-  std::optional<TimeColumn> starts_;
-  std::optional<TimeColumn> ends_;  // only without a duration
+  std::optional<JobTimes> times_;
   std::size_t width_ = 0;
   std::uint32_t skipped_lines_ = 0;                       // between the heading and this block
   std::unordered_map<std::string, std::uint32_t> kinds_;  // by their cells

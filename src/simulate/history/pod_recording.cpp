@@ -17,9 +17,12 @@
 #include "cluster/predicates.hpp"
 #include "document/document.hpp"
 #include "kube/schema/object_document.hpp"
+#include "kube/source/object_reader.hpp"
 #include "kube/source/repeated_keys.hpp"
+#include "kube/source/tape_format.hpp"
 #include "simulate/history/appended_objects.hpp"
 #include "simulate/history/job_history.hpp"
+#include "simulate/history/pod_times.hpp"
 
 namespace tightfit {
 namespace {
@@ -27,64 +30,6 @@ namespace {
 constexpr DocumentLimits kRecordedLimits{.text_bytes = AppendedObjects::kMostObjectBytes,
                                          .values = 4'000'000};
 constexpr std::uint32_t kNoJob = ~std::uint32_t{0};
-
-const Value* value_below(const Value* value, std::initializer_list<std::string_view> keys) {
-  for (const std::string_view key : keys) {
-    if (value != nullptr) value = value->find(key);
-  }
-  return value;
-}
-
-std::string_view text_below(const Value* value, std::initializer_list<std::string_view> keys) {
-  value = value_below(value, keys);
-  return value != nullptr ? std::string_view(value->text) : std::string_view();
-}
-
-// In ms since 1970; 0 if it is absent.
-std::int64_t time_below(const Value* value, std::initializer_list<std::string_view> keys) {
-  return parse_time(text_below(value, keys)).value_or(0);
-}
-
-// Times are in ms since 1970; 0: not known.
-struct PodTimes {
-  std::int64_t created = 0;
-  std::int64_t started = 0;  // on a node
-  std::int64_t ended = 0;
-  std::int64_t latest = 0;  // of all that the pod shows
-
-  explicit PodTimes(const Value& pod)
-      : created(time_below(&pod, {"metadata", "creationTimestamp"})),
-        started(time_below(&pod, {"status", "startTime"})) {
-    std::int64_t finished = 0;
-    for (const Value* each : items_of(pod, "containerStatuses")) {
-      finished = std::max(finished, time_below(each, {"state", "terminated", "finishedAt"}));
-    }
-    std::int64_t changed = 0;
-    for (const Value* each : items_of(pod, "conditions")) {
-      const std::int64_t time = time_below(each, {"lastTransitionTime"});
-      changed = std::max(changed, time);
-      const bool is_bound =
-          text_below(each, {"type"}) == kPodScheduled && text_below(each, {"status"}) == "True";
-      if (is_bound && started == 0) started = time;
-    }
-    // The deletionTimestamp is the end of the grace period, which most pods do not need.
-    const Value* const grace = value_below(&pod, {"metadata", "deletionGracePeriodSeconds"});
-    std::int64_t deleted = time_below(&pod, {"metadata", "deletionTimestamp"});
-    if (deleted != 0 && grace != nullptr) {
-      deleted -= std::clamp<std::int64_t>(grace->integer, 0, 1'000'000) * 1000;
-    }
-    const std::string_view phase = text_below(&pod, {"status", "phase"});
-    const bool is_done = phase == "Succeeded" || phase == "Failed";
-    ended = !is_done ? deleted : finished != 0 ? finished : std::max({changed, started, deleted});
-    latest = std::max({created, started, finished, changed, deleted});
-  }
-
-  static const std::vector<const Value*>& items_of(const Value& pod, std::string_view list) {
-    static const std::vector<const Value*> kNone;
-    const Value* const found = value_below(&pod, {"status", list});
-    return found != nullptr ? found->items : kNone;
-  }
-};
 
 struct RecordedPod {
   std::int64_t created = 0;
@@ -99,7 +44,13 @@ struct RecordedPod {
 // Makes one template of the pods that are scheduled alike. Refers to its argument.
 class JobKinds {
  public:
-  explicit JobKinds(std::deque<SnapshotPod>& kinds) : kinds_(kinds) {}
+  JobKinds(std::deque<SnapshotPod>& kinds, const Snapshot& snapshot) : kinds_(kinds) {
+    for (const SnapshotPod& pod : snapshot.pods) note_selectors(pod);
+    for (const auto& budget : snapshot.surroundings.disruption_budgets) note(budget.selector);
+    for (const auto& service : snapshot.surroundings.services) {
+      if (service.selector) note(schedule::LabelSelector{*service.selector, {}});
+    }
+  }
 
   std::uint32_t add(SnapshotPod pod, Semantics semantics) {
     make_template(pod, semantics);
@@ -138,20 +89,45 @@ class JobKinds {
     pod.unmodelled.clear();
   }
 
-  // A label such as job-name has another value for every job, and would keep all of them apart.
-  void drop_own_labels(SnapshotPod& pod) {
-    constexpr std::size_t kMostValues = 50;
-    if (pod.pod_affinity != schedule::PodAffinity() ||
-        pod.pod_anti_affinity != schedule::PodAffinity() || !pod.spread_constraints.empty()) {
-      return;
+  void note(const std::optional<schedule::LabelSelector>& selector) {
+    if (!selector) return;
+    for (const auto& [key, value] : selector->match_labels) named_.emplace(key, value);
+    for (const schedule::SelectorRequirement& each : selector->match_expressions) {
+      if (each.values.empty()) named_keys_.insert(each.key);
+      for (const std::string& value : each.values) named_.emplace(each.key, value);
     }
-    std::erase_if(pod.labels, [&](const schedule::Label& label) {
-      std::set<std::string>& values = values_[label.key];
-      if (values.size() <= kMostValues) values.insert(label.value);
-      return values.size() > kMostValues;
-    });
   }
 
+  void note_selectors(const SnapshotPod& pod) {
+    for (const auto& constraint : pod.spread_constraints) note(constraint.label_selector);
+    for (const schedule::PodAffinity* affinity : {&pod.pod_affinity, &pod.pod_anti_affinity}) {
+      for (const auto& term : affinity->required) note(term.label_selector);
+      for (const auto& each : affinity->preferred) note(each.term.label_selector);
+    }
+  }
+
+  // A label such as job-name has another value for every job, and would keep all of them apart.
+  // A pod rule of the scheduler or a later job may select a label with few values, so these stay
+  // while the kinds are few.
+  void drop_own_labels(SnapshotPod& pod) {
+    constexpr std::size_t kMostValues = 50;
+    note_selectors(pod);
+    schedule::Labels kept;
+    for (schedule::Label& label : pod.labels) {
+      std::set<std::string>& values = values_[label.key];
+      if (values.size() <= kMostValues) values.insert(label.value);
+      if ((values.size() <= kMostValues && kinds_.size() < kMostJobKinds / 4) ||
+          named_.contains({label.key, label.value})) {
+        kept.push_back(std::move(label));
+      } else if (named_keys_.contains(label.key)) {
+        kept.push_back({std::move(label.key), "other"});
+      }
+    }
+    pod.labels = std::move(kept);
+  }
+
+  std::set<std::pair<std::string, std::string>> named_;  // by a selector
+  std::set<std::string> named_keys_;                     // by Exists or DoesNotExist
   std::deque<SnapshotPod>& kinds_;
   std::unordered_map<std::string, std::vector<std::uint32_t>> by_key_;
   std::map<std::string, std::set<std::string>> values_;  // by the key of a label
@@ -160,20 +136,24 @@ class JobKinds {
 // Refers to its arguments.
 class RecordingReader {
  public:
-  RecordingReader(TextBlocks& blocks, const std::string& file, Semantics semantics,
+  RecordingReader(TextBlocks& blocks, const std::string& file, const Snapshot& snapshot,
                   JobHistory& history)
       : objects_(blocks),
         file_(file),
-        semantics_(semantics),
+        semantics_(snapshot.semantics),
         history_(history),
-        kinds_(history.kinds) {}
+        kinds_(history.kinds, snapshot) {}
 
   std::vector<Finding> read() {
     while (findings_.empty()) {
-      const std::optional<std::string_view> text = objects_.next();
+      std::optional<JsonTape> tape;
+      const std::optional<std::string_view> text = objects_.next([&](std::string_view likely) {
+        if (has_known_tape_) tape = parse_(likely);
+        return tape.has_value();
+      });
       if (!text) break;
       text_ = *text;
-      read_object();
+      if (!tape || !read_quickly(TapeValue(*tape))) read_object();
     }
     text_ = "";
     if (!objects_.problem().empty()) refuse(0, objects_.problem());
@@ -195,12 +175,42 @@ class RecordingReader {
     findings_.push_back({{file_, line, column}, std::move(message), std::move(field)});
   }
 
+  // Takes one valid pod. Returns false, and changes nothing, for whatever else the text is.
+  bool read_quickly(TapeValue root) {
+    const std::string_view event = text_below(root, {"type"});
+    const TapeValue object = event.empty() ? root : member_in(root, "object");
+    const PodTimes times(object);
+    if (text_below(object, {"kind"}) != "Pod" || times.created == 0) return false;
+    std::string identity = identity_of(object, times);
+    if (!places_.contains(identity)) {
+      std::string_view own = text_;
+      if (!event.empty()) own = own.substr(0, own.rfind('}')).substr(own.find('{', 1));
+      padded_.assign(own).append(TextWindow::kPadding, ' ');
+      std::optional<ReadObject> read = dom_.read({padded_.data(), own.size()}, "Pod", semantics_);
+      if (!read) return false;
+      add_pod(std::move(read->pod), times.created);
+    }
+    follow(std::move(identity), times, event, text_below(object, {"metadata", "resourceVersion"}));
+    return true;
+  }
+
+  template <typename Node>
+  static std::string identity_of(Node pod, const PodTimes& times) {
+    const Node metadata = member_in(pod, "metadata");
+    return fmt::format("{} {}/{} {}", text_below(metadata, {"uid"}),
+                       text_below(metadata, {"namespace"}), text_below(metadata, {"name"}),
+                       times.created);
+  }
+
   void read_object() {
     Document document = read_json(text_, kRecordedLimits);
     keep_last_keys(document, text_);
     if (document.error) return refuse(document.error_offset, *document.error);
     const std::string_view event = text_below(document.root, {"type"});
-    if (event == "ERROR" || event == "BOOKMARK") return;
+    if (event == "ERROR" || event == "BOOKMARK" ||
+        text_below(document.root, {"kind"}) == "Status") {
+      return;
+    }
     const Value* const object = event.empty() ? document.root : document.root->find("object");
     if (object == nullptr) return refuse(0, "required, got nothing", "object");
     const Value* const items = object->find("items");
@@ -213,22 +223,34 @@ class RecordingReader {
   void read_pod(const Document& document, const Value& object, std::string_view event) {
     if (const std::string_view kind = text_below(&object, {"kind"});
         !kind.empty() && kind != "Pod") {
-      return refuse(object.offset, "expected a Pod, got " + tightfit::quoted(kind), "kind");
+      return refuse(object.offset,
+                    "expected a Pod, got " + tightfit::quoted(kind) +
+                        "; a dump of the cluster is no history, and belongs after -f",
+                    "kind");
     }
-    const PodTimes times(object);
+    const PodTimes times(&object);
     if (times.created == 0) {
       return refuse(object.offset, "must be a time", "metadata.creationTimestamp");
     }
+    std::string identity = identity_of(&object, times);
+    if (!places_.contains(identity)) {
+      std::vector<Finding> errors;
+      ReadObject read = read_document(document, object, FieldPath(), "Pod", semantics_, errors);
+      if (!errors.empty()) {
+        return refuse(errors.front().offset, errors.front().message, errors.front().field);
+      }
+      add_pod(std::move(read.pod), times.created);
+    }
+    follow(std::move(identity), times, event, text_below(&object, {"metadata", "resourceVersion"}));
+  }
+
+  // REQUIRES: if the pod is new, add_pod() has just added it.
+  void follow(std::string identity, const PodTimes& times, std::string_view event,
+              std::string_view version) {
     latest_ = std::max(latest_, times.latest);
-    const std::string identity =
-        fmt::format("{} {}/{} {}", text_below(&object, {"metadata", "uid"}),
-                    text_below(&object, {"metadata", "namespace"}),
-                    text_below(&object, {"metadata", "name"}), times.created);
-    const auto [known, is_new] = places_.try_emplace(identity, pods_.size());
-    if (is_new) add_pod(document, object, times.created);
+    const auto [known, is_new] = places_.try_emplace(std::move(identity), pods_.size() - 1);
     RecordedPod& pod = pods_[known->second];
     // Each run of kubectl begins with a list of all pods.
-    const std::string_view version = text_below(&object, {"metadata", "resourceVersion"});
     const std::size_t hash = std::hash<std::string_view>()(version);
     const bool is_listed_again =
         event == "ADDED" || (event.empty() && !version.empty() && hash == pod.version);
@@ -262,23 +284,15 @@ class RecordingReader {
     last_start_ = std::max(last_start_, times.started);
   }
 
-  void add_pod(const Document& document, const Value& object, std::int64_t created) {
-    std::vector<Finding> errors;
-    ReadObject read = read_document(document, object, FieldPath(), "Pod", semantics_, errors);
-    RecordedPod& pod =
-        pods_.emplace_back(RecordedPod{.created = created, .was_gated = read.pod.gated});
-    if (!errors.empty()) {
-      return refuse(errors.front().offset, errors.front().message, errors.front().field);
-    }
-    if (!ends_by_itself(read.pod)) return;
-    history_.pods_with_claims +=
-        read.pod.claims.empty() && read.pod.resource_claims.empty() ? 0 : 1;
-    pod.kind = kinds_.add(std::move(read.pod), semantics_);
+  void add_pod(SnapshotPod&& read, std::int64_t created) {
+    RecordedPod& pod = pods_.emplace_back(RecordedPod{.created = created, .was_gated = read.gated});
+    if (!ends_by_itself(read)) return;
+    history_.pods_with_claims += read.claims.empty() && read.resource_claims.empty() ? 0 : 1;
+    pod.kind = kinds_.add(std::move(read), semantics_);
     if (pods_.size() > kMostJobs || history_.kinds.size() > kMostJobKinds) {
-      refuse(
-          object.offset,
-          fmt::format("a history may have at most {} pods, of {} different kinds; take fewer days",
-                      kMostJobs, kMostJobKinds));
+      refuse(0, fmt::format(
+                    "a history may have at most {} pods, of {} different kinds; take fewer days",
+                    kMostJobs, kMostJobKinds));
     }
   }
 
@@ -286,6 +300,7 @@ class RecordingReader {
   // change that it saw are all jobs known.
   void add_runs() {
     const std::int64_t begin = first_change_ == INT64_MAX ? 0 : first_change_;
+    history_.shows_no_change = first_change_ == INT64_MAX;
     if (is_in_gap_) history_.missed_time += latest_ - last_start_;
     for (const RecordedPod& pod : pods_) {
       // A pod that a later run of kubectl does not list has gone meanwhile.
@@ -306,6 +321,10 @@ class RecordingReader {
   Semantics semantics_;
   JobHistory& history_;
   JobKinds kinds_;
+  TapeParser parse_ = simdjson_tape_parser();
+  bool has_known_tape_ = writes_known_tape(parse_);
+  ObjectDom dom_;
+  std::string padded_;
   std::string_view text_;  // of the object that is being read
   std::vector<RecordedPod> pods_;
   std::unordered_map<std::string, std::size_t> places_;  // in `pods_`
@@ -323,7 +342,7 @@ class RecordingReader {
 
 std::vector<Finding> read_pod_recording(TextBlocks& blocks, const std::string& file,
                                         const Snapshot& snapshot, JobHistory& history) {
-  std::vector<Finding> findings = RecordingReader(blocks, file, snapshot.semantics, history).read();
+  std::vector<Finding> findings = RecordingReader(blocks, file, snapshot, history).read();
   // A packed file that was still being written ends in an error, but all before it is whole.
   if (!blocks.error().empty() && !history.empty()) {
     history.cut_objects = std::max<std::int64_t>(1, history.cut_objects);

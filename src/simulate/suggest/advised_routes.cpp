@@ -29,7 +29,8 @@ std::vector<UserStep> requests_for_input(const Suggestion& suggestion, const Adv
                        .output = "karpenter.json"}}});
   }
   if (has(CaveatId::kJobsWithoutHistory)) {
-    steps.push_back({"Record the pods for a day, and end with Ctrl-C.", {{Tool::kRecorder}}});
+    steps.push_back(
+        {"Record the pods. This command ends by itself after a day.", {{Tool::kRecorder}}});
     steps.push_back({"Then ask again.", {{Tool::kSuggest, {"--trace", "day.json"}}}});
   }
   if (advice.unjudged == Unjudged::kUnknownRelease) {
