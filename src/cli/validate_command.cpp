@@ -190,6 +190,10 @@ class ValidateCommand final : public Command {
   }
 
   std::optional<Failure> check(const LintOptions& options, LintedFile& file) const {
+    if (std::ranges::count(find_embedded_configs(file.text), EmbeddedConfig::Origin::kHelmValues,
+                           &EmbeddedConfig::origin) > 0) {
+      log_note(file.name + " is read as Helm values; kube-scheduler itself would refuse this file");
+    }
     if (!fix_) {
       file.report = lint_configuration(file.text, options);
       tell_of_migration(file.text, options, file.report);

@@ -268,6 +268,11 @@ std::vector<Finding> read_trace(ByteSource& source, const std::string& file,
   blocks.read_more();
   std::string& text = blocks.text;
   if (text.starts_with(kByteOrderMark)) text.erase(0, kByteOrderMark.size());
+  if (trimmed(text, " \t\r\n").starts_with('[') && text.find(R"("Pod")") != std::string::npos &&
+      text.find("\n{") == std::string::npos) {
+    return {
+        {{file, 1, 1}, "is a JSON array; write its items one after another, as jq -c '.[]' does"}};
+  }
   // nohup and kubectl may have written messages above the first object.
   const bool is_json =
       trimmed(text, " \t\r\n").starts_with('{') ||
@@ -297,8 +302,11 @@ std::vector<Finding> read_trace(ByteSource& source, const std::string& file,
   // After its last start, a history lacks the jobs that would follow, and nodes would run empty too
   // easily. Only a batch that starts early and runs long is followed to its end.
   const std::int64_t last_start = trace.jobs.runs.back().start;
-  trace.end =
-      2 * (last_start - totals.begin) >= totals.end - totals.begin ? last_start : totals.end;
+  const auto lasting = std::ranges::count_if(trace.jobs.runs, [&](const JobRun& run) {
+    return run.start + run.duration - totals.begin > 2 * (last_start - totals.begin);
+  });
+  // A few stuck jobs make no such batch.
+  trace.end = 100 * lasting > totals.jobs ? totals.end : last_start;
   return {};
 }
 

@@ -22,6 +22,7 @@ def example_jobs():
             mebi = int(row["memory"][:-2]) * (1024 if row["memory"].endswith("Gi") else 1)
             yield row | {"at": start, "end": start + datetime.timedelta(seconds=seconds), "seconds": seconds, "cores": milli / 1000,
                          "milli": milli, "mebi": mebi, "gibi": mebi / 1024, "h": seconds // 3600, "m": seconds // 60 % 60, "s": seconds % 60,
+                         "late": start + datetime.timedelta(seconds=seconds + 900),
                          "ms": int(start.timestamp()) * 1000, "serial": 25569 + start.timestamp() / 86400, "days": seconds / 86400}
 
 
@@ -38,6 +39,7 @@ READABLE = {
                  "7|{name}|{at:%FT%T}|{at:%FT%T}|{end:%FT%T}|{cores}|{mebi}M|COMPLETED|{count}", "|"),
     "sacct with days": ("JobName|Submit|Elapsed|NCPUS|ReqMem|count", "{name}|{at:%FT%T}|0-" + CLOCK + "|{cores}|{gibi}Gn|{count}", "|"),
     "sacct in seconds": ("JobName|Start|ElapsedRaw|AllocCPUS|ReqMem|count", "{name}|{at:%FT%T}|{seconds}|{cores}|{mebi}M|{count}"),
+    "sacct with a queue": ("JobName|Submit|End|Elapsed" + REST, "{name}|{start}|{late:%FT%T}|" + CLOCK + SAME),
     "Spark's history": ("App Name|startTime|endTime|spark.executor.cores|spark.executor.memory|spark.executor.instances",
                         "{name}|{at:%FT%T}.000GMT|{end:%FT%T}.000GMT|{cores}|{mebi}m|{count}"),
     "Spark in ms": ("appName|startTimeEpoch|durationMs|cores|mem|executors", "{name}|{ms}|{seconds}000|{cores}|{gibi}g|{count}"),
@@ -66,7 +68,9 @@ DOUBTFUL = {
     "lack the time of day": ("name|start|duration" + REST, "{name}|{at:%F}|{seconds}" + SAME),
     "contradicts the end": ("name|start|end|duration" + REST, "{name}|{start}|{end:%FT%TZ}|{m}" + SAME),
     '"cpu_limit" is left out': ("name|start|duration|cpu_limit|memory|count", "{name}|{start}|{seconds}" + SAME),
-    "no requests": ("name|start|duration|cpu", "{name}|{start}|{seconds}|"),
+    "no requests": ("name|start|duration|cpu|memory", "{name}|{start}|{seconds}||1Gi"),
+    "hardly any memory": ("name|start|duration|cpu|memory", "{name}|{start}|{seconds}|2|4194304"),
+    "at a full hour": ("name|start|duration" + REST, "{name}|{at:%FT%H}:00:00Z|{seconds}" + SAME),
     "the one that is not meant": ("name|start|duration|cpus|cores", "{name}|{start}|{seconds}|1|2"),
 }
 
@@ -95,6 +99,11 @@ class Exports(unittest.TestCase):
         for cause, text in (texts | {"the 1 job before it": stray, "no history": (EXAMPLE / "cluster.json").read_text()}).items():
             with self.subTest(cause):
                 self.assertRegex(simulate(text, "--duration=1m").stderr, r"(error: jobs:\d+:|not sure:).*" + cause)
+
+    def test_a_stuck_job_does_not_prolong_the_run(self):
+        clean = (EXAMPLE / "jobs.csv").read_text()
+        stuck = clean + "stuck,2026-11-30T05:00:00Z,300d,1,1Gi,1\n"
+        self.assertEqual(*(json.loads(simulate(each).stdout)["now"]["nodeHours"] for each in (clean, stuck)))
 
     def test_the_answer_names_the_columns(self):
         self.assertRegex(simulate(table(*READABLE["sacct -P"]), "-otable").stdout.replace("\n", " "), '"ReqCPUS" as cpu.*leaves out "JobID", +"State"')

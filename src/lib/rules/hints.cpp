@@ -524,6 +524,12 @@ Hint missing(const RuleInput& input, std::string_view key, std::string_view valu
   });
   if (foreign && !entries.empty()) {
     if (key != "kind") return {};  // once is enough
+    if (input.root()->find("pluginConfig") != nullptr) {
+      return {
+          "this is a profile alone: put it under `profiles`, or for Helm values check the output "
+          "of `helm template`",
+          {}};
+    }
     return {
         "no field of a scheduler configuration is in the file; for a Helm chart, check the "
         "output of `helm template`",

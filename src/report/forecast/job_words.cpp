@@ -90,11 +90,13 @@ Caveats history_caveats(const JobHistory& history, bool judges) {
   if (judges && is_too_short(totals)) {
     caveats.push_back(
         {CaveatKind::kAssumption,
-         fmt::format("the history is too short for a verdict: it has {} in {}, and jobs run during "
-                     "{} of that; a verdict needs {} jobs in {}, which run during {}",
-                     counted(totals.jobs, "job"), rough_period(totals.end - totals.begin),
-                     rough_period(totals.busy_time), kFewestJobs, spelled_period(kShortestHistory),
-                     spelled_period(kLeastBusyTime)),
+         fmt::format(
+             "the history is too short for a verdict: it has {} in {}, and jobs run during "
+             "{} of that; a verdict needs {} jobs in {}, which run during {}",
+             counted(totals.jobs, "job"), rough_period(totals.end - totals.begin),
+             rough_period(totals.busy_time -
+                          (totals.busy_time > loop::kHour ? totals.busy_time % loop::kHour : 0)),
+             kFewestJobs, spelled_period(kShortestHistory), spelled_period(kLeastBusyTime)),
          kMayDiffer});
   }
   if (has_gaps(history, totals)) {

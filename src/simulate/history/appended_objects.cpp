@@ -63,7 +63,8 @@ std::optional<std::string_view> AppendedObjects::next(
   char before = '\n';
   for (; has_byte(); ++at_) {
     const char c = blocks_.text[at_];
-    const bool begins_line = std::exchange(before, c) == '\n';
+    const bool begins_line = before == '\n' || before == '\r';
+    before = c;
     line_ += c == '\n' ? 1 : 0;
     // An object on one line does not go on in a line that begins with a bracket.
     const bool may_begin = begins_line && (depth_ == 0 || blocks_.text[begin_ + 1] == '"');

@@ -31,6 +31,9 @@ void doubt_starts(const std::vector<JobRun>& runs, std::vector<std::string>& dou
   // A schedule starts jobs at full minutes, and rounding leaves powers of ten.
   if (step % kWholeDay == 0) {
     doubts.emplace_back("all jobs start at midnight, so the start seems to lack the time of day");
+  } else if (span > 0 && step % (kWholeDay / 24) == 0) {
+    doubts.emplace_back(
+        "all jobs start at a full hour, so their times are rounded unless a schedule starts them");
   } else if (span > 0 && step % 1'000'000 == 0 && step % 60'000 != 0) {
     doubts.push_back(
         fmt::format("all starts are multiples of {} seconds, as if a spreadsheet had rounded them",
@@ -63,6 +66,32 @@ void doubt_durations(const std::vector<JobRun>& runs, std::vector<std::string>& 
   }
 }
 
+void doubt_requests(const JobHistory& history, std::vector<std::string>& doubts) {
+  // 16 MiB for each core is far below any real job, and 16 GiB if KiB were meant.
+  constexpr std::int64_t kLeastBytesOfMilliCpu = 16'777;
+  const bool has_memory = std::ranges::count(history.columns, "memory", &ReadColumn::read_as) > 0;
+  std::int64_t no_cpu = 0;
+  std::int64_t no_memory = 0;
+  for (const JobRun& run : history.runs) {
+    const schedule::Resources& request = history.kinds[run.kind].filter_request;
+    if (std::ranges::any_of(request.scalars, [](const auto& each) { return each.amount > 0; })) {
+      continue;
+    }
+    no_cpu += request.milli_cpu == 0 ? 1 : 0;
+    no_memory += (has_memory || request.memory > 0) &&
+                         request.memory / kLeastBytesOfMilliCpu < request.milli_cpu
+                     ? 1
+                     : 0;
+  }
+  for (const auto& [count, what] :
+       {std::pair(no_cpu, "no requests of cpu"), std::pair(no_memory, "hardly any memory")}) {
+    if (10 * count <= std::ssize(history.runs)) continue;
+    doubts.push_back(
+        fmt::format("the history has {} for {} of {}, so they may take too little room", what,
+                    count, counted(std::ssize(history.runs), "job")));
+  }
+}
+
 }  // namespace
 
 std::vector<std::string> history_doubts(const JobHistory& history) {
@@ -75,16 +104,7 @@ std::vector<std::string> history_doubts(const JobHistory& history) {
                     "requests, name it {0}",
                     each.may_be, tightfit::quoted(each.heading)));
   }
-  const auto idle = std::ranges::count_if(history.runs, [&](const JobRun& run) {
-    const schedule::Resources& request = history.kinds[run.kind].filter_request;
-    return request.milli_cpu == 0 && request.memory <= 1 &&
-           std::ranges::all_of(request.scalars, [](const auto& each) { return each.amount == 0; });
-  });
-  if (10 * idle > jobs) {
-    doubts.push_back(fmt::format(
-        "the history has no requests for {} of {}, and such jobs take no room on a node", idle,
-        counted(jobs, "job")));
-  }
+  doubt_requests(history, doubts);
   if (10 * history.contradictions > jobs) {
     doubts.push_back(fmt::format(
         "the duration contradicts the end in {} of {}, first in line {}, and this takes the "

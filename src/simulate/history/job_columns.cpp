@@ -222,6 +222,7 @@ class ColumnFinder {
     const std::string_view start = best("start") != nullptr        ? "start"
                                    : best("submission") != nullptr ? "submission"
                                                                    : "start date";
+    columns_.is_submission = start == "submission";
     columns_.start = *take_time(start, "start date");
     if (const std::string_view cell = first_cell(start); cell.find(':') == std::string_view::npos &&
                                                          !parse_real(cell) &&
@@ -234,7 +235,8 @@ class ColumnFinder {
     // Other headings may hold a limit or the name of a container runtime, so an end tells more.
     const JobHeading* const duration = best("duration");
     if (duration == nullptr ||
-        (columns_.end && !bare_word(heading_[duration->place].text).starts_with("duration"))) {
+        (columns_.end && !columns_.is_submission &&
+         !bare_word(heading_[duration->place].text).starts_with("duration"))) {
       return;
     }
     columns_.duration = take("duration");

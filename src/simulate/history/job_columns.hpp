@@ -33,6 +33,7 @@ struct JobColumns {
   std::optional<std::size_t> name{};
   std::optional<std::size_t> name_space{};
   TimePlace start{};
+  bool is_submission = false;  // The time from `start` to `end` includes the wait in a queue.
   std::optional<TimePlace> submission{};  // only beside another start
   std::optional<TimePlace> end{};         // this or `duration` is set
   std::optional<std::size_t> duration{};

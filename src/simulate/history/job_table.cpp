@@ -76,6 +76,11 @@ void tolerate_selected_nodes(const Snapshot& snapshot, SnapshotPod& pod) {
   const auto& devices = pod.filter_request.scalars;
   if (pod.node_selector.empty() && devices.empty()) return;
   const schedule::LabelSelector selector{pod.node_selector, {}};
+  // A job that asks only for a platform has not chosen a pool.
+  const bool is_platform =
+      devices.empty() && std::ranges::all_of(pod.node_selector, [](const auto& each) {
+        return each.key.ends_with("kubernetes.io/os") || each.key.ends_with("kubernetes.io/arch");
+      });
   std::optional<std::vector<schedule::Taint>> shared;
   for (const SnapshotNode& node : snapshot.nodes) {
     const auto is_missing = [&](const auto& each) {
@@ -85,6 +90,8 @@ void tolerate_selected_nodes(const Snapshot& snapshot, SnapshotPod& pod) {
     if (!shared) shared = node.taints;
     std::erase_if(*shared, [&](const schedule::Taint& each) {
       return taint_kind(each.key) != TaintKind::kDedicated ||
+             (is_platform &&
+              std::ranges::count(pod.node_selector, each.value, &schedule::Label::value) == 0) ||
              std::ranges::count(node.taints, each) == 0;
     });
   }

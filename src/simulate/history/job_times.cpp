@@ -104,8 +104,9 @@ Result<JobTimes::Span, TableCell> JobTimes::read(const TableText& table,
     // Times may be rounded to minutes, and a start may include the wait in a queue.
     constexpr std::int64_t kSlack = 120'000;
     const auto whole = time_to_end(row, span.start);
-    span.is_contradicted = whole.ok() && (span.duration > whole.value() + kSlack ||
-                                          2 * span.duration + kSlack < whole.value());
+    span.is_contradicted =
+        whole.ok() && (span.duration > whole.value() + kSlack ||
+                       (columns_.is_submission ? 50 : 2) * span.duration + kSlack < whole.value());
   }
   if (submissions_ && !row[columns_.submission->place].text.empty()) {
     const auto submitted = read_time(*submissions_, *columns_.submission, row, "submission");
