@@ -73,13 +73,19 @@ void lint_resource_filter(const RuleInput& input) {
       return each.name == "NodeResourcesFit" || each.name == "TightFit" || is_foreign(each);
     };
     if (profile.value == nullptr ||
-        std::ranges::any_of(profile.plugins.multi_point.enabled, is_foreign) ||
-        std::ranges::any_of(plugins_at(profile.plugins, ExtensionPoint::kFilter), checks_room)) {
+        std::ranges::any_of(profile.plugins.multi_point.enabled, is_foreign)) {
       continue;
     }
+    const auto runs_at = [&](ExtensionPoint point) {
+      return std::ranges::any_of(plugins_at(profile.plugins, point), checks_room);
+    };
+    if (runs_at(ExtensionPoint::kFilter) && runs_at(ExtensionPoint::kPreFilter)) continue;
     input.problems.add(rules::kNoResourceFilter, *profile.value, list.index(i),
-                       "the filter of NodeResourcesFit is disabled, so pods also go to full nodes, "
-                       "whose kubelets reject them");
+                       runs_at(ExtensionPoint::kFilter)
+                           ? "the preFilter of NodeResourcesFit is disabled, so its filter fails "
+                             "and no pod gets a node"
+                           : "the filter of NodeResourcesFit is disabled, so pods also go to full "
+                             "nodes, whose kubelets reject them");
   }
 }
 

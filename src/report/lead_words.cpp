@@ -23,7 +23,7 @@ PluginWish wish_of(schedule::Plugin plugin, const schedule::Pod& pod) {
       return {"nodes and zones with fewer replicas of the workload",
               pod.spread_constraints.empty()
                   ? "Its defaultConstraints ask for that. Without them all replicas can share one "
-                    "node, so the policy pack-nodes has replicaLimits in their place."
+                    "node, unless the replicaLimits of TightFit take their place."
                   : "The pod's topologySpreadConstraints with ScheduleAnyway ask for that, and can "
                     "be removed."};
     case kNodeResourcesBalancedAllocation:
@@ -219,8 +219,18 @@ std::string outvoting_text(const PodAnswer& answer) {
   // Nothing needs a cure if the profile does not try to pack.
   if (std::ranges::all_of(resources, spreads)) return text + ".";
   const PluginWish wish = wish_of(top.plugin, answer.placement.asked);
-  return fmt::format("{}, because it prefers {}.{}{}", text, wish.prefers,
-                     wish.cure.empty() ? "" : " ", wish.cure);
+  std::string told = fmt::format("{}, because it prefers {}.{}{}", text, wish.prefers,
+                                 wish.cure.empty() ? "" : " ", wish.cure);
+  std::int64_t rest = -top.lead();
+  std::vector<std::string> allies;
+  for (const PluginDuel& each : duels) {
+    rest += each.lead();
+    if (each.lead() > 0 && each.plugin != top.plugin) {
+      allies.emplace_back(schedule::plugin_name(each.plugin));
+    }
+  }
+  if (rest >= 0) told += " That is not enough, because of " + listed_names(allies) + ".";
+  return told;
 }
 
 }  // namespace tightfit

@@ -414,6 +414,9 @@ void add_scale_down(const ScaleDownAnswer& answer, const Prices& prices, const O
     out.say(fmt::format("--scale-down-utilization-threshold={} instead of {} would free {}{}.",
                         kHigherThreshold, answer.threshold, counted(std::ssize(freed), "more node"),
                         price_remark(freed, prices)));
+    if (!freed.empty()) {
+      out.say("Fuller nodes can make rollouts stall, which tightfit suggest checks first.");
+    }
   }
   if (!answer.workloads.empty()) {
     add_workloads(answer.workloads, prices, style, out);

@@ -35,6 +35,7 @@ class Checks(unittest.TestCase):
             answer = said(items, "simulate", "--manifests=new", "--assume-complete", new=json.dumps(workload("web", cpu="3100m")))
             self.assertIn("stalls", answer)
             self.assertEqual(answer.startswith("Not sure: this forecast leaves out cluster-autoscaler"), is_named, answer)
+            self.assertIn("leaves out cluster-autoscaler", said(items, "simulate", "--rollouts=1"))
 
 
 class Autoscalers(unittest.TestCase):
@@ -96,6 +97,7 @@ class Schedulers(unittest.TestCase):
         own = config({"plugins": {"filter": {"disabled": [{"name": "NodeResourcesFit"}]}}})
         items = [node("a"), pod("new")]
         self.assertIn("[no-resource-filter]", said(items, "validate", "own", own=own))
+        self.assertIn("no pod gets a node", said(items, "validate", "own", own=own.replace("filter", "preFilter")))
         self.assertRegex(said(items, "capacity", "new", "-c", "own", own=own), "^Not sure: .*lacks the filter")
 
 

@@ -77,6 +77,8 @@ class OneStory(unittest.TestCase):
                 self.assertNotEqual(each["drained"], bool(each["holds"]))
                 rules = {blocker["rule"] for blocker in explained[each["name"]]["blockers"]}
                 self.assertEqual("NotEnoughPdb" in rules, "DisruptionBudget" in {hold["reason"] for hold in each["holds"]})
+                if each["name"] in can_go and "PendingPod" in {hold["reason"] for hold in each["holds"]}:
+                    self.assertIn("Pending pod", " ".join(explained[each["name"]]["caveats"]))
             # A Pending pod brings new nodes, after which the question is another one.
             if any(each["metadata"]["name"] == "train" for each in self.items):
                 return
@@ -91,7 +93,10 @@ class OneStory(unittest.TestCase):
 
     def test_no_command_advertises_a_change_without_the_harm_that_another_finds(self):
         def check(_):
-            drained = [each["name"] for each in self.ask("drain")["nodes"] if each["drained"]]
+            plan = self.ask("drain")
+            drained = [each["name"] for each in plan["nodes"] if each["drained"]]
+            if (plan["nodeAutoscaling"]["higherThreshold"] or {}).get("nodes"):
+                self.assertIn("rollouts stall", self.call("drain").stdout)
             for name in drained:
                 self.assertNotIn("NodeGroupMinSizeReached", self.call("explain node/" + name).stdout)
             if any(each["metadata"]["name"] == "train" for each in self.items):

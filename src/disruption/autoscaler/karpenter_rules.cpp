@@ -213,14 +213,15 @@ bool needs_place(const SnapshotPod& pod) {
   return !belongs_to_node(pod) && (!pod.terminating || is_awaited(pod));
 }
 
-// Karpenter deletes an expired node whatever its budgets and annotations say.
+// Karpenter begins to drain an expired node whatever the budgets of its NodePool say.
 void remark_on_lifetime(const ScaleDownFacts& facts, const NodeClaim& claim, RuleFindings& found) {
   constexpr std::int64_t kSoon = 86'400;
   const bool expires = claim.expiry_time > 0 && claim.expiry_time < facts.autoscaling.now + kSoon;
   if (expires) {
     found.remarks.push_back(fmt::format(
-        "The expireAfter of its NodeClaim ends at {}, and no rule keeps the node after that.",
-        time_text(claim.expiry_time * 1000)));
+        "The expireAfter of its NodeClaim ends at {}. From then on Karpenter drains the node{}.",
+        time_text(claim.expiry_time * 1000),
+        claim.grace_seconds ? "" : ", but waits for protected pods and PodDisruptionBudgets"));
   }
   const auto yields = [](const Blocker& each) { return each.rule->yields_to_grace_period; };
   if (claim.grace_seconds && (expires || found.drifts || found.being_deleted) &&

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <set>
 
+#include "cluster/node_fit.hpp"
 #include "cluster/predicates.hpp"
 #include "disruption/autoscaler/removal_trial.hpp"
 #include "explain/not_considered.hpp"
@@ -14,6 +15,31 @@ namespace {
 using schedule::NodeId;
 
 bool rests_on_flags(const Blocker& blocker) { return blocker.rule->rests_on_flags; }
+
+// `drain` and forecasts place the Pending pods first, so they may keep a node that is removable
+// now.
+Caveats pending_caveats(const SnapshotCluster& source, const schedule::Profile& profile,
+                        NodeId node) {
+  std::optional<schedule::Cluster> emptied;
+  std::set<WorkloadName> tried;
+  for (const SnapshotPod& pod : source.snapshot().pods) {
+    if (pod.state != PodState::kPending || !is_reschedulable(pod) || pod.gated ||
+        !tried.insert(workload_name(pod)).second) {
+      continue;
+    }
+    if (!emptied) {
+      emptied.emplace(source.scheduled());
+      for (const schedule::PodId each : source.scheduled().node(node).pods) {
+        if (!belongs_to_node(source.pod(each))) emptied->remove_pod(each);
+      }
+    }
+    if (!PodFitter(*emptied, profile, pod).fits(node)) continue;
+    return {{CaveatKind::kNodeAutoscaler,
+             "this leaves out the Pending pod " + pod_title(pod) + ", which may need the node",
+             kMayBeWorse}};
+  }
+  return {};
+}
 
 void add_budget_cause(const Snapshot& snapshot, Blocker& blocker) {
   if (blocker.budget != nullptr) blocker.cause = find_budget_cause(snapshot, *blocker.budget);
@@ -95,6 +121,7 @@ NodeAnswer explain_node_removal(const SnapshotCluster& cluster, const schedule::
   if (blockers.empty()) {
     if (together && !answer.moves.empty()) answer.competition = together->find_competition(node);
     add_caveats(assumed, removal.caveats());
+    add_caveats(assumed, pending_caveats(cluster, profile, node));
     add_caveats(answer.caveats, assumed, kMayBeWorse);
     return answer;
   }

@@ -154,7 +154,7 @@ std::vector<std::string> autoscaler_assumptions(const Period& period, const Fore
 
 Caveats omitted_autoscaler(const Forecaster& forecaster,
                            const std::vector<Configuration>& configurations, const Forecast& made) {
-  if (forecaster.scenario().period || forecaster.updates().empty()) return {};
+  if (forecaster.scenario().period) return {};
   const Snapshot& snapshot = forecaster.measurer().scene().snapshot();
   const NodeAutoscaling autoscaling = find_node_autoscaling(snapshot, snapshot.semantics, {}, {});
   if (autoscaling.is_assumed()) return {};
@@ -162,6 +162,17 @@ Caveats omitted_autoscaler(const Forecaster& forecaster,
   for (const std::size_t update :
        stalls_without_autoscaler(forecaster, configurations, made, autoscaling)) {
     names.push_back(forecaster.updates()[update].manifest.pod->name);
+  }
+  const auto restart_needs_room = [](const ConfigurationForecast& each) {
+    return std::ranges::any_of(each.details.stalled_restarts,
+                               [](const auto& stall) { return stall.second.needs_room; });
+  };
+  if (names.empty() && std::ranges::any_of(made.configurations, restart_needs_room)) {
+    return {{CaveatKind::kNodeAutoscaler,
+             fmt::format("this forecast leaves out {}, whose new nodes may let the stalled "
+                         "rollouts finish; --duration 7d in place of --rollouts includes it",
+                         autoscaling.running.front()->name),
+             kMayBeBetter}};
   }
   if (names.empty()) return {};
   return {{CaveatKind::kNodeAutoscaler,

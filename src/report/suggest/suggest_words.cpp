@@ -317,6 +317,10 @@ void OptionWriter::write_baseline() {
           .with_money(),
       grows ? "more" : "less");
   if (grows) return;
+  if (suggestion_.blocked.all.removable.empty() && suggestion_.blocked.all.replaced.empty() &&
+      !view_.period()->has_history) {
+    words_.baseline += " No node can go before rollouts move pods.";
+  }
   words_.baseline +=
       fmt::format(" If the nodes stay, `{} explain node/NAME` says why.", view_.question.program);
 }
