@@ -172,7 +172,6 @@ Result<Snapshot, Failure> InputOptions::read(Invocation& invocation, const Reade
   }
   for (const Finding& warning : snapshot.warnings) log_warning(to_string(warning));
   RETURN_IF_FAILED(accept_input(snapshot, scope, invocation));
-  if (invocation.assume_complete) snapshot.present.disruption_budgets = true;
   if (const std::size_t once_routed = apply_routing(snapshot); once_routed > 0) {
     invocation.caveats.push_back(
         {CaveatKind::kAssumption,

@@ -179,6 +179,10 @@ class StudyAnswer {
   }
 
   void qualify(Answer& answer, Caveats caveats) const {
+    // suggest takes the user's word for missing kinds, too.
+    for (Caveat& each : caveats) {
+      if (invocation_.assume_complete && each.kind == CaveatKind::kNotInInput) each.effect = 0;
+    }
     answer.caveats = std::move(caveats);
     answer.gate = judged_;
   }

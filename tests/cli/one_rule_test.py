@@ -35,7 +35,7 @@ class Checks(unittest.TestCase):
             answer = said(items, "simulate", "--manifests=new", "--assume-complete", new=json.dumps(workload("web", cpu="3100m")))
             self.assertIn("stalls", answer)
             self.assertEqual(answer.startswith("Not sure: this forecast leaves out cluster-autoscaler"), is_named, answer)
-            self.assertIn("leaves out cluster-autoscaler", said(items, "simulate", "--rollouts=1"))
+            self.assertEqual("leaves out cluster-autoscaler" in said(items, "simulate", "--rollouts=1"), is_named)
 
 
 class Autoscalers(unittest.TestCase):

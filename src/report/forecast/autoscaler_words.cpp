@@ -158,28 +158,14 @@ Caveats omitted_autoscaler(const Forecaster& forecaster,
   const Snapshot& snapshot = forecaster.measurer().scene().snapshot();
   const NodeAutoscaling autoscaling = find_node_autoscaling(snapshot, snapshot.semantics, {}, {});
   if (autoscaling.is_assumed()) return {};
-  std::vector<std::string> names;
-  for (const std::size_t update :
-       stalls_without_autoscaler(forecaster, configurations, made, autoscaling)) {
-    names.push_back(forecaster.updates()[update].manifest.pod->name);
-  }
-  const auto restart_needs_room = [](const ConfigurationForecast& each) {
-    return std::ranges::any_of(each.details.stalled_restarts,
-                               [](const auto& stall) { return stall.second.needs_room; });
-  };
-  if (names.empty() && std::ranges::any_of(made.configurations, restart_needs_room)) {
-    return {{CaveatKind::kNodeAutoscaler,
-             fmt::format("this forecast leaves out {}, whose new nodes may let the stalled "
-                         "rollouts finish; --duration 7d in place of --rollouts includes it",
-                         autoscaling.running.front()->name),
-             kMayBeBetter}};
-  }
+  const auto names = stalls_without_autoscaler(forecaster, configurations, made, autoscaling);
   if (names.empty()) return {};
-  return {{CaveatKind::kNodeAutoscaler,
-           fmt::format("this forecast leaves out {}, whose new nodes would let the update of {} "
-                       "finish; --duration 1h includes it",
-                       autoscaling.running.front()->name, listed_names(names)),
-           kMayBeBetter}};
+  return {
+      {CaveatKind::kNodeAutoscaler,
+       fmt::format("this forecast leaves out {}, whose new nodes would let the update of {} "
+                   "finish; --duration 1h includes it",
+                   autoscaling.running.front()->name, listed_names({names.begin(), names.end()})),
+       kMayBeBetter}};
 }
 
 }  // namespace tightfit

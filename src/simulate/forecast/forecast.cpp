@@ -298,14 +298,23 @@ std::optional<std::pair<Forecaster, Forecast>> find_hidden_failure(
   return std::nullopt;
 }
 
-std::set<std::size_t> stalls_without_autoscaler(const Forecaster& forecaster,
+std::set<std::string> stalls_without_autoscaler(const Forecaster& forecaster,
                                                 const std::vector<Configuration>& configurations,
                                                 const Forecast& made,
                                                 const NodeAutoscaling& autoscaling) {
-  std::set<std::size_t> cured;
+  std::set<std::string> cured;
   for (std::size_t i = 0; i < configurations.size(); ++i) {
     const ConfigurationForecast& own = made.configurations[i];
-    if (std::ranges::none_of(own.details.stalls, &Stall::needs_room)) continue;
+    std::set<std::string> stalled;
+    for (const auto& [title, stall] : own.details.stalled_restarts) {
+      if (stall.needs_room) stalled.insert(title);
+    }
+    for (std::size_t update = 0; update < own.details.stalls.size(); ++update) {
+      if (!own.details.stalls[update].needs_room) continue;
+      const loop::WorkloadIndex index = forecaster.updates()[update].manifest.workload;
+      stalled.insert(forecaster.cluster().state.workload(index).facts->title);
+    }
+    if (stalled.empty()) continue;
     Scenario scenario = forecaster.scenario();
     // Each new pod of a rollout may need a node of its own.
     scenario.period = {24 * loop::kHour, 0, Period().boot, autoscaling, std::nullopt};
@@ -313,12 +322,10 @@ std::set<std::size_t> stalls_without_autoscaler(const Forecaster& forecaster,
                            std::move(scenario));
     ScenarioRun run(other, configurations[i], own.additions, own.shown);
     run.run(/*for_details=*/false);
-    const std::vector<std::int64_t> values = run.values();
-    for (std::size_t update = 0; update < own.details.stalls.size(); ++update) {
-      if (own.details.stalls[update].needs_room &&
-          values[other.place(update, UpdateValue::kFinished)] != 0) {
-        cured.insert(update);
-      }
+    const auto& workloads = run.events().state().workloads();
+    for (loop::WorkloadIndex index = 0; index < workloads.size(); ++index) {
+      const std::string& title = workloads[index].facts->title;
+      if (stalled.contains(title) && !run.is_stalled(index)) cured.insert(title);
     }
   }
   return cured;

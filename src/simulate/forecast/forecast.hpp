@@ -138,9 +138,9 @@ std::optional<std::pair<Forecaster, Forecast>> find_hidden_failure(
     const Forecaster& forecaster, const std::vector<Configuration>& configurations,
     const std::vector<Condition>& conditions, const ComparisonOptions& options);
 
-// Returns the updates that stall in `made`, which has no period, and that finish if the node
-// autoscaler acts. They are places in Forecaster::updates().
-std::set<std::size_t> stalls_without_autoscaler(const Forecaster& forecaster,
+// Returns the titles of the workloads whose update or restart stalls in `made`, which has no
+// period, and finishes if the node autoscaler acts.
+std::set<std::string> stalls_without_autoscaler(const Forecaster& forecaster,
                                                 const std::vector<Configuration>& configurations,
                                                 const Forecast& made,
                                                 const NodeAutoscaling& autoscaling);
