@@ -25,7 +25,7 @@ CORRECTED = {"stored-c137f250/expected/merge-forecast.json": [
     for place in ("runs[0]", "runs[1]", "runs[2]", "outcome.median", "outcome.lowest", "outcome.highest")]}
 # The first answer forecasts the pack-gpus of release 0.2, which suggest no longer tries. The second one counts on
 # restarts of kube-system, which the steps never made. The third one drains a node group below its minimum.
-OF_FORMER_FORECAST = {"stored-ae20b9c6/expected/suggest.json", "stored-0a85b150/expected/suggest.json", "stored-0a85b150/expected/drain.json"}
+OF_FORMER_FORECAST = {"stored-ae20b9c6/expected/suggest.json", "stored-0a85b150/expected/suggest.json", "stored-0a85b150/expected/snapshot-drain.json"}
 
 
 def run(command, folder=STORED):

@@ -72,7 +72,7 @@ TEST(Manifests, BadInputHasItsLineAndField) {
       {"kind: Pod\n", 5, "spec.containers"},
       {kNode, 6, "metadata.name"},
       {kPod + kPod, 14, "apiVersion"},
-      {"{\"kind\": \"List\"}\n{\"kind\": \"List\"}\n", 6, ""}};
+      {"{\"kind\": \"List\"}\nkind: List\n", 6, ""}};
   for (const auto& [text, line, field] : cases) {
     Error error;
     ASSERT_FALSE(

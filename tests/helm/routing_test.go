@@ -47,6 +47,16 @@ func TestRoutingOnlyAddsObjects(t *testing.T) {
 		}
 		delete(on, kind+" tightfit-scheduler")
 	}
+	// The command line reads the routing from further keys of the ConfigMap.
+	data, _ := on["ConfigMap tightfit-scheduler-config"].Object["data"].(map[string]any)
+	if data["routing.pods"] != "all" || data["routing.schedulerName"] != "tightfit" {
+		t.Errorf("the ConfigMap does not tell the routing: %v", data)
+	}
+	for key := range data {
+		if strings.HasPrefix(key, "routing.") {
+			delete(data, key)
+		}
+	}
 	if !reflect.DeepEqual(on, off) {
 		t.Errorf("with routing %v, without %v", on, off)
 	}

@@ -141,6 +141,12 @@ data:
           - name: TightFit
             weight: 20
       schedulerName: tightfit
+  routing.pods: resources
+  routing.schedulerName: "tightfit"
+  routing.resources: "nvidia.com/gpu"
+  routing.resourceClaims: "true"
+  routing.exceptNamespaces: "kube-system tightfit"
+  routing.exceptResources: ""
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingAdmissionPolicy

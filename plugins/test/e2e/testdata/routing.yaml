@@ -30,6 +30,12 @@ data:
           - name: NodeResourcesFit
             weight: 5
       schedulerName: tightfit
+  routing.pods: all
+  routing.schedulerName: "tightfit"
+  routing.resources: "nvidia.com/gpu"
+  routing.resourceClaims: "false"
+  routing.exceptNamespaces: "kube-system tightfit"
+  routing.exceptResources: ""
 ---
 apiVersion: apps/v1
 kind: Deployment
