@@ -145,7 +145,7 @@ class StudyAnswer {
       const Forecaster one(measurer_, worst.cluster(), worst.groups(), std::move(scenario));
       const Forecast then =
           make_forecast(one, configurations_, {options_.orders, options_.seed}, &made);
-      if (auto failure = check(one, then, " without " + kind + name, answer)) {
+      if (auto failure = check(one, then, fmt::format(" without {}{}", kind, name), answer)) {
         undecided = std::move(failure);
       }
       if (answer.status != ExitCode::kFine) failing.push_back(name);
@@ -165,7 +165,7 @@ class StudyAnswer {
                                const std::string& where, Answer& answer) const {
     answer.status = gate(forecaster.measures(), made.comparison, Bounds::kEveryRun, where);
     for (const auto& each : made.configurations) {
-      RETURN_IF_FAILED(heed(each.details.volumes, answer));
+      if (auto failure = heed(each.details.volumes, answer)) return failure;
     }
     if (answer.status != ExitCode::kFine) return std::nullopt;
     const auto hidden = find_hidden_failure(forecaster, configurations_, conditions_, options_);

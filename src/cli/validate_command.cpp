@@ -196,7 +196,6 @@ class ValidateCommand final : public Command {
     }
     if (!fix_) {
       file.report = lint_configuration(file.text, options);
-      tell_of_migration(file.text, options, file.report);
       return std::nullopt;
     }
     FixResult result = fix_configuration(file.text, options);

@@ -586,17 +586,4 @@ void add_strategy(Rewriter& rewriter, const Value& profile, std::size_t offset,
   rewriter.apply(offset, message, std::move(edits));
 }
 
-void tell_of_migration(std::string_view text, const LintOptions& options, LintReport& report) {
-  if (text.find("kubescheduler.config.k8s.io/v1beta") == text.npos) return;
-  const auto old = std::ranges::find(report.problems, &rules::kApiVersion, &Finding::rule);
-  if (old == report.problems.end()) return;
-  if (not_alone(text).refused()) {
-    old->message += ", which needs the configuration in a file of its own";
-  } else {
-    old->message += migrate_configuration(text, options).changed
-                        ? ", which rewrites the file"
-                        : ", which names what you have to change first";
-  }
-}
-
 }  // namespace tightfit

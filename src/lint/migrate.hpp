@@ -47,8 +47,4 @@ struct FixResult {
 // never refused if the text was not, and can be read if the text could. Thread-safe.
 FixResult fix_configuration(std::string_view text, const LintOptions& options);
 
-// Says in the finding about an old apiVersion what migrate_configuration() would do with the text.
-// Thread-safe.
-void tell_of_migration(std::string_view text, const LintOptions& options, LintReport& report);
-
 }  // namespace tightfit

@@ -100,8 +100,11 @@ class Forms(unittest.TestCase):
 
     def test_validate_promises_only_what_migrate_does(self):
         old = HEAD.replace("/v1", "/v1beta3")
-        for text in (old, f"{MAP}|\n{textwrap.indent(old, '    ')}", old + "parallelism: -1\n"):
-            self.assertEqual("rewrites the file" in self.call(text, "validate file").stdout, self.call(text, "migrate file").returncode == 0, text)
+        for text in (f"{MAP}|
+{textwrap.indent(old, '    ')}", old + "parallelism: -1
+"):
+            self.assertEqual(self.call(text, "migrate file").returncode, 4)
+            self.assertIn("; see `tightfit migrate` [", self.call(text, "validate file").stdout)
 
 
 if __name__ == "__main__":

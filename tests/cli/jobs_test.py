@@ -49,8 +49,8 @@ class Snapshots(unittest.TestCase):
         self.assertEqual((answer["certain"], answer["outcome"], answer["options"]), (False, "NotJudged", []))
         self.assertIn("Packing usually pays", answer["verdict"])
         self.assertEqual([line for line in answer["next"] if not line.startswith("#")],
-                         ["""bash -c 'trap exit 2; while ((SECONDS<86400)); do "$@"||sleep 1; done' """
-                          'sh kubectl get pods -A --watch --output-watch-events -o json >> day.json',
+                         [("""bash -c 'trap exit 2; while ((SECONDS<86400)); do "$@"||sleep 1; done' """
+                          'sh kubectl get pods -A --watch --output-watch-events -o json >> day.json'),
                           "tightfit suggest -f cluster --assume-complete --trace day.json"])
         for flag in "--duration=7d", "--rollouts=3":
             self.assertRegex(said(list(self.RUNNERS), "compare", "default", "pack-nodes", flag, *ONE_RUN),

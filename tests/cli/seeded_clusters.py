@@ -3,9 +3,11 @@
 import copy
 import json
 import random
+from collections.abc import Sequence
+from typing import Any
 
 from launcher import ROOT
-from small_cluster import NOW, meta, node, pod, thing, workload
+from small_cluster import NOW, Object, meta, node, pod, thing, workload
 
 ZONE = "topology.kubernetes.io/zone"
 GROUP = "eks.amazonaws.com/nodegroup"
@@ -24,11 +26,11 @@ esac
 """
 
 
-def listing(items):
+def listing(items: list[Object]) -> str:
     return json.dumps({"apiVersion": "v1", "kind": "List", "items": items})
 
 
-def deployment(name, nodes, scheduler="default-scheduler", **spec):
+def deployment(name: str, nodes: Sequence[str], scheduler: str = "default-scheduler", **spec: Any) -> list[Object]:
     """A Deployment, its ReplicaSet, and a pod for each node; "" is a Pending pod. Only the pods name the scheduler."""
     top = meta(workload(name, len(nodes), **spec), creationTimestamp=OLD)
     owner = {"apiVersion": "apps/v1", "kind": "Deployment", "name": name, "controller": True}
@@ -39,13 +41,13 @@ def deployment(name, nodes, scheduler="default-scheduler", **spec):
     return [top, replicas, *(meta(each, labels=labels) for each in pods)]
 
 
-def system_pod(name, on, *command):
+def system_pod(name: str, on: str, *command: str) -> Object:
     made = meta(pod(name, on, owner="Node", since=OLD, cpu="0"), namespace="kube-system")
     made["spec"]["containers"][0].update(name=name, image=f"{name}:v1.37.0", command=[name, *command])
     return made
 
 
-def chart(on, **routing):
+def chart(on: str, **routing: str) -> list[Object]:
     """A release with pack-nodes. Without `routing` its ConfigMap does not tell the routing."""
     labels = {"app.kubernetes.io/name": "tightfit", "tightfit.dev/scheduler": "default-scheduler"}
     config = (ROOT / "configs/policies/pack-nodes.yaml").read_text().replace("- plugins:", "- schedulerName: tightfit\n    plugins:")
@@ -54,16 +56,16 @@ def chart(on, **routing):
             thing("v1", "ConfigMap", "tightfit-config", "kube-system", data={"scheduler-config.yaml": config, **keys})]
 
 
-def node_pool(**status):
+def node_pool(**status: Any) -> Object:
     spec = {"disruption": {"consolidateAfter": "0s", "budgets": [{"nodes": "100%"}]}}
     return thing("karpenter.sh/v1", "NodePool", "main", "", spec=spec, status=status)
 
 
-def pool_node(name, labels=None, **rest):
+def pool_node(name: str, labels: Object | None = None, **rest: Any) -> Object:
     return node(name, {POOL: "main", INITIALIZED: "true", **(labels or {})}, **rest)
 
 
-def seeded_cluster(seed):
+def seeded_cluster(seed: int) -> list[Object]:
     """Every third cluster has only cluster-autoscaler, only Karpenter, or both. Every second one has the chart."""
     rng = random.Random(seed)
     items = [node("cp", {"node-role.kubernetes.io/control-plane": ""},

@@ -8,6 +8,7 @@
 #include "simulate/history/history_doubts.hpp"
 #include "simulate/trace.hpp"
 
+// NOLINTNEXTLINE(readability-identifier-naming): libFuzzer calls it by this name.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   tightfit::TextSource source({reinterpret_cast<const char*>(data), size});
   tightfit::Trace trace;

@@ -9,11 +9,9 @@
 
 #include "disruption/autoscaler/scale_down_rules.hpp"
 
-namespace tightfit {
-
 // Source: core/scaledown and simulator/drainability of kubernetes-sigs/cluster-autoscaler at
 // 33c3f97. `pods` never has expendable ones: cluster-autoscaler does not see them.
-namespace cluster_autoscaler {
+namespace tightfit::cluster_autoscaler {
 
 const AutoscalerRules& rules();
 
@@ -41,6 +39,4 @@ std::optional<Blocker> check_group(const ClusterAutoscalerFlags& flags, std::str
 // Whether a budget that allows nothing keeps the node from being unneeded. Other pods only use it.
 bool heeds_budgets(const SnapshotPod& pod);
 
-}  // namespace cluster_autoscaler
-
-}  // namespace tightfit
+}  // namespace tightfit::cluster_autoscaler

@@ -375,8 +375,9 @@ std::vector<Blocker> Rules::check_node(const ScaleDownFacts& facts, const Snapsh
          "no NodePool is Ready, so Karpenter cannot simulate where its pods would go",
          "Look at the conditions of the NodePool and of its node class."});
   }
-  if (!is_empty && !name.empty() && is_initialized(facts, node))
+  if (!is_empty && !name.empty() && is_initialized(facts, node)) {
     check_labels(facts, node, blockers);
+  }
   return blockers;
 }
 

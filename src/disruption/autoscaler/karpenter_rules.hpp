@@ -9,10 +9,8 @@
 
 #include "disruption/autoscaler/scale_down_rules.hpp"
 
-namespace tightfit {
-
 // Source: pkg/controllers/disruption of kubernetes-sigs/karpenter at 2266468.
-namespace karpenter {
+namespace tightfit::karpenter {
 
 inline constexpr std::string_view kConsolidatingPolicy = "WhenEmptyOrUnderutilized";
 // What consolidating() puts in place of Never.
@@ -54,6 +52,4 @@ std::vector<schedule::Pod> demands_of(const schedule::Pod& pod, bool respects_pr
 const schedule::Taint* soft_taint(const Snapshot& snapshot, const SnapshotNode& node,
                                   const schedule::Pod& pod);
 
-}  // namespace karpenter
-
-}  // namespace tightfit
+}  // namespace tightfit::karpenter

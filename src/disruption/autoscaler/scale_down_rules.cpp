@@ -28,8 +28,9 @@ ScaleDownFacts::ScaleDownFacts(const Snapshot& objects, const NodeAutoscaling& f
     }
   }
   for (const SnapshotNode& node : snapshot.nodes) {
-    if (!karpenter::is_initialized(*this, node) || value_at(node.labels, kNodePoolLabel).empty())
+    if (!karpenter::is_initialized(*this, node) || value_at(node.labels, kNodePoolLabel).empty()) {
       continue;
+    }
     for (const schedule::Label& label : node.labels) pool_labels_.insert(label.key);
     PoolSize& pool = pools_[value_at(node.labels, kNodePoolLabel)];
     ++pool.nodes;

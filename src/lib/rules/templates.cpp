@@ -24,8 +24,9 @@ std::string_view template_advice(std::string_view text) {
     return "this is a Jinja template: render it, as with Ansible's module template, and check the "
            "result";
   }
-  if (has("{{"))
+  if (has("{{")) {
     return "this is a template: check the output of `helm template` or of Jinja instead";
+  }
   if (has("${")) {
     return "this is a template: fill in its variables, as with envsubst or Terraform's "
            "templatefile, and check the result";

@@ -114,8 +114,9 @@ JobHeading job_heading(const std::string& text) {
   const HeadingParts parts = split_heading(text);
   // "cpu_limit" is another column than "cpu", but "cpu (GHz)" has a unit that we do not know.
   const Spelling* column = find_spelling(kJobHeadings, parts.name);
-  if (column != nullptr && parts.bracketed)
+  if (column != nullptr && parts.bracketed) {
     return {column->first, column - kJobHeadings, parts.unit};
+  }
   constexpr std::size_t kLongestHeading = 60;
   for (std::size_t at = std::min(text.size(), kLongestHeading); at-- > 1;) {
     const std::string_view unit = std::string_view(text).substr(at);
@@ -186,16 +187,18 @@ class ColumnFinder {
   }
 
   void lack(const std::string& column) {
-    if (!problem_)
+    if (!problem_) {
       problem_ = {"a table of jobs needs a column " + column, heading_.front().line, 1};
+    }
   }
 
   std::optional<std::size_t> take(std::string_view column) {
     const JobHeading* const own = best(column);
     if (own == nullptr) return std::nullopt;
     for (const JobHeading& other : found_) {
-      if (&other == own || other.column != column || other.rank != own->rank || column == "name")
+      if (&other == own || other.column != column || other.rank != own->rank || column == "name") {
         continue;
+      }
       refuse(other.place, "an earlier column gives the " + std::string(column) + " already, " +
                               quoted(heading_[own->place].text) +
                               "; rename the one that is not meant");

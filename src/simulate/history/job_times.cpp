@@ -74,8 +74,9 @@ Result<std::int64_t, TableCell> JobTimes::read_duration(const TableText& table,
   const std::optional<double> number = parse_real(table.number_text(cell));
   const double millis =
       number ? *number * columns_.duration_unit : parse_spelled_duration(cell.text).value_or(-1);
-  if (millis >= 0 && millis <= static_cast<double>(kLongestJobMillis))
+  if (millis >= 0 && millis <= static_cast<double>(kLongestJobMillis)) {
     return std::int64_t{std::llround(millis)};
+  }
   if (number > 0) {
     return must_be(cell, "duration", R"-(up to a year; name another unit as in "duration (ms)")-");
   }

@@ -41,8 +41,9 @@ struct AutoscalerRule : ::testing::Test {
     found = rules.check(facts, node, {&pod});
     takes_pods = rules.takes_moved_pods(facts, node);
     std::string names;
-    for (const Blocker& each : found.blockers)
+    for (const Blocker& each : found.blockers) {
       names.append(names.empty() ? "" : " ").append(each.rule->name);
+    }
     return names;
   }
 
