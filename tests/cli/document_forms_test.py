@@ -100,9 +100,7 @@ class Forms(unittest.TestCase):
 
     def test_validate_promises_only_what_migrate_does(self):
         old = HEAD.replace("/v1", "/v1beta3")
-        for text in (f"{MAP}|
-{textwrap.indent(old, '    ')}", old + "parallelism: -1
-"):
+        for text in (f"{MAP}|\n{textwrap.indent(old, '    ')}", old + "parallelism: -1\n"):
             self.assertEqual(self.call(text, "migrate file").returncode, 4)
             self.assertIn("; see `tightfit migrate` [", self.call(text, "validate file").stdout)
 
