@@ -23,7 +23,8 @@ class OneStory(unittest.TestCase):
         (self.folder / "kubectl").chmod(0o755)
 
     def on_all(self, check):
-        for seed in range(int(os.environ.get("TIGHTFIT_CLUSTERS", "36"))):
+        # In cluster 107 a group at its minimum grows, and then loses a node.
+        for seed in sorted({*range(int(os.environ.get("TIGHTFIT_CLUSTERS", "36"))), 107}):
             self.items = seeded_cluster(seed)
             self.nodes = {each["metadata"]["name"]: each for each in self.items if each["kind"] == "Node"}
             (self.folder / "cluster").write_text(listing(self.items))
@@ -71,7 +72,9 @@ class OneStory(unittest.TestCase):
             can_go = {name for name, each in explained.items() if each["removable"]}
             drain = self.ask("drain")
             by_drain = set(drain["nodeAutoscaling"]["removable"]["nodes"])
-            self.assertFalse(by_drain & kept)
+            for name in by_drain & kept:  # New nodes lift a group above its minimum.
+                self.assertEqual(LASTING & {blocker["rule"] for blocker in explained[name]["blockers"]}, {"NodeGroupMinSizeReached"})
+                self.assertIn("also adds", " ".join(drain["nodeAutoscaling"]["caveats"]))
             # What drain holds and the autoscaler removes has a reason of its own, and the reverse has a rule.
             for each in drain["nodes"]:
                 self.assertNotEqual(each["drained"], bool(each["holds"]))

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "explain/phrases.hpp"
 #include "simulate/forecast/scenario.hpp"
 #include "simulate/loop/cluster_autoscaler.hpp"
 #include "simulate/loop/input_workloads.hpp"
@@ -10,6 +11,10 @@
 
 namespace tightfit {
 namespace {
+
+struct ShrinkingResult : ScaleDownForecast {
+  std::int64_t added = 0;  // new nodes that are still there once the others have gone
+};
 
 // One run. Not thread-safe.
 class Shrinking {
@@ -25,9 +30,12 @@ class Shrinking {
     events_.set_periodic(&*autoscaler_);
   }
 
-  ScaleDownForecast run(double threshold) {
-    ScaleDownForecast result;
+  ShrinkingResult run(double threshold) {
+    ShrinkingResult result;
     result.removed = come_to_rest();
+    result.added = std::ranges::count_if(state_.nodes(), [](const loop::LiveNode& node) {
+      return node.source != nullptr && node.shape != nullptr;
+    });
     result.stays.resize(state_.scene().cluster().pods().size());
     for (const loop::LivePod& pod : state_.pods()) {
       if (pod.node == schedule::kNoNode || state_.nodes()[pod.node].shape != nullptr) continue;
@@ -78,25 +86,25 @@ class Shrinking {
   std::optional<loop::ClusterAutoscaler> autoscaler_;
 };
 
-ScaleDownForecast median_run(const Scene& scene, const Configuration& configuration,
-                             const NodeAutoscaling& autoscaling) {
+ShrinkingResult median_run(const Scene& scene, const Configuration& configuration,
+                           const NodeAutoscaling& autoscaling) {
   const Snapshot& snapshot = scene.snapshot();
   const Prices none;
   const loop::LoadedCluster cluster(scene, {}, none, snapshot.semantics);
   const loop::NodeGroups groups(scene, none, {});
   // Runs of a large cluster take long, and differ by a smaller share.
-  std::vector<ScaleDownForecast> runs(
+  std::vector<ShrinkingResult> runs(
       std::clamp<std::size_t>(10'000 / (snapshot.pods.size() + 1), 1, 11));
   for_each_index(runs.size(), 1, 0, [&](std::size_t number) {
     runs[number] = Shrinking(cluster, groups, configuration, autoscaling, number + 1)
                        .run(autoscaling.flags.threshold);
   });
-  std::ranges::stable_sort(runs, {}, [](const ScaleDownForecast& run) {
+  std::ranges::stable_sort(runs, {}, [](const ShrinkingResult& run) {
     return std::pair(run.removed.size(), run.at_higher_threshold.size());
   });
   const std::size_t fewest = runs.front().removed.size();
   const std::size_t most = runs.back().removed.size();
-  ScaleDownForecast median = std::move(runs[(runs.size() - 1) / 2]);
+  ShrinkingResult median = std::move(runs[(runs.size() - 1) / 2]);
   median.fewest = fewest;
   median.most = most;
   return median;
@@ -106,7 +114,7 @@ ScaleDownForecast median_run(const Scene& scene, const Configuration& configurat
 
 ScaleDownAnswer forecast_scale_down(const Scene& scene, const Configuration& configuration,
                                     const NodeAutoscaling& autoscaling, const Prices& prices) {
-  ScaleDownForecast forecast;
+  ShrinkingResult forecast;
   if (std::ranges::any_of(scene.snapshot().nodes, [&](const SnapshotNode& node) {
         return autoscaling.of(node).has_threshold && !is_control_plane(node);
       })) {
@@ -114,8 +122,14 @@ ScaleDownAnswer forecast_scale_down(const Scene& scene, const Configuration& con
   } else {
     forecast.stays.assign(scene.cluster().pods().size(), true);
   }
-  return explain_scale_down(scene.snapshot_cluster(), configuration.profiles.front(), autoscaling,
-                            prices, forecast);
+  ScaleDownAnswer answer = explain_scale_down(
+      scene.snapshot_cluster(), configuration.profiles.front(), autoscaling, prices, forecast);
+  if (forecast.added > 0 && !forecast.removed.empty()) {
+    answer.caveats.push_back({CaveatKind::kNodeAutoscaler,
+                              "cluster-autoscaler also adds " + counted(forecast.added, "node") +
+                                  " for Pending pods, so it may remove nodes that it keeps now"});
+  }
+  return answer;
 }
 
 }  // namespace tightfit
