@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Cases that tests/cli/data/validate/faults.txt does not have: limits, the pages of the rules, and
+// Cases that tests/cli/data/validate/faults.txt does not have: limits, the page of the rules, and
 // which findings hide others.
 #include "lint/lint.hpp"
 
@@ -34,27 +34,19 @@ Lines problems_in(const std::string& text, const LintOptions& options = {}) {
   return lines;
 }
 
-TEST(Rules, HaveAPageThatNamesTheirLevel) {
-  const auto folder = testing::repository() / "docs/rules";
-  std::size_t pages = 0;
-  for (const auto& entry : std::filesystem::directory_iterator(folder)) {
-    pages += entry.path().extension() == ".md" ? 1 : 0;
+TEST(Rules, HaveASectionThatNamesTheirLevel) {
+  std::stringstream stream;
+  stream << std::ifstream(testing::repository() / "docs/lint.md").rdbuf();
+  const std::string page = stream.str();
+  std::size_t sections = 0;
+  for (std::string line; std::getline(stream, line);) {
+    sections += line.starts_with("#### ") ? 1 : 0;
   }
-  EXPECT_EQ(pages, all_rules().size());
-  std::stringstream list;
-  list << std::ifstream(testing::repository() / "docs/cli/validate.md").rdbuf();
+  EXPECT_EQ(sections, all_rules().size());
   for (const Rule* rule : all_rules()) {
     const std::string name(rule->name);
-    std::stringstream page;
-    page << std::ifstream(folder / (name + ".md")).rdbuf();
     const std::string level(severity_name(rule->severity));
-    EXPECT_EQ(
-        page.str().rfind(
-            "# " + name + "\n\n" + std::string(rule->summary) + ". Level: " + level + ".\n", 0),
-        0U)
-        << name;
-    EXPECT_NE(list.str().find("| [" + name + "](../rules/" + name + ".md) | " + level + " | " +
-                              std::string(rule->summary) + " |"),
+    EXPECT_NE(page.find("#### " + name + "\n\n" + std::string(rule->summary) + " (" + level + ")."),
               std::string::npos)
         << name;
     EXPECT_EQ(find_rule(name), rule);
