@@ -8,7 +8,7 @@ usage() {
   cat <<'TEXT'
 usage: bash install.sh [--prefix FOLDER]
 
-Installs the command line: tightfit, also as "kubectl tightfit", with its manual pages,
+Installs the command line: tightfit, also as "kubectl tightfit", with its manual, man pages,
 completions, JSON schemas and an example. Where a release archive for this machine lies beside this
 file, it is unpacked; otherwise the sources are built, which takes a few minutes.
 
@@ -91,6 +91,7 @@ fi
 
 "$prefix/bin/tightfit" version
 printf 'installed: %s\n' "$prefix/bin/tightfit"
+printf 'manual: %s\n' "$prefix/share/doc/tightfit/docs/README.md"
 if [[ ":$PATH:" != *":$prefix/bin:"* ]]; then
   # shellcheck disable=SC2016 # For the reader's shell.
   printf 'To call it by its name: export PATH="%s:$PATH"\n' "$prefix/bin"

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Replays jobs under cluster-autoscaler's defaults.
 
-saving: the table of docs/reference/jobs.md, and the verdicts of `suggest`. It needs Azure's trace: see docs/public-data.md.
+saving: the table of docs/results.md, and the verdicts of `suggest`. It needs Azure's trace: see docs/results.md.
 growth: the CPU time for ten times the jobs on ten times the nodes, and the memory for a million rows.
 reading: the CPU time for a recording, against that for a dump of the same size.
 """

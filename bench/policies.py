@@ -1,9 +1,9 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""Prints the tables of docs/reference/policy-results.md: our policies against the stock rivals of packing/rivals.py.
+"""Prints the tables of docs/results.md: our policies against the stock rivals of packing/rivals.py.
 
 The simulator's scheduler places the pods: cmake --build --preset release --target packing_replay
-The public traces are read from the folder that TIGHTFIT_DATA names; see docs/public-data.md.
+The public traces are read from the folder that TIGHTFIT_DATA names; see docs/results.md.
 It names each goal of that page that a policy misses. It exits with 1 unless the page publishes that miss.
 """
 import argparse

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Reads the public traces in the folder that TIGHTFIT_DATA names. See docs/public-data.md."""
+"""Reads the public traces in the folder that TIGHTFIT_DATA names. See docs/results.md."""
 import csv
 import gzip
 import io
@@ -7,7 +7,7 @@ import os
 import pathlib
 import sys
 
-HELP = "docs/public-data.md says where to get the files"
+HELP = "docs/results.md says where to get the files"
 
 
 def folder() -> pathlib.Path | None:

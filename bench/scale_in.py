@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""Prints a table of docs/reference/policy-results.md: pack-nodes-scale-in beside pack-nodes, on invented clusters.
+"""Prints a table of docs/results.md: pack-nodes-scale-in beside pack-nodes, on invented clusters.
 
 Exits with 1 unless it saves 3 % in one case, and in none loses 1 % or doubles the workloads that a node takes down.
 """

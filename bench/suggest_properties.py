@@ -186,6 +186,8 @@ def check_figures(asker: Asker, case: Case, answer: Object) -> Iterator[str]:
         # Older releases round the JSON and the table apart, so a half may go either way.
         percent = "|".join({str(whole(row["saving"]["percent"] + off)) for off in ((0,) if "options" in answer else (-0.05, 0.05))})
         name, money = re.escape(row["name"]), re.escape(row["saving"]["monthlyPrice"])
+        if name == "both":  # only the JSON and older releases have this name
+            name = r"(both|\S+ \+ \S+)"
         in_table = rf"{name} (do )?({percent})% (-?\d+( to -?\d+)?% )?{money} {row['nodes']:.1f}"
         cost = f"costs {100 - whole(row['saving']['percent'])}%, saves {money} USD"
         in_picture = rf"{name} (\([\w ]+\) )?({cost}|(saves|adds) ({percent})%(, {money} USD|(?!,)))"

@@ -32,7 +32,7 @@ Shows tightfit at work, in five parts:
 
 The cluster of part 3 is drawn from a seed, with the kinds of nodes and pods
 of the public trace OpenB. If TIGHTFIT_DATA names a folder with that trace, the demo
-uses a sample of the trace itself; docs/public-data.md says where to get the files.
+uses a sample of the trace itself; docs/results.md says where to get the files.
 
 Missing Debian packages are installed with apt-get as root (or by sudo without a
 password); Go 1.26 is fetched from the Go module proxy where there is none. The first

@@ -148,6 +148,12 @@ if(NOT BUILD_SHARED_LIBS AND TIGHTFIT_CLI)
   tightfit_flags(tightfit_cli)
   tightfit_precompile(tightfit_cli)
   target_compile_definitions(tightfit_cli PRIVATE SPDLOG_FMT_EXTERNAL)
+  # The program finds its manual by a relative path, so that the installed folder can move.
+  file(RELATIVE_PATH TO_DOCDIR ${CMAKE_INSTALL_FULL_BINDIR} ${CMAKE_INSTALL_FULL_DOCDIR})
+  set_source_files_properties(cli/manual.cpp PROPERTIES SKIP_PRECOMPILE_HEADERS ON
+    COMPILE_DEFINITIONS TIGHTFIT_BINDIR_TO_DOCDIR="${TO_DOCDIR}")
+  file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/share/doc/tightfit)
+  file(CREATE_LINK ${PROJECT_SOURCE_DIR}/docs ${PROJECT_BINARY_DIR}/share/doc/tightfit/docs SYMBOLIC)
   target_include_directories(tightfit_cli SYSTEM PRIVATE ${TIGHTFIT_SPDLOG})
   tightfit_small(tightfit_cli)
   target_link_libraries(tightfit_cli PRIVATE tightfit_desk CLI11::CLI11 nlohmann_json::nlohmann_json)
@@ -182,6 +188,12 @@ if(NOT BUILD_SHARED_LIBS AND TIGHTFIT_CLI)
     DESTINATION ${CMAKE_INSTALL_DATADIR}/tightfit/schema COMPONENT cli)
   install(DIRECTORY ${PROJECT_SOURCE_DIR}/configs/deploy/chart/
     DESTINATION ${CMAKE_INSTALL_DATADIR}/tightfit/chart COMPONENT cli)
+  install(FILES ${PROJECT_SOURCE_DIR}/README.md ${PROJECT_SOURCE_DIR}/CHANGELOG.md
+    ${PROJECT_SOURCE_DIR}/NOTICE DESTINATION ${CMAKE_INSTALL_DOCDIR} COMPONENT cli)
+  # The pages link to configs and include, and their commands read configs.
+  install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs ${PROJECT_SOURCE_DIR}/configs ${PROJECT_SOURCE_DIR}/include
+    DESTINATION ${CMAKE_INSTALL_DOCDIR} COMPONENT cli
+    REGEX "/(docs/go[.]mod|configs/release|tightfit-suggestion[^/]*)$" EXCLUDE)
   install(FILES ${PROJECT_SOURCE_DIR}/configs/examples/cluster.json
     DESTINATION ${CMAKE_INSTALL_DOCDIR}/examples COMPONENT cli)
   install(DIRECTORY ${PROJECT_SOURCE_DIR}/configs/examples/shop/

@@ -50,11 +50,12 @@ while read -r file; do
   [[ -x "$file" ]] || report "$file: not executable: chmod +x, and commit the mode"
 done < <(git grep -l '^#!/')
 
-# Files that a text names or links to.
+# Files that a text names or links to. tests/docs/links_test.py checks those in released and generated texts.
 while IFS=: read -r file line path; do
   [[ -e "$path" || -e "${file%/*}/$path" ]] || report "$file:$line: there is no $path"
 done < <(git grep -noP '(?<![\w./-])(bench|configs|docs|include|plugins|src|tests)/[a-z0-9_./-]+\.[a-z]+\b|\]\(\K[\w./-]+\.md' \
-  -- '*.md' '*.[ch]' '*.[ch]pp' '*.go' '*.sh' '*.yaml' '*.cmake' '*CMakeLists.txt')
+  -- '*.md' '*.[ch]' '*.[ch]pp' '*.go' '*.sh' '*.yaml' '*.cmake' '*CMakeLists.txt' ':!docs/README.md' \
+  ':!configs/policies' ':!configs/deploy/chart/policies' ':!tests/cli/data/released' ':!src/cli/reference_page.cpp')
 
 # With another version of a module the chart's tests would compile parts of Kubernetes again.
 while read -r module ours theirs; do

@@ -25,7 +25,7 @@ which test every part of the product.
 CTest runs two steps at a time, and a failed one does not stop the others. Logs
 are in build/logs/tests. TIGHTFIT_JOBS is the number of compilers in a step.
 TIGHTFIT_DATA names a folder with public traces. Without it the tests that read
-them are skipped; docs/public-data.md says where to get the files.
+them are skipped; docs/results.md says where to get the files.
 
 Missing Debian packages are installed with apt-get as root (or by sudo without a
 password); Go 1.26 is fetched from the Go module proxy where there is none.
@@ -152,7 +152,7 @@ done)"
 printf '\n%s\n' "$summary"
 # CTest does not show why a test was skipped.
 if [[ -z "${TIGHTFIT_DATA:-}" && "$summary" == *": skipped"* ]]; then
-  echo "Tests that read a public trace are skipped without TIGHTFIT_DATA: see docs/public-data.md."
+  echo "Tests that read a public trace are skipped without TIGHTFIT_DATA: see docs/results.md."
 fi
 awk -F '[ms ]+' 'FNR == 2 {
     seconds = 60 * ($1 + $3) + $2 + $4

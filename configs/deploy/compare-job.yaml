@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-# A comparison of many orders of arrival, an eighth of them in each pod. docs/cli/compare.md says how its parts become one answer.
+# A comparison of many orders of arrival, an eighth of them in each pod. docs/advice.md says how its parts become one answer.
 # Before it: kubectl create configmap compare --from-file=cluster.json.gz --from-file=today.yaml --from-file=pack.yaml
 apiVersion: batch/v1
 kind: Job

@@ -1,4 +1,4 @@
-# Two nodes whose GPUs are published by a DRA driver, and one without GPUs. docs/devices.md uses it.
+# Two nodes whose GPUs are published by a DRA driver, and one without GPUs. docs/modelled.md uses it.
 apiVersion: v1
 kind: List
 items:

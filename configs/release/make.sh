@@ -13,7 +13,7 @@ usage() {
 usage: bash configs/release/make.sh [FOLDER]
 
 Makes what a release consists of, in build/dist unless another folder is named:
-  tightfit-VERSION-linux-{amd64,arm64}.tar.gz  the static command line, manual pages, completions
+  tightfit-VERSION-linux-{amd64,arm64}.tar.gz  the static command line, the manual, completions
   tightfit_VERSION_*.deb, libtightfit-dev_*    the same for Debian; the C libraries with headers
   tightfit.yaml, kubectl-tightfit-*            krew's manifest and its archives
   tightfit-scheduler-VERSION.tgz               the Helm chart
@@ -83,9 +83,9 @@ archive() {
   local name="tightfit-$version-linux-$2" stage documents=share/doc/tightfit
   stage="$(mktemp -d)"
   cmake --install "build/$1" --component cli --prefix "$stage/$name" &&
-    cp LICENSE NOTICE build/LICENSE-LIBRARIES /usr/share/common-licenses/LGPL-2.1 "$stage/$name/$documents" &&
+    cp LICENSE build/LICENSE-LIBRARIES /usr/share/common-licenses/LGPL-2.1 "$stage/$name/$documents" &&
     pack "$name" "$stage" "$name" &&
-    pack "kubectl-$name" "$stage/$name" bin/tightfit "$documents"/{LICENSE,NOTICE,LICENSE-LIBRARIES,LGPL-2.1} &&
+    pack "kubectl-$name" "$stage/$name" bin/tightfit "$documents"/{LICENSE,NOTICE,LICENSE-LIBRARIES,LGPL-2.1,README.md,CHANGELOG.md,docs,configs,include} &&
     rm -r "$stage"
 }
 
@@ -94,7 +94,7 @@ debian() (
   stage="$(mktemp -d)" && trap 'rm -r "$stage"' EXIT
   mkdir "$stage/tightfit" && cp -r configs/release/debian "$stage/tightfit" && cd "$stage/tightfit" &&
     sed -i "s/@MAINTAINER@/$maintainer/" debian/control &&
-    printf 'tightfit (%s) unstable; urgency=medium\n\n  * See CHANGELOG.md in the sources.\n\n -- %s  %s\n' "$version" \
+    printf 'tightfit (%s) unstable; urgency=medium\n\n  * See /usr/share/doc/tightfit/CHANGELOG.md.\n\n -- %s  %s\n' "$version" \
       "$maintainer" "$(date -Rud "@$SOURCE_DATE_EPOCH")" >debian/changelog &&
     cat "$root/build/LICENSE-LIBRARIES" >>debian/copyright &&
     TIGHTFIT_BUILD="$root/build/$1" dpkg-architecture -a"$2" -c debian/rules binary &&

@@ -183,7 +183,7 @@ typedef struct tightfit_problem {
   tightfit_finding finding;
   int32_t
       is_error;   /* 1: a scheduler does not start; 0: it starts, but this is probably a mistake */
-  char rule[48];  /* the name of its page in docs/rules, such as "unknown-plugin" */
+  char rule[48];  /* its heading in docs/lint.md, such as "unknown-plugin" */
   char stage[16]; /* as in tightfit_config_check, where plugin-init is all that comes after
                      validation; empty for a warning */
 } tightfit_problem;

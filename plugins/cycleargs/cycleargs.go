@@ -76,7 +76,7 @@ func Chosen() Mode { return chosen.Load().(Mode) }
 // AddFlags registers the flag for the mode, which applies to the whole process.
 func AddFlags(flags *pflag.FlagSet) {
 	flags.Var(modeFlag{}, "tightfit-cycle",
-		"Who chooses a pod's node: off (kube-scheduler), shadow (kube-scheduler, and the engine's answers are compared), native (the engine, from all nodes).")
+		"Who chooses a pod's node: off (kube-scheduler), shadow (kube-scheduler, and the native cycle's answers are compared), native (the native cycle, from all nodes).")
 }
 
 type modeFlag struct{}

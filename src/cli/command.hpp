@@ -83,7 +83,8 @@ enum class CommandGroup : std::uint8_t {
 // The texts for help, man pages, the reference page and completions. "{tightfit}" stands for the
 // program's name.
 struct CommandText {
-  std::string_view name;  // "explain"; "hpa explain" is called as two words
+  std::string_view name;    // "explain"; "hpa explain" is called as two words
+  std::string_view page{};  // of the manual, such as "docs/lint.md"; "": none
   CommandGroup group = CommandGroup::kOther;
   bool leads_group = false;      // the command to try first, which is listed before the others
   std::string_view summary;      // one line, no full stop

@@ -18,6 +18,7 @@ class CompareCommand final : public Command {
   CommandText text() const override {
     return {
         .name = "compare",
+        .page = "docs/advice.md",
         .group = CommandGroup::kSaving,
         .summary = "Compare scheduler configurations that you name, side by side",
         .description =

@@ -243,6 +243,7 @@ class CompletionCommand final : public Command {
  public:
   CommandText text() const override {
     return {.name = "completion",
+            .page = "docs/cli.md",
             .group = CommandGroup::kOther,
             .summary = "Print a script that completes commands and flags in a shell",
             .description =

@@ -27,9 +27,9 @@ void warn_of_unjudged(const Scene& scene, const DrainPlan& plan) {
   for (const DrainedNode& node : plan.nodes) {
     const auto hold = std::ranges::find(node.holds, HoldReason::kNotSimulated, &Hold::reason);
     if (hold == node.holds.end()) continue;
-    log_warning(
-        fmt::format("{} is held, as it cannot be judged: {}; --assume-complete accepts that",
-                    scene.node(node.node).name, hold->detail));
+    log_warning(fmt::format(
+        "{} is blocked, because it cannot be judged: {}; --assume-complete accepts that",
+        scene.node(node.node).name, hold->detail));
   }
 }
 
@@ -38,6 +38,7 @@ class DrainCommand final : public Command {
   CommandText text() const override {
     return {
         .name = "drain",
+        .page = "docs/node-removal.md",
         .group = CommandGroup::kSaving,
         .summary = "Show which nodes can be drained now, and what blocks the others",
         .description =

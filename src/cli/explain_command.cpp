@@ -37,6 +37,7 @@ class ExplainCommand final : public Command {
   CommandText text() const override {
     return {
         .name = "explain",
+        .page = "docs/diagnose.md",
         .group = CommandGroup::kPlacement,
         .leads_group = true,
         .summary = "Explain why a pod is Pending, where it would go, or why a node stays",

@@ -8,6 +8,7 @@
 
 #include "cli/command.hpp"
 #include "cli/help_text.hpp"
+#include "cli/manual.hpp"
 #include "cli/program.hpp"
 #include "report/render/table.hpp"
 
@@ -69,6 +70,11 @@ std::string flags_text(const std::vector<FlagSection>& sections) {
   return text;
 }
 
+// The line is not wrapped, so that the path can be copied.
+std::string manual_line(std::string_view page) {
+  return page.empty() ? "" : "\nManual: " + locate_manual_page(page) + "\n";
+}
+
 }  // namespace
 
 std::string root_help(const CLI::App& app, const std::vector<std::unique_ptr<Command>>& commands,
@@ -87,7 +93,8 @@ std::string root_help(const CLI::App& app, const std::vector<std::unique_ptr<Com
     text += hanging("  " + std::string(about.name), std::string(about.summary), kSummaryColumn);
   }
   text += flags_text(flag_sections(app)) + "\nExit status:\n" + indented(kExitCodesText, 2);
-  return text + "\n\"" + program + " COMMAND --help\" says more about a command.\n";
+  return text + "\n\"" + program + " COMMAND --help\" says more about a command.\n" +
+         manual_line(kManualIndex);
 }
 
 std::string command_help(const CLI::App& root, const CLI::App& app, const CommandText& about,
@@ -98,7 +105,7 @@ std::string command_help(const CLI::App& root, const CLI::App& app, const Comman
     text += "\nExamples:\n" + indented(with_program(about.examples, program), 2);
   }
   return text + flags_text(flag_sections(app, about.common_flags)) +
-         flags_text(flag_sections(root));
+         flags_text(flag_sections(root)) + manual_line(about.page);
 }
 
 }  // namespace tightfit::cli

@@ -37,6 +37,8 @@ inline constexpr std::string_view kRootExamples =
     "{tightfit} snapshot > cluster.json\n"
     "{tightfit} suggest -f cluster.json\n";
 
+inline constexpr std::string_view kManualIndex = "docs/README.md";
+
 inline constexpr std::string_view kExitCodesText =
     "0  The command succeeded.\n"
     "1  The command has findings, or found a difference.\n"

@@ -21,6 +21,7 @@ class HpaExplainCommand final : public Command {
   CommandText text() const override {
     return {
         .name = "hpa explain",
+        .page = "docs/hpa.md",
         .group = CommandGroup::kAutoscaling,
         .leads_group = true,
         .summary = "Show what each HPA would do now, and why",
@@ -150,6 +151,7 @@ class HpaLintCommand final : public Command {
   CommandText text() const override {
     return {
         .name = "hpa lint",
+        .page = "docs/lint.md",
         .group = CommandGroup::kAutoscaling,
         .summary = "Find HPAs that are valid but misconfigured",
         .description =

@@ -14,6 +14,7 @@ class HpaPlotCommand final : public Command {
   CommandText text() const override {
     return {
         .name = "hpa plot",
+        .page = "docs/hpa.md",
         .group = CommandGroup::kAutoscaling,
         .summary = "Draw the replay of one HPA as a chart",
         .description =
@@ -99,6 +100,7 @@ class HpaReplayCommand final : public Command {
   CommandText text() const override {
     return {
         .name = "hpa replay",
+        .page = "docs/hpa.md",
         .group = CommandGroup::kAutoscaling,
         .summary = "List how HPAs would have scaled on recorded metrics",
         .description =
@@ -169,6 +171,7 @@ class HpaSweepCommand final : public Command {
  public:
   CommandText text() const override {
     return {.name = "hpa sweep",
+            .page = "docs/hpa.md",
             .group = CommandGroup::kAutoscaling,
             .summary = "Find the best target and behavior for an HPA on recorded metrics",
             .description =

@@ -7,7 +7,7 @@
 #include "cli/command.hpp"
 #include "kube/objects/snapshot.hpp"
 
-// What a command may answer if its input is incomplete. docs/cli/input.md has the rules.
+// What a command may answer if its input is incomplete. docs/input.md has the rules.
 
 namespace tightfit::cli {
 

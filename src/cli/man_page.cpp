@@ -80,13 +80,20 @@ std::string roff_ending(const Program& program, std::string_view examples) {
          roff_literal(with_program(examples, "tightfit"));
 }
 
+std::string roff_manual(std::string_view page) {
+  return page.empty() ? ""
+                      : fmt::format(".PP\n{} of the manual. The last line of {} has its path.\n",
+                                    roff(page), roff("--help"));
+}
+
 std::string command_man_page(const Program& program, const CommandText& text) {
   const std::string name(text.name);
   return roff_header("tightfit-" + dashed_name(name), text.summary) +
          ".SH SYNOPSIS\n\\fBtightfit " + name + "\\fR " + roff(text.arguments) + " [flags]\n" +
          roff_description(text.description) + ".SH OPTIONS\n" +
          roff_flags(flag_sections(program.app_of(name), text.common_flags)) +
-         roff_ending(program, text.examples) + ".SH SEE ALSO\n\\fBtightfit\\fR(1)\n";
+         roff_ending(program, text.examples) + ".SH SEE ALSO\n\\fBtightfit\\fR(1)\n" +
+         roff_manual(text.page);
 }
 
 }  // namespace
@@ -104,7 +111,8 @@ std::string man_page(const Program& program, const std::string& command) {
   return roff_header("tightfit",
                      "what a Kubernetes cluster can save, and why pods go where they go") +
          ".SH SYNOPSIS\n\\fBtightfit\\fR COMMAND [flags]\n" + roff_description(kRootDescription) +
-         ".SH COMMANDS\n" + list + ".SH OPTIONS\n" + roff_ending(program, kRootExamples);
+         ".SH COMMANDS\n" + list + ".SH OPTIONS\n" + roff_ending(program, kRootExamples) +
+         ".SH SEE ALSO\n" + roff_manual(kManualIndex);
 }
 
 }  // namespace tightfit::cli

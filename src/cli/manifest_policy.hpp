@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What a command says about mistakes in manifests. docs/cli/input.md has the rules.
+// What a command says about mistakes in manifests. docs/input.md has the rules.
 #pragma once
 
 #include <string>

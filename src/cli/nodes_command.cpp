@@ -30,6 +30,7 @@ class NodesCommand final : public Command {
   CommandText text() const override {
     return {
         .name = "nodes",
+        .page = "docs/diagnose.md",
         .group = CommandGroup::kCapacity,
         .summary = "Show how full each node or node pool is",
         .description =
@@ -100,6 +101,7 @@ class CapacityCommand final : public Command {
   CommandText text() const override {
     return {
         .name = "capacity",
+        .page = "docs/diagnose.md",
         .group = CommandGroup::kCapacity,
         .summary = "Count how many more copies of a pod fit, and what runs out first",
         .description =

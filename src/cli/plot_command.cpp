@@ -14,6 +14,7 @@ class PlotCommand final : public Command {
  public:
   CommandText text() const override {
     return {.name = "plot",
+            .page = "docs/scoring.md",
             .group = CommandGroup::kConfiguration,
             .summary = "Draw how a configuration scores each resource, from empty to full",
             .description =

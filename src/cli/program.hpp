@@ -58,7 +58,7 @@ std::string command_help(const CLI::App& root, const CLI::App& app, const Comman
 // The manual page of a command in roff; "" is the program itself.
 std::string man_page(const Program& program, const std::string& command);
 
-// Returns the reference of all commands and flags in Markdown: docs/reference/commands.md.
+// Returns the reference of all commands and flags in Markdown: docs/commands.md.
 std::string reference_page(const Program& program);
 
 // The candidates for the last of `words`, which are the words after the program's name; the last

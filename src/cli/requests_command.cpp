@@ -12,6 +12,7 @@ class RequestsCommand final : public Command {
   CommandText text() const override {
     return {
         .name = "requests",
+        .page = "docs/modelled.md",
         .group = CommandGroup::kPlacement,
         .summary = "Show what pods request, as kube-scheduler counts it",
         .description =

@@ -21,6 +21,7 @@ class ScoreCommand final : public Command {
   CommandText text() const override {
     return {
         .name = "score",
+        .page = "docs/scoring.md",
         .group = CommandGroup::kPlacement,
         .summary = "Rank the nodes for a pod, with the score from each plugin",
         .description =

@@ -15,6 +15,7 @@ class SimulateCommand final : public Command {
   CommandText text() const override {
     return {
         .name = "simulate",
+        .page = "docs/check.md",
         .group = CommandGroup::kCapacity,
         .leads_group = true,
         .summary = "Try out new workloads, rollouts, and lost or added nodes",

@@ -14,13 +14,15 @@ class SnapshotCommand final : public Command {
   CommandText text() const override {
     return {
         .name = "snapshot",
+        .page = "docs/input.md",
         .group = CommandGroup::kOther,
         .leads_group = true,
         .summary = "Save the cluster in one small file that -f can read",
         .description =
             "Reads nodes, pods and other objects, and prints only the fields that can change an\n"
-            "answer. You can keep this file or send it to someone. With -f and this file, all\n"
-            "commands give the same answers as with the cluster itself.",
+            "answer. You can keep this file or send it to someone. With -f and this file,\n"
+            "commands give the same answers as with the cluster itself. There are exceptions:\n"
+            "the hpa commands cannot read a snapshot, and suggest finds no idle requests in it.",
         .examples =
             "# The cluster as it is now.\n"
             "{tightfit} snapshot > cluster.json\n"

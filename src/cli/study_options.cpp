@@ -314,10 +314,11 @@ void StudyOptions::define_output(CLI::App& app, const std::vector<std::string>& 
   prices.define(app);
   add_output(app, formats);
   filled(
-      app.add_option("--fail-on", fail_on,
-                     "Exit with 1 if this condition is true, such as \"nodesUsed > today\" or "
-                     "\"podsLost > 0 in any run\". A condition compares a measure of the JSON "
-                     "output with a number, with \"now\" or with a configuration. May be repeated.")
+      app.add_option(
+             "--fail-on", fail_on,
+             "Exit with 1 if this condition is true, such as \"nodesUsed > now\" or "
+             "\"podsLost > 0 in any run\". A condition compares a measure of the JSON "
+             "output with a number, with \"now\" or with a configuration's name. May be repeated.")
           ->type_name("CONDITION")
           ->allow_extra_args(false)
           ->group("Output"));

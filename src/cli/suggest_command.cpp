@@ -3,6 +3,7 @@
 
 #include "cli/forecast_options.hpp"
 #include "cli/input_policy.hpp"
+#include "cli/manual.hpp"
 #include "cli/simulate_options.hpp"
 #include "cli/suggest_options.hpp"
 #include "cli/suggestion_folder.hpp"
@@ -39,6 +40,7 @@ class SuggestCommand final : public Command {
   CommandText text() const override {
     return {
         .name = "suggest",
+        .page = "docs/save.md",
         .group = CommandGroup::kSaving,
         .leads_group = true,
         .summary = "Find what the cluster can save, and write the files that do it",
@@ -169,7 +171,8 @@ class SuggestCommand final : public Command {
                      .provider_evidence = found->provider_evidence,
                      .own_caveats = caveats,
                      .cluster_name = cluster_name(cluster.objects),
-                     .question = {invocation.program, given_flags()}};
+                     .question = {invocation.program, given_flags()},
+                     .locate_page = locate_manual_page};
     describe_period(view);
     if (!writes_none_) RETURN_IF_FAILED(write_suggestion(folder_, view));
     return suggest_report(view, invocation.style);

@@ -8,6 +8,7 @@
 #include "cli/cluster_input.hpp"
 #include "cli/command.hpp"
 #include "cli/log.hpp"
+#include "cli/manual.hpp"
 #include "cli/named_config.hpp"
 #include "cli/suggest_options.hpp"
 #include "cli/text_file.hpp"
@@ -28,6 +29,7 @@ class ValidateCommand final : public Command {
   CommandText text() const override {
     return {
         .name = "validate",
+        .page = "docs/lint.md",
         .group = CommandGroup::kConfiguration,
         .leads_group = true,
         .summary = "Find errors and probable mistakes in a scheduler configuration",
@@ -43,8 +45,7 @@ class ValidateCommand final : public Command {
             "\n"
             "The exit status is 4 if kube-scheduler would refuse a file, and 0 otherwise. With\n"
             "--strict, a warning makes it 1. Notes never change the exit status.\n"
-            "docs/cli/validate.md lists the rules, and says how a comment in the file silences\n"
-            "a rule.",
+            "The manual lists the rules, and says how a comment in the file silences a rule.",
         .examples =
             "# Is it right?\n"
             "{tightfit} validate scheduler.yaml\n"
@@ -96,7 +97,8 @@ class ValidateCommand final : public Command {
                      {"--target: GKE takes no scheduler configuration. To pack nodes, run \"gcloud "
                       "container clusters update CLUSTER --autoscaling-profile "
                       "optimize-utilization\". For another policy, leave --target out and run "
-                      "tightfit-scheduler as a second scheduler: docs/managed-clusters.md"}};
+                      "tightfit-scheduler as a second scheduler: " +
+                      locate_manual_page("docs/deploy.md")}};
     }
     std::vector<std::string> names = configs_;
     names.insert(names.end(), files_.begin(), files_.end());
@@ -228,6 +230,7 @@ class MigrateCommand final : public Command {
   CommandText text() const override {
     return {
         .name = "migrate",
+        .page = "docs/lint.md",
         .group = CommandGroup::kConfiguration,
         .summary = "Rewrite a scheduler configuration of an older API version",
         .description =

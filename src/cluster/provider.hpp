@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Who runs a cluster's control plane, and what they let its users change. docs/managed-clusters.md
+// Who runs a cluster's control plane, and what they let its users change. docs/deploy.md
 // has the sources. All functions only read.
 #pragma once
 

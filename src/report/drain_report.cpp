@@ -332,6 +332,7 @@ Answer drain_document(const Scene& scene, const DrainPlan& plan, const DrainList
 }
 
 Table drain_csv(const Scene& scene, const DrainPlan& plan) {
+  // Scripts read these columns by name, so HELD-BY keeps its released name.
   Table table({{"NODE"}, {"POD"}, {"TO"}, {"HELD-BY"}, {"DETAIL"}});
   for (const DrainedNode& one : plan.nodes) {
     const std::string& node = scene.node(one.node).name;
@@ -427,7 +428,7 @@ void add_page_parts(const Scene& scene, const DrainPlan& plan, const DrainListin
   const auto drained = drained_count(plan);
   page.key_figures = {{"nodes",
                        {{std::to_string(drained), "can be drained"},
-                        {std::to_string(std::ssize(plan.nodes) - drained), "are held"}}}};
+                        {std::to_string(std::ssize(plan.nodes) - drained), "are blocked"}}}};
   if (const Money saved = monthly_saving(scene, plan, listing.prices); saved > 0) {
     page.key_figures.push_back(
         {"saving", {{money_text(saved), listing.prices.currency + " a month"}}});
@@ -458,7 +459,7 @@ Answer drain_tables(const Scene& scene, const DrainPlan& plan, const DrainListin
 
   const NodeNames names(scene.snapshot(), style);
   Table gone({{"DRAINED"}, {"PODS", true}, {"WHICH GO TO"}});
-  Table held({{"HELD"}, {"BY"}});
+  Table held({{"BLOCKED"}, {"BY"}});
   for (const DrainedNode& one : plan.nodes) {
     const std::string name = names.shown(scene.node(one.node).name);
     if (one.holds.empty()) {
@@ -471,7 +472,7 @@ Answer drain_tables(const Scene& scene, const DrainPlan& plan, const DrainListin
   }
   if (is_page && !gone.empty()) out.add(Heading{"Nodes that can be drained"});
   out.add_section(std::move(gone));
-  if (is_page && !held.empty()) out.add(Heading{"Nodes that are held"});
+  if (is_page && !held.empty()) out.add(Heading{"Nodes that are blocked"});
   out.add_section(std::move(held));
   out.put(names.legend());
   add_hold_causes(scene, plan, listing, out);

@@ -480,8 +480,7 @@ LintedFile& file_of(std::vector<LintedFile>& files, const std::string& name) {
 
 const Linter& autoscaler_linter() {
   static const Linter kLinter{"tightfit hpa lint",
-                              {std::begin(hpa::rules::kAll), std::end(hpa::rules::kAll)},
-                              "docs/cli/hpa-lint.md"};
+                              {std::begin(hpa::rules::kAll), std::end(hpa::rules::kAll)}};
   return kLinter;
 }
 

@@ -144,7 +144,7 @@ std::string suite(const LintedFile& file, bool strict) {
 }  // namespace
 
 const Linter& configuration_linter() {
-  static const Linter kLinter{"tightfit validate", all_rules(), ""};
+  static const Linter kLinter{"tightfit validate", all_rules()};
   return kLinter;
 }
 
@@ -174,11 +174,9 @@ std::string as_uri(std::string_view path) {
 Json rules_json(const Linter& linter) {
   Json list = Json::array();
   for (const Rule* rule : linter.rules) {
-    const std::string page = linter.page.empty() ? "docs/rules/" + std::string(rule->name) + ".md"
-                                                 : std::string(linter.page);
     list.push_back({{"id", rule->name},
                     {"shortDescription", {{"text", rule->summary}}},
-                    {"help", {{"text", page}}},
+                    {"help", {{"text", "docs/lint.md#" + std::string(rule->name)}}},
                     {"defaultConfiguration", {{"level", severity_name(rule->severity)}}}});
   }
   return list;

@@ -23,7 +23,6 @@ struct LintedFile {
 struct Linter {
   std::string_view command;
   const std::vector<const Rule*>& rules;
-  std::string_view page;  // the page for all rules; empty: each has its own in docs/rules
 };
 
 // `tightfit validate`.

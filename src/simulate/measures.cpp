@@ -42,7 +42,7 @@ constexpr MeasureTraits kMeasureTraits[] = {
     {"monthlyPrice", "price a month", MeasureUnit::kMoney},
     {"requested", "{} requested on used nodes", MeasureUnit::kPercent},
     {"stranded", "{} free but not usable", MeasureUnit::kPercent},
-    {"largestPod", "largest average-shaped pod: {}", MeasureUnit::kAmount},
+    {"largestPod", "largest pod that still fits: {}", MeasureUnit::kAmount},
     {"nodes", "nodes"},
     {"podsPreempted", "pods preempted"},
     {"rolloutsStalled", "rollouts that stall"},

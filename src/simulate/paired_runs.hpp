@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Compares two alternatives run by run. Both lists have a value for each seed, and runs that only
-// one of them has do not count. docs/cli/suggest.md#the-rule states the rule. All is thread-safe.
+// one of them has do not count. docs/advice.md states the rule. All is thread-safe.
 #pragma once
 
 #include <cstddef>

@@ -35,7 +35,8 @@ class Help(unittest.TestCase):
         commands = re.findall(r"^  ((?:hpa )?[a-z]+)  ", launch("--help").stdout, re.MULTILINE)
         self.assertIn("hpa lint", commands)
         for command in "", *commands:
-            self.assertEqual([line for line in launch(*command.split(), "--help").stdout.splitlines() if len(line) > 80], [])
+            text = re.sub(r"\nManual: .*\n$", "", launch(*command.split(), "--help").stdout)  # a path is not wrapped
+            self.assertEqual([line for line in text.splitlines() if len(line) > 80], [])
 
 
 class Flags(unittest.TestCase):

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """The layout of the help, the older names of flags, and the generated reference page."""
+import functools
 import json
 import pathlib
 import re
@@ -10,7 +11,7 @@ from launcher import launch, main, program
 from small_cluster import node, pod, run, said, workload
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-REFERENCE = "docs/reference/commands.md"
+REFERENCE = "docs/commands.md"
 CLUSTER = [node("n1"), node("n2"), pod("web-1", "n1"), pod("web-2", "n2")]
 REPLAY = ["-f", "configs/examples/hpa/web.yaml", "--series", "configs/examples/hpa/day.csv", "-o", "json"]
 RENAMED = [
@@ -33,8 +34,14 @@ def flags_in(text):
     return re.findall(r"^  (?:-\w, |    )(--[\w-]+)", text, re.MULTILINE)
 
 
-def reference_of(command):
-    return printed("__man", "--markdown").split(f"\n## tightfit {command}\n")[1].split("\n## ")[0]
+@functools.cache
+def reference_of(command: str) -> dict[str, str]:
+    """The description of each flag in the reference, also of those that it describes under another command."""
+    section = printed("__man", "--markdown").split(f"\n## tightfit {command}\n")[1].split("\n## ")[0]
+    flags = dict(re.findall(r"^- `(?:-\w, )?(--[\w-]+).*?`: (.*)", section, re.MULTILINE))
+    for other, names in re.findall(r"^- As in \[`(.*?)`.*: (.*)", section, re.MULTILINE):
+        flags |= {name: reference_of(other)[name] for name in re.findall("`(.*?)`", names)}
+    return flags
 
 
 class Layout(unittest.TestCase):
@@ -54,8 +61,9 @@ class Layout(unittest.TestCase):
                     self.assertLessEqual(len(flags_in(first)), 7)
 
     def test_descriptions_are_sentences(self):
-        rows = re.findall(r"^\| `(.*?)` \| (.*) \|$", printed("__man", "--markdown"), re.MULTILINE)
-        self.assertGreater(len(rows), 200)
+        rows = re.findall(r"^- `(.*?)`: (.*)$", printed("__man", "--markdown"), re.MULTILINE)
+        self.assertGreater(len(rows), 120)
+        self.assertEqual(len(rows), len(set(rows)))
         for flag, description in rows:
             self.assertRegex(description, r"^[A-Z].*\.$", flag)
             self.assertNotRegex(description, r"Default: [^.]*: ", flag)
@@ -75,7 +83,7 @@ class OlderNames(unittest.TestCase):
                 offered = [line.split("\t")[0] for line in printed("__complete", *command.split(), "--").splitlines()]
                 self.assertIn(plain, offered)
                 self.assertNotIn(older, offered)
-                self.assertRegex(reference_of(command), f"`{plain} .*The older name `{older}` also works")
+                self.assertRegex(reference_of(command)[plain], f"The older name `{older}` also works")
 
     def test_completion_knows_that_an_older_name_takes_a_value(self):
         self.assertEqual(printed("__complete", "simulate", "--pods", ""), ":0\n")
@@ -121,8 +129,39 @@ class Reference(unittest.TestCase):
     def test_it_has_every_flag_of_the_help(self):
         shared = flags_in(printed("--help"))
         for command in commands():
-            listed = re.findall(r"^\| `(?:-\w, )?(--[\w-]+)", reference_of(command), re.MULTILINE)
-            self.assertEqual(listed + shared, flags_in(printed("help", *command.split())), command)
+            self.assertCountEqual([*reference_of(command), *shared], flags_in(printed("help", *command.split())), command)
+
+    def test_a_flag_with_two_meanings_has_two_descriptions(self) -> None:
+        self.assertIn("provider", reference_of("suggest")["--target"])
+        self.assertIn("metric", reference_of("hpa plot")["--target"])
+
+
+class Manual(unittest.TestCase):
+    def test_the_help_ends_with_a_page_that_names_the_command(self) -> None:
+        for command in {"", *commands()} - {"version"}:
+            with self.subTest(command):
+                page = pathlib.Path(printed(*command.split(), "--help").splitlines()[-1].removeprefix("Manual: "))
+                self.assertEqual(page.parent, ROOT / "docs")
+                self.assertTrue(command in page.read_text(), page)
+
+    def test_sarif_names_the_section_of_each_rule(self) -> None:
+        for command in "validate default", "hpa lint -f configs/examples/hpa":
+            for rule in json.loads(printed(*command.split(), "-o", "sarif"))["runs"][0]["tool"]["driver"]["rules"]:
+                self.assertEqual(rule["help"]["text"], f"docs/lint.md#{rule['id']}")
+                self.assertTrue(f"# {rule['id']}\n" in (ROOT / "docs/lint.md").read_text(), rule["id"])
+
+    def test_each_rule_of_validate_has_an_example(self) -> None:
+        cases = (ROOT / "tests/cli/cases/rules.case").read_text()
+        rules = re.findall(r"^#### (.*)", (ROOT / "docs/lint.md").read_text(), re.MULTILINE)
+        self.assertEqual([rule for rule in rules if f"[{rule}]\n" not in cases], [])
+
+    def test_only_the_screen_has_a_path_of_this_machine(self) -> None:
+        suggest = ["suggest", "-f", "configs/examples/shop/cluster.json", "--no-files", "-o"]
+        self.assertIn(f"{ROOT}/docs/deploy.md", printed(*suggest, "wide"))
+        self.assertIn(f"{ROOT}/docs/deploy.md", launch("validate", "default", "--target", "gke").stderr)
+        for stored in printed(*suggest, "json"), printed(*suggest, "html"), printed("__man", "validate"):
+            self.assertRegex(stored, r" docs/deploy\.md|\ndocs/lint\.md")
+            self.assertNotIn(f"{ROOT}/docs", stored)
 
 
 if __name__ == "__main__":

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""The causes of docs/cli/hpa-explain.md, and the choice of hpa sweep. Usage: hpa_causes_test.py BIN"""
+"""The causes of docs/hpa.md, and the choice of hpa sweep. Usage: hpa_causes_test.py BIN"""
 import unittest
 
 from launcher import main

@@ -54,7 +54,7 @@ class Snapshots(unittest.TestCase):
                           "tightfit suggest -f cluster --assume-complete --trace day.json"])
         for flag in "--duration=7d", "--rollouts=3":
             self.assertRegex(said(list(self.RUNNERS), "compare", "default", "pack-nodes", flag, *ONE_RUN),
-                             "Not sure: jobs and other pods that end have 100% .* usually pays .*kubectl get pods -A --watch .*No configuration is recommended")
+                             "Not sure: batch pods have 100% .* usually pays .*kubectl get pods -A --watch .*No configuration is recommended")
 
     def test_a_saved_snapshot_keeps_which_pods_end(self):
         for flags in [], ["--redact"]:

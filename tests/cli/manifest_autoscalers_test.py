@@ -164,7 +164,7 @@ class Autoscalers(Case):
     def test_the_documented_dump_has_autoscalers(self):
         command = run([autoscaler(1, 2)], "nodes").stderr.split("to make a file: ")[1].strip()
         self.assertIn(",hpa,", command)
-        self.assertIn(f"`{command}`", (pathlib.Path(__file__).resolve().parents[2] / "docs/cli/input.md").read_text())
+        self.assertIn(f"`{command}`", (pathlib.Path(__file__).resolve().parents[2] / "docs/input.md").read_text())
 
     def test_live_cluster(self):
         words, stored = ["simulate", "--pods", "new", *GATE], [meta(autoscaler(20, 30), uid="u")]

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""What docs/cli/input.md says of manifests. Usage: manifests_test.py BIN"""
+"""What docs/input.md says of manifests. Usage: manifests_test.py BIN"""
 import copy
 import json
 import pathlib

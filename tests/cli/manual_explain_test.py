@@ -41,7 +41,7 @@ class Pages(unittest.TestCase):
         self.assertEqual(calls[-1], ["drain", "--ignore-daemonsets", *nodes])
 
     def test_the_role_allows_what_the_commands_list(self):
-        page = (ROOT / "docs/cli/input.md").read_text()
+        page = (ROOT / "docs/input.md").read_text()
         allowed = {name for names in re.findall(r"resources: \[([^]]+)\]", page) for name in re.findall(r"\w+", names)}
         for command in "explain", "drain", "snapshot", "suggest --no-files --runs 2", "hpa explain":
             with self.subTest(command):

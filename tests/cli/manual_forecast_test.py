@@ -28,7 +28,7 @@ class HelmRelease(unittest.TestCase):
             for program, output in ("helm", folder / "rendered"), ("kubectl", SHOP / "cluster.json"):
                 (folder / program).write_text(f"#!/bin/sh\ncat '{output}'\n")
                 (folder / program).chmod(0o755)
-            return shell("\n".join(scripts("docs/tasks/finish-an-update.md", __file__)), folder)
+            return shell("\n".join(scripts("docs/check.md", __file__)), folder)
 
     def test_a_release_that_stalls_exits_with_1(self):
         done = self.check()

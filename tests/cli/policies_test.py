@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""Repeats a part of the runs behind the tables in docs/reference/policy-results.md."""
+"""Repeats a part of the runs behind the tables in docs/results.md."""
 import pathlib
 import re
 import sys
@@ -16,7 +16,7 @@ import public_data
 from packing import workloads
 
 GPU = "alibabacloud.com/gpu-milli"
-PAGE = (ROOT / "docs/reference/policy-results.md").read_text()
+PAGE = (ROOT / "docs/results.md").read_text()
 
 
 def measure(workload, seeds=workloads.REPORTED_SEEDS):

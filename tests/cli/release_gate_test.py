@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""The gate of docs/tasks/finish-an-update.md, on manifests as charts render them. Usage: release_gate_test.py BIN"""
+"""The gate of docs/check.md, on manifests as charts render them. Usage: release_gate_test.py BIN"""
 import json
 import unittest
 

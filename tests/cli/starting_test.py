@@ -88,7 +88,7 @@ class SharedClaims(Case):
             done = run([*items, SYSTEM], "drain", *words, "-o", "name")
             self.assertEqual((done.returncode, done.stdout, "--assume-complete accepts" in done.stderr), (status, listed, status == 1), done)
         self.assertIn("0 of 1 node could be drained", run([*unknown, SYSTEM], "drain", "b").stdout)
-        self.assertRegex(run([*unknown, SYSTEM], "drain").stdout, r"HELD(.*\n)+b +cannot be judged")
+        self.assertRegex(run([*unknown, SYSTEM], "drain").stdout, r"BLOCKED(.*\n)+b +cannot be judged")
 
     def test_a_driver_attaches_by_default(self):
         manifests = [claim(), workload("web", 2, cpu="2500m", volumes=DATA)]

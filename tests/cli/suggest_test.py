@@ -178,6 +178,11 @@ class Options(unittest.TestCase):
         self.assertAlmostEqual(float(saving["monthlyPrice"]), float(answer["baseline"]["monthlyPrice"]) * saving["percent"] / 100, delta=20)
         self.assertRegex(answer["verdict"], r": this saves about \d+% \(\d\d0+ USD a month\)\.")
 
+    def test_the_screen_names_two_changes_by_what_they_do(self) -> None:
+        text = said(HALF_FULL, "suggest", "--autoscaler=cluster-autoscaler", "--assume-complete", "--no-files")
+        self.assertIn("pack-nodes + threshold", text)
+        self.assertNotIn("both", text)
+
     def test_a_doubt_keeps_every_option_from_being_recommended(self):
         answer = document(HALF_FULL, "suggest", "--autoscaler-flag=scale-down-enabled=false", "--assume-complete")
         self.assertEqual((answer["certain"], recommended(answer)), (False, []))

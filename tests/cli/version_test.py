@@ -47,7 +47,7 @@ class Version(unittest.TestCase):
     def test_images_archives_and_packages(self):
         found = {(str(path.relative_to(ROOT)), number)
                  for path in texts() for number in MENTION.findall(path.read_text(errors="replace"))}
-        self.assertIn(("docs/install.md", RELEASE), found)
+        self.assertIn(("docs/start.md", RELEASE), found)
         self.assertEqual(sorted(each for each in found if each[1] != RELEASE), [])
 
     def test_chart(self):

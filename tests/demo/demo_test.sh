@@ -88,7 +88,7 @@ if [[ -n "${TIGHTFIT_DATA:-}" ]]; then
   expect 'a sample of OpenB'
 else
   expect 'drawn from a seed'
-  echo "skipped: the demo on the OpenB trace, because TIGHTFIT_DATA is not set; docs/public-data.md says where to get the files"
+  echo "skipped: the demo on the OpenB trace, because TIGHTFIT_DATA is not set; docs/results.md says where to get the files"
 fi
 for strategy in LeastAllocated RequestedToCapacityRatio MostAllocated; do
   expect "^$strategy +[1-9][0-9]* +[0-9]+ +510/510 +([1-9][0-9,]*)/\\1 +0 in [1-9]"

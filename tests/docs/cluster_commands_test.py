@@ -36,24 +36,25 @@ class ClusterCommandsTest(unittest.TestCase):
         return self.shell(*scripts(page, __file__))
 
     def test_hpa_explain(self):
-        self.assertIn("shop/web: scales from 4 to ", self.follow("docs/cli/hpa-explain.md"))
+        shutil.copy(EXAMPLES / "hpa/web.yaml", self.home)
+        self.assertIn("shop/web: scales from 4 to ", self.follow("docs/hpa.md"))
         self.assertEqual(self.shell("tightfit hpa explain -f shop.json -f usage.json -f queue.json"),
                          self.shell("tightfit hpa explain -f configs/examples/hpa"))
 
     # At 60 % of 500m, 1.2 cores need 4 replicas: 96 replica-hours in a day, 672 in a week.
     def test_hpa_replay(self):
         shutil.copy(EXAMPLES / "hpa/web.yaml", self.home)
-        self.assertRegex(self.follow("docs/cli/hpa-replay.md"), r"shop/web .* 96\.0 ")
+        self.assertRegex(self.follow("docs/hpa.md"), r"shop/web .* 96\.0 ")
 
     def test_size_hpa(self):
-        self.follow("docs/tasks/size-hpa.md")
+        self.follow("docs/diagnose.md")
         self.assertRegex(self.shell("tightfit hpa replay -f web.yaml --series cpu=week.json"), r"shop/web .* 672\.0 ")
 
     def test_in_a_container(self):
         name = "tightfit-0.3.0-linux-arm64"
         with tarfile.open(self.home / f"{name}.tar.gz", "w:gz", compresslevel=0, dereference=True) as archive:
             archive.add(shutil.which("tightfit", path=search_path()), f"{name}/bin/tightfit")
-        self.assertIn("shop/web-7f would go to gpu-2", self.follow("docs/install.md"))
+        self.assertIn("shop/web-7f would go to gpu-2", self.follow("docs/start.md"))
 
     def test_the_pages_list_the_flags_of_the_go_programs(self):
         for program, page, flag in (("tightfit-scheduler", "docs/scheduler.md", r"--tightfit-[a-z-]+"),

@@ -1,10 +1,15 @@
 # SPDX-License-Identifier: Apache-2.0
 """Every link of the manual leads somewhere, and every page of the manual is near the README."""
 import os
+import pathlib
 import re
 import unittest
 
-from pages import ROOT, all_pages
+from pages import ROOT, all_files, all_pages
+
+PAGE_PATH = re.compile(r"(?<![\w/.-])(?:\.\./)*((?:bench|configs|docs|plugins)/[\w/-]+\.md)(?:#([\w-]+))?")
+# These keep the text of a release. The parts of `compare --shard` have a hash of a policy's text, comments included.
+RELEASED = ("configs/policies/", "configs/deploy/chart/policies/", "tests/cli/data/released/")
 
 
 def prose(page):
@@ -29,6 +34,14 @@ def is_broken(file, anchor):
     return not file.exists() or bool(anchor and file.suffix == ".md" and anchor not in anchors(file))
 
 
+def named_pages(file: pathlib.Path) -> list[tuple[str, str]]:
+    """The path and the anchor of each page that a text file names."""
+    with file.open(encoding="utf-8", errors="replace") as stream:
+        start = stream.read(100)
+        text = "" if "\0" in start else start + stream.read()
+    return PAGE_PATH.findall(text.replace("\\n", " ")) if ".md" in text else []
+
+
 class Links(unittest.TestCase):
     maxDiff = None
 
@@ -45,9 +58,18 @@ class Links(unittest.TestCase):
     def test_each_page_is_within_two_links_of_the_readme(self):
         first = {file for file, _ in links(ROOT / "README.md") if file.suffix == ".md"}
         near = first | {file for page in first for file, _ in links(page)}
-        # The index links the folder of the lint rules, and not each of its pages.
-        pages = {page for page in (ROOT / "docs").rglob("*.md") if page.parent.name != "rules"}
-        self.assertEqual(pages - near, set())
+        self.assertEqual(set((ROOT / "docs").rglob("*.md")) - near, set())
+
+    def test_there_are_at_most_40_pages(self) -> None:
+        self.assertLessEqual(len([page for page in all_pages() if page.parent != ROOT / "docs/adr"]), 40)
+
+    def test_each_page_that_a_source_or_a_release_names_can_be_found(self) -> None:
+        moved = (ROOT / "docs/README.md").read_text().partition("\n## Moved pages\n")[2]
+        found = [(str(file.relative_to(ROOT)), *named) for file in all_files()
+                 if file.suffix != ".md" and file != pathlib.Path(__file__).resolve() for named in named_pages(file)]
+        self.assertIn(("tests/cli/data/released/pages.txt", "docs/rules/NAME.md", ""), found)
+        self.assertEqual([(file, page, anchor) for file, page, anchor in found if is_broken(ROOT / page, anchor)
+                          and not (file.startswith(RELEASED) and f"`{page}`" in moved)], [])
 
 
 if __name__ == "__main__":

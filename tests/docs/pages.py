@@ -21,13 +21,18 @@ class Block:
     lines: list[str] = dataclasses.field(default_factory=list)
 
 
-def all_pages() -> list[pathlib.Path]:
-    """Every Markdown file of the project."""
+def all_files() -> list[pathlib.Path]:
+    """Every file of the project."""
     found = []
     for folder, below, names in os.walk(ROOT):
         below[:] = [name for name in below if name not in ("build", "node_modules", "vendor") and name[0] != "."]
-        found += [pathlib.Path(folder, name) for name in names if name.endswith(".md")]
+        found += [pathlib.Path(folder, name) for name in names]
     return sorted(found)
+
+
+def all_pages() -> list[pathlib.Path]:
+    """Every Markdown file of the project."""
+    return [file for file in all_files() if file.suffix == ".md"]
 
 
 def blocks(page: pathlib.Path) -> Iterator[Block]:

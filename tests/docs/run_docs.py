@@ -5,6 +5,7 @@
 A block fenced as ```console holds lines that start with "$ " (a command, run by bash in the
 repository's root) followed by what it prints, stdout and stderr together. A line "..." stands for
 any lines. `[exit N]` as the last line says that the command exits with N, which is 0 otherwise.
+$SHOP is the folder of the example cluster, as in the tutorial.
 
 Other blocks:
   ```sh        is not run here. The line above it, <!-- run by PATH/OF/TEST... -->, names the tests that run it.
@@ -53,13 +54,14 @@ def matches(expected, got):
     return re.fullmatch(pattern, "".join(line + "\n" for line in got)) is not None
 
 
-def run(place, command, expected, code):
-    path = search_path()
+def run(place, command, expected, code, installed):
+    start = pathlib.Path.cwd() if installed else ROOT
+    variables = {} if installed else {"PATH": search_path(), "SHOP": "configs/examples/shop"}
     # suggest would name the files that an older build has left there.
     for folder in re.findall(r"--output-dir (build/[\w-]*suggestion)\b", command):
-        shutil.rmtree(ROOT / folder, ignore_errors=True)
+        shutil.rmtree(start / folder, ignore_errors=True)
     process = subprocess.run(
-        ["bash", "-c", command], cwd=ROOT, env={**os.environ, "PATH": path, "LC_ALL": "C.UTF-8"},
+        ["bash", "-c", command], cwd=start, env={**os.environ, **variables, "LC_ALL": "C.UTF-8"},
         stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
         text=True, timeout=300, check=False,
     )
@@ -96,6 +98,7 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("pages", metavar="PAGE", nargs="*", type=pathlib.Path, help="default: all pages")
     parser.add_argument("--no-run", action="store_true", help="check the blocks, but run no command")
+    parser.add_argument("--installed", action="store_true", help="keep the current folder, PATH and SHOP")
     options = parser.parse_args()
     checked = ran = failed = 0
     for page in options.pages or all_pages():
@@ -110,7 +113,7 @@ def main():
             if block.language == "console" and not options.no_run:
                 for command, expected, code in commands(block.lines):
                     ran += 1
-                    failed += not run(place, command, expected, code)
+                    failed += not run(place, command, expected, code, options.installed)
     print(f"docs: {checked} blocks checked, {ran} commands run, {failed} wrong")
     if checked == 0 and not options.pages:
         raise SystemExit("docs: nothing was checked")

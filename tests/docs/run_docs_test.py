@@ -68,7 +68,7 @@ class CheckerTest(unittest.TestCase):
         self.expect("<!-- run by nothing.sh -->\n```sh\nmake\n```\n", "nothing.sh is no test file")
 
     def test_readmes(self):
-        readmes = [ROOT / folder / "README.md" for folder in (".", "bench", "configs/deploy")]
+        readmes = [ROOT / folder / "README.md" for folder in (".", "docs", "tests/golden/data")]
         self.assertLessEqual(set(readmes), set(all_pages()))
-        code, block = 'follow("bench/README.md")', Block(1, "sh")
+        code, block = 'follow("docs/README.md")', Block(1, "sh")
         self.assertEqual([run_by.follows(code, page, block) for page in readmes], [False, True, False])

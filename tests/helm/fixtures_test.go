@@ -33,7 +33,7 @@ func scripts(t *testing.T, page string) (commands []string) {
 func valuesOfGuide(t *testing.T) []string {
 	t.Helper()
 	var all []string
-	for _, command := range scripts(t, "configs/deploy/README.md") {
+	for _, command := range scripts(t, "docs/deploy.md") {
 		rest, found := strings.CutPrefix(command, "helm install tightfit-scheduler configs/deploy/chart -n kube-system ")
 		values := map[string]any{}
 		for _, setting := range strings.Split(rest, "--set ")[1:] {

@@ -72,7 +72,7 @@ func TestBadRouting(t *testing.T) {
 
 // Only the question whether a replica is Ready is asked in another way.
 func TestKyvernoPolicyHasTheSameRules(t *testing.T) {
-	block := regexp.MustCompile("(?s)```yaml\n(apiVersion: policies.kyverno.io.*?)```").FindStringSubmatch(textOf(t, deploy+"/README.md"))
+	block := regexp.MustCompile("(?s)```yaml\n(apiVersion: policies.kyverno.io.*?)```").FindStringSubmatch(textOf(t, "../../docs/deploy.md"))
 	if block == nil {
 		t.Fatal("the guide has no policy for Kyverno")
 	}

@@ -2,13 +2,14 @@
 # SPDX-License-Identifier: Apache-2.0
 # usage: tests/install/cli_test.sh [BUILD_FOLDER]
 # Installs the command line of a build folder, or by install.sh, into a folder of its own, and uses
-# it there by both of its names, as kubectl's plugin, with its manual pages, completions and schemas.
+# it there by both of its names, as kubectl's plugin, with its manual, man pages, completions and schemas.
 set -euo pipefail
 
 repo="$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)"
 scratch="$(mktemp -d)"
 trap 'rm -rf "$scratch"' EXIT
-prefix="$scratch/prefix"
+prefix="$scratch/.local"
+python="$(python3 -c 'import sys; print(sys.executable)')"
 
 fail() {
   echo "cli_test: $*" >&2
@@ -49,6 +50,16 @@ diff -r "$repo/configs/schema" "$prefix/share/tightfit/schema" || fail "other sc
 diff -r "$repo/configs/deploy/chart" "$prefix/share/tightfit/chart" || fail "another chart"
 diff -r -x 'tightfit-suggestion*' "$repo/configs/examples/shop" "$prefix/share/tightfit/examples/shop" ||
   fail "another example cluster"
+for part in README.md CHANGELOG.md NOTICE docs configs include; do
+  diff -r -x go.mod -x release -x 'tightfit-suggestion*' "$repo/$part" "$prefix/share/doc/tightfit/$part" ||
+    fail "the manual has another $part"
+done
+
+# The tutorial works from any folder.
+export PATH="$HOME/.local/bin:$PATH"
+export SHOP="$HOME/.local/share/tightfit/examples/shop"
+mkdir empty
+(cd empty && "$python" -B "$repo/tests/docs/run_docs.py" --installed "$repo/docs/start.md")
 
 # Both programs print their own name, and the folder can move.
 mv "$prefix" "$scratch/moved"
@@ -72,4 +83,15 @@ fi
 page="$(MANPATH="$scratch/moved/share/man" MANWIDTH=80 man --warnings tightfit-explain 2>"$scratch/warnings")"
 grep -q 'SYNOPSIS' <<<"$page" || fail "man tightfit-explain: $(cat "$scratch/warnings")"
 [[ ! -s "$scratch/warnings" ]] || fail "man warns: $(cat "$scratch/warnings")"
+
+# The help names a page that can be opened: after the move, and through a link as krew makes it.
+manual_of() { "$@" --help | sed -n 's/^Manual: //p'; }
+same "the manual" "$(pwd -P)/moved/share/doc/tightfit/docs/lint.md" "$(manual_of kubectl tightfit validate)"
+mkdir -p krew/docs
+cp moved/bin/tightfit krew
+ln -s krew/tightfit link
+touch krew/docs/README.md
+same "another project's docs" "docs/README.md in tightfit's sources" "$(manual_of ./link)"
+cp -r moved/share/doc/tightfit/docs krew
+same "krew's manual" "$(pwd -P)/krew/docs/README.md" "$(manual_of ./link)"
 echo "the installed command line works"

@@ -91,6 +91,7 @@ def main():
         check(packaged == answer, f"the package's tightfit says:\n{packaged}")
         for prefix in "~/.local", "/usr":
             inside(image, f"{prefix}/bin/tightfit nodes -f {prefix}/{SHOP}", stdout=subprocess.DEVNULL)
+            inside(image, f"{prefix}/bin/tightfit validate --help | grep -q '^Manual: /.*/share/doc/tightfit/docs/lint.md$'")
         shutil.copytree(ROOT / "tests/install/consumer", image / "consumer")
         inside(image, "cc consumer.c -o consumer $(pkg-config --cflags --libs tightfit) && ./consumer && "
                "cc hpa_consumer.c -o hpa $(pkg-config --cflags --libs tightfit-hpa) && ./hpa", workdir="/consumer")

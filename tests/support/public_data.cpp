@@ -27,7 +27,7 @@ std::string read_public_text(const std::string& name) {
     if (std::filesystem::is_regular_file(candidate)) return read_unpacked(candidate);
   }
   throw std::runtime_error("TIGHTFIT_DATA lacks " + path +
-                           "; docs/public-data.md says where to get the files");
+                           "; docs/results.md says where to get the files");
 }
 
 std::vector<PublicRow> read_public_table(const std::string& name) {

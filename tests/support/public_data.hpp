@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The public traces in the folder that TIGHTFIT_DATA names. See docs/public-data.md.
+// The public traces in the folder that TIGHTFIT_DATA names. See docs/results.md.
 #pragma once
 
 #include <map>
@@ -10,7 +10,7 @@ namespace tightfit::testing {
 
 // The reason that a test gives to GTEST_SKIP if has_public_data() is false.
 inline constexpr const char* kNoPublicData =
-    "TIGHTFIT_DATA is not set; docs/public-data.md says where to get the files";
+    "TIGHTFIT_DATA is not set; docs/results.md says where to get the files";
 
 bool has_public_data();
 

@@ -80,7 +80,7 @@ config:
 
 # false keeps the in-tree PodTopologySpread and InterPodAffinity, and their names in metrics.
 replaceSpreadAndAffinity: true
-# Who chooses the nodes: native (our engine), shadow (kube-scheduler, and the engine is compared) or off.
+# Who chooses the nodes: native (the native cycle), shadow (kube-scheduler, compared with the native cycle) or off.
 # If empty: native with a `policy` and our image if all profiles score all nodes, else off.
 cycle: ""
 # More flags, such as --tightfit-shadow-fraction=0.01.

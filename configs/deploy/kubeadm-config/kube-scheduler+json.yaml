@@ -1,4 +1,4 @@
-# Makes kubeadm's static pod read /etc/kubernetes/scheduler/config.yaml (docs/tasks/roll-out.md).
+# Makes kubeadm's static pod read /etc/kubernetes/scheduler/config.yaml (docs/deploy.md).
 # For `kubectl patch --local` and for `kubeadm upgrade --patches`.
 - op: add
   path: /spec/containers/0/command/-

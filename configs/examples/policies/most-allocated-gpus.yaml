@@ -1,4 +1,4 @@
-# kube-scheduler's MostAllocated with GPUs in the list, for the comparison in docs/policies.md.
+# kube-scheduler's MostAllocated with GPUs in the list, for the comparison in the demo.
 # tightfit: ignore-file packing-outvoted, packing-samples -- all else is kube-scheduler's default
 apiVersion: kubescheduler.config.k8s.io/v1
 kind: KubeSchedulerConfiguration

@@ -113,6 +113,6 @@ func (s screen) printGain(packings [][2]packing) {
    "on one node" counts the Deployments that one node's failure takes down.
    "zones only" is MostAllocated with default spreading over zones alone. Where
    there are several zones, it does about as well as pack-gpus. This is one run
-   each. docs/reference/policy-results.md has more workloads and more rivals.
+   each. docs/results.md has more workloads and more rivals.
 `)
 }

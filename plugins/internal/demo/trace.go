@@ -55,7 +55,7 @@ func loadWorkload(data string) (workload, error) {
 		err = fmt.Errorf("the lists in %s have %d nodes and %d pods, and are not the published ones", data, len(nodes), len(pods))
 	}
 	if err != nil {
-		return workload{}, fmt.Errorf("TIGHTFIT_DATA: %w\ndocs/public-data.md says where to get the files", err)
+		return workload{}, fmt.Errorf("TIGHTFIT_DATA: %w\ndocs/results.md says where to get the files", err)
 	}
 	return workload{every(nodeStep, nodes), every(podStep, pods),
 		"They are a sample of OpenB, the trace of a production GPU cluster."}, nil

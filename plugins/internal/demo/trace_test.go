@@ -33,7 +33,7 @@ func checkWorkload(t *testing.T, w workload) {
 func publishedWorkload(t *testing.T) workload {
 	t.Helper()
 	if publicData() == "" {
-		t.Skip("TIGHTFIT_DATA is not set; docs/public-data.md says where to get the files")
+		t.Skip("TIGHTFIT_DATA is not set; docs/results.md says where to get the files")
 	}
 	w, err := loadWorkload(publicData())
 	if err != nil {
@@ -83,7 +83,7 @@ func TestWrongDataFolderIsAnError(t *testing.T) {
 	refused := func(want string) {
 		t.Helper()
 		_, err := loadWorkload(data)
-		if err == nil || !strings.Contains(err.Error(), want) || !strings.Contains(err.Error(), "docs/public-data.md") {
+		if err == nil || !strings.Contains(err.Error(), want) || !strings.Contains(err.Error(), "docs/results.md") {
 			t.Errorf("got %v, want an error with %q", err, want)
 		}
 	}

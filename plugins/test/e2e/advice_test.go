@@ -80,7 +80,7 @@ func followAdvice(t *testing.T, policy string, nodeSizes ...v1.ResourceList) {
 		t.Fatal("only a policy for GPUs needs our image")
 	}
 	if !isStock { // the guide's form of the command must push the same image
-		followPage(t, "configs/deploy/README.md", "plugins/image.sh", "REGISTRY/", registry+"/guide/")
+		followPage(t, "docs/deploy.md", "plugins/image.sh", "REGISTRY/", registry+"/guide/")
 		defer func() {
 			const tag = "tightfit-scheduler:$(crane ls $REGISTRY/tightfit-scheduler)"
 			user.paste(fmt.Sprintf(`[[ $(crane digest $REGISTRY/%s) == $(crane digest $REGISTRY/guide/%[1]s) ]]`, tag))

@@ -35,7 +35,7 @@ const (
 func TestDeployment(t *testing.T) {
 	emptyAfter(t)
 	folder := filepath.Join(root, "configs/deploy/second-scheduler")
-	followPage(t, "configs/deploy/README.md", "apply -k")
+	followPage(t, "docs/deploy.md", "apply -k")
 	deployment, err := client.AppsV1().Deployments(system).Get(t.Context(), account, metav1.GetOptions{})
 	if err != nil {
 		t.Fatal(err)
@@ -136,7 +136,7 @@ func wantDashboardMetrics(t *testing.T, served metrics) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	documented := textOf(t, filepath.Join(root, "docs/scheduler.md")) + textOf(t, filepath.Join(root, "docs/native-cycle.md"))
+	documented := textOf(t, filepath.Join(root, "docs/scheduler.md"))
 	names := regexp.MustCompile(`\b(scheduler|tightfit)_\w+`).FindAllString(string(dashboard), -1)
 	if len(names) < 10 {
 		t.Errorf("the dashboard has only %v", names)

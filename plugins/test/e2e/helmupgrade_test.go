@@ -143,7 +143,7 @@ func TestWithHelmNotesAndGuide(t *testing.T) {
 	wantAccessToLease(t, "kube-scheduler")
 
 	upgrades := 0
-	for _, block := range scripts(t, "configs/deploy/README.md") {
+	for _, block := range scripts(t, "docs/deploy.md") {
 		if !strings.HasPrefix(block, "helm upgrade") {
 			continue
 		}

@@ -93,7 +93,7 @@ func TestWatchOfKubectlIsAHistory(t *testing.T) {
 // recordCommand is the command that suggest prints. The step docs checks that the page shows the same.
 func recordCommand(t *testing.T) string {
 	t.Helper()
-	page, err := os.ReadFile("../../../docs/tasks/ci-and-batch.md")
+	page, err := os.ReadFile("../../../docs/save.md")
 	must(t, err)
 	command := regexp.MustCompile(`(.*\\\n)*.* >> day\.json`).Find(page)
 	if command == nil {

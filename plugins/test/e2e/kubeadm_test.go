@@ -68,10 +68,10 @@ func textOf(t *testing.T, file string) string {
 	return string(text)
 }
 
-// scripts returns the blocks of shell commands in a page.
+// scripts returns the blocks of shell commands in a page that name a test of this package as the one that runs them.
 func scripts(t *testing.T, page string) (blocks []string) {
 	t.Helper()
-	for _, match := range regexp.MustCompile("(?s)```sh\n(.*?)```").FindAllStringSubmatch(textOf(t, filepath.Join(root, page)), -1) {
+	for _, match := range regexp.MustCompile("(?s)run by [^\n]*plugins/test/e2e/[^\n]*\n *```sh\n(.*?)```").FindAllStringSubmatch(textOf(t, filepath.Join(root, page)), -1) {
 		blocks = append(blocks, match[1])
 	}
 	return blocks
@@ -110,7 +110,7 @@ func nodesUsed(t *testing.T, s *scheduler, schedulerName string) int {
 }
 
 func TestRollOutGuideOnKubeadm(t *testing.T) {
-	const guide = "docs/tasks/roll-out.md"
+	const guide = "docs/deploy.md"
 	host := kubeadmHost(t)
 	followPage(t, guide, "clientConnection", etcKubernetes, host)
 	for _, executable := range []string{inTree, ours} {
@@ -125,7 +125,7 @@ func TestRollOutGuideOnKubeadm(t *testing.T) {
 }
 
 func TestSecondChangeOnKubeadm(t *testing.T) {
-	const guide = "docs/tasks/roll-out.md"
+	const guide = "docs/deploy.md"
 	host := kubeadmHost(t)
 	manifest, config := host+"/manifests/kube-scheduler.yaml", host+"/scheduler/config.yaml"
 	followPage(t, guide, "clientConnection", etcKubernetes, host)

@@ -23,7 +23,7 @@ const (
 )
 
 // TestSchedulerOfAnotherModule builds a scheduler in a module that has only the example of
-// docs/own-scheduler.md and a proxy with our module. The scheduler has its own plugin and places pods as the
+// docs/embed.md and a proxy with our module. The scheduler has its own plugin and places pods as the
 // in-tree scheduler does. A vendored copy of our module is complete.
 func TestSchedulerOfAnotherModule(t *testing.T) {
 	proxy, version := publish(t)
@@ -116,9 +116,9 @@ func TestSchedulerOfAnotherModule(t *testing.T) {
 	})
 }
 
-// TestStepsOfThePage runs the commands of docs/own-scheduler.md exactly as written, in an empty folder.
+// TestStepsOfThePage runs the commands of docs/embed.md exactly as written, in an empty folder.
 func TestStepsOfThePage(t *testing.T) {
-	steps := "set -e\n" + strings.Join(scripts(t, "docs/own-scheduler.md"), "")
+	steps := "set -e\n" + strings.Join(scripts(t, "docs/embed.md"), "")
 	clone, err := filepath.Abs(root)
 	if err != nil {
 		t.Fatal(err)

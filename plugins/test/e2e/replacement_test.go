@@ -60,9 +60,9 @@ func TestReplacementFromAnotherNamespace(t *testing.T) {
 
 	must(t, drainer.DeletePod(last))
 	awaitReplicas(t, v1.PodRunning, 0)
-	followPage(t, "configs/deploy/README.md", "nodeName: NODE", "NODE", nodes[0].Name)
+	followPage(t, "docs/deploy.md", "nodeName: NODE", "NODE", nodes[0].Name)
 	awaitReplicas(t, v1.PodRunning, 2)
-	followPage(t, "configs/deploy/README.md", "nodeName: null")
+	followPage(t, "docs/deploy.md", "nodeName: null")
 	awaitReplicas(t, v1.PodPending, 1) // left to the scheduler again, while the pinned ones run
 	awaitReplicas(t, v1.PodRunning, 2)
 }

@@ -17,7 +17,7 @@ import (
 )
 
 const (
-	deployGuide = "configs/deploy/README.md"
+	deployGuide = "docs/deploy.md"
 	routedTo    = "tightfit"
 	optOut      = "tightfit.dev/scheduler"
 	shop        = "shop"
@@ -204,7 +204,7 @@ func nodesOf(pods []v1.Pod) int {
 // wantAlertMetrics checks that the alerts' metrics are served, or documented if they have no series at first.
 func wantAlertMetrics(t *testing.T, served metrics) {
 	t.Helper()
-	documented := textOf(t, filepath.Join(root, "docs/scheduler.md")) + textOf(t, filepath.Join(root, "docs/native-cycle.md"))
+	documented := textOf(t, filepath.Join(root, "docs/scheduler.md"))
 	names := regexp.MustCompile(`(\w+_\w+)\{`).FindAllStringSubmatch(textOf(t, filepath.Join(root, "configs/deploy/chart/templates/alerts.yaml")), -1)
 	if len(names) < 5 {
 		t.Errorf("the alerts have only %v", names)

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Prints tests/golden/data/openb_totals.json anew, for the runs that it lists. Shares no code with the library.
 
-The trace is read from the folder that TIGHTFIT_DATA names; see docs/public-data.md.
+The trace is read from the folder that TIGHTFIT_DATA names; see docs/results.md.
 """
 
 import argparse

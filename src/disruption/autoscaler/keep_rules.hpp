@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The rules by which node autoscalers keep a node. docs/cli/explain-node.md describes them.
+// The rules by which node autoscalers keep a node. docs/node-removal.md describes them.
 #pragma once
 
 #include <string_view>

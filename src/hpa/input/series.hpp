@@ -60,7 +60,7 @@ struct CsvOptions {
   std::set<std::string> workloads{};  // their targets, by whose names pods are recognized
 };
 
-// CSV (RFC 4180) with a header, in the forms that docs/cli/hpa-replay.md lists. Columns: the time,
+// CSV (RFC 4180) with a header, in the forms that docs/hpa.md lists. Columns: the time,
 // optionally "pod" and "container", and one for each metric, named METRIC or NAMESPACE/NAME:METRIC
 // for one autoscaler. `metric` names the only column, or all if they are pods. Infinities, repeated
 // times and times that change direction are refused. Appends to `set`. Returns the errors; if there

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Which setting of a sweep to take. docs/cli/hpa-replay.md has the rule for users.
+// Which setting of a sweep to take. docs/hpa.md has the rule for users.
 #pragma once
 
 #include <cstddef>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The part of the Common Expression Language that device selectors use; docs/devices.md lists it.
+// The part of the Common Expression Language that device selectors use; docs/modelled.md lists it.
 // Whatever is beyond it is "not sure", never a guess.
 #pragma once
 

@@ -19,7 +19,7 @@ inline constexpr std::string_view kRenderPatch =
     "if this is a patch, pass the output of kubectl kustomize";
 
 // Adds what the API server would refuse in an object that is created, but for fields that have an
-// error already. docs/cli/input.md says what is checked. `kind`: if it names none.
+// error already. docs/input.md says what is checked. `kind`: if it names none.
 void check_rules(const Value& object, const FieldPath& path, std::string_view kind,
                  std::vector<ManifestError>& errors);
 

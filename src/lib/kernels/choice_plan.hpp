@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // What a kernel needs to filter, score and choose in one pass. It is plain data, for the reason
-// that score_plan.hpp gives. docs/kernels.md explains the method.
+// that score_plan.hpp gives. docs/design.md explains the method.
 #pragma once
 
 #include <cstddef>

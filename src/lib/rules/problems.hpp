@@ -21,7 +21,7 @@ const Rule* find_rule(std::string_view name);
 
 }  // namespace tightfit
 
-// Every rule. A new one also needs an entry in all_rules() and a page in docs/rules.
+// Every rule. A new one also needs an entry in all_rules() and a section in docs/lint.md.
 
 namespace tightfit::rules {
 

@@ -10,7 +10,7 @@
 namespace tightfit {
 
 // Bounds within which one multiplication of doubles gives the exact whole percentage; proofs in
-// docs/kernels.md. Beyond them rows and pods are scored in integers.
+// docs/design.md. Beyond them rows and pods are scored in integers.
 inline constexpr std::int64_t kMaxFastAllocatable = (std::int64_t{1} << 53) / 300;  // 27.3 TiB
 inline constexpr std::int64_t kMaxFastAmount = (std::int64_t{1} << 52) - 1;  // allocated, request
 

@@ -55,9 +55,9 @@ std::string columns_clause(const JobHistory& history) {
 
 Caveats snapshot_of_jobs_caveats(const Snapshot& snapshot, bool with_remedy) {
   if (!has_many_ending_pods(snapshot)) return {};
-  std::string text = fmt::format(
-      "jobs and other pods that end have {} of the requests, so a snapshot cannot size the saving",
-      percent_text(share_of_ending_pods(snapshot)));
+  std::string text =
+      fmt::format("batch pods have {} of the requests, so a snapshot cannot size the saving",
+                  percent_text(share_of_ending_pods(snapshot)));
   if (with_remedy) {
     text += fmt::format(
         "; packing usually pays in such a cluster; to measure it, record a day with `{} {}`, and "
@@ -121,8 +121,8 @@ std::vector<std::string> job_assumptions(const Snapshot& snapshot, const Period&
   if (const JobHistory* const history = period.history()) {
     const JobTotals totals(*history);
     std::vector<std::string> all = {
-        fmt::format("The history has {} with {}, in {}. They take the place of today's pods that "
-                    "end. A job that waits for a node still runs for its whole duration.",
+        fmt::format("The history has {} with {}, in {}. They take the place of today's batch "
+                    "pods. A job that waits for a node still runs for its whole duration.",
                     counted(totals.jobs, "job"), counted(totals.pods, "pod"),
                     rough_period(totals.end - totals.begin))};
     if (history->cut_objects > 0) {
@@ -134,11 +134,10 @@ std::vector<std::string> job_assumptions(const Snapshot& snapshot, const Period&
   if (share_of_ending_pods(snapshot) == 0) return {};
   if (period.duration < kPeriodThatEndsPods) {
     return {
-        "Pods that end, such as those of Jobs, are kept, because the period is shorter than a "
-        "day."};
+        "Batch pods, such as those of Jobs, are kept, because the period is shorter than a day."};
   }
   return {
-      fmt::format("Of the pods that end, such as those of Jobs, the running ones are gone at once, "
+      fmt::format("Of the batch pods, such as those of Jobs, the running ones are gone at once, "
                   "and Pending ones run for {}. No others follow them (--trace).",
                   spelled_period(kAssumedRunTime))};
 }

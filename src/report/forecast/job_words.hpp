@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the answers of `simulate`, `compare` and `suggest` say about pods that end. All functions
+// What the answers of `simulate`, `compare` and `suggest` say about batch pods. All functions
 // only read.
 #pragma once
 
@@ -23,7 +23,7 @@ bool lacks_history(const Forecaster& forecaster);
 // `judges`: the answer chooses among configurations.
 Caveats history_caveats(const JobHistory& history, bool judges);
 
-// Sentences on how the pods that end were treated.
+// Sentences on how the batch pods were treated.
 std::vector<std::string> job_assumptions(const Snapshot& snapshot, const Period& period);
 
 // Returns null if the period has no history.

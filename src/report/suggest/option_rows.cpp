@@ -33,12 +33,10 @@ void describe_changes(const OptionChanges& changes, OptionRow& row) {
   }
 }
 
-std::string option_name(const Suggestion& suggestion, const OptionChanges& changes) {
+std::string option_name(const OptionChanges& changes) {
   if (changes.list.empty()) return "change nothing";
   std::vector<const PlannedChange*> named = changes.without(ChangeRole::kRemoval).list;
   if (named.size() <= 1) return (named.empty() ? changes.list : named).front()->traits.name;
-  const auto is_part = [&](const Option& each) { return changes.includes(each.changes); };
-  if (named.size() == 2 && std::ranges::all_of(suggestion.options, is_part)) return "both";
   std::ranges::stable_sort(named, {}, [](const auto* each) { return each->traits.role; });
   std::vector<std::string> names;
   names.reserve(named.size());
@@ -46,6 +44,13 @@ std::string option_name(const Suggestion& suggestion, const OptionChanges& chang
     names.push_back(each->traits.short_name.empty() ? each->traits.name : each->traits.short_name);
   }
   return fmt::format("{}", fmt::join(names, " + "));
+}
+
+// Returns whether `changes` are two, and no option has a third.
+bool is_only_pair(const Suggestion& suggestion, const OptionChanges& changes) {
+  const auto is_part = [&](const Option& each) { return changes.includes(each.changes); };
+  return changes.without(ChangeRole::kRemoval).list.size() == 2 &&
+         std::ranges::all_of(suggestion.options, is_part);
 }
 
 }  // namespace
@@ -87,7 +92,8 @@ std::vector<OptionRow> option_rows(const SuggestView& view) {
   rows.reserve(view.suggestion.options.size());
   for (const Option& option : view.suggestion.options) {
     OptionRow& row = rows.emplace_back();
-    row.name = option_name(view.suggestion, option.changes);
+    row.name = option_name(option.changes);
+    row.json_name = is_only_pair(view.suggestion, option.changes) ? "both" : row.name;
     describe_changes(option.changes, row);
     row.saving = shown_saving(view, option.verdict.saving.share, view.suggestion.baseline_monthly);
     row.nodes =

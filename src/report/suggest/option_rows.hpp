@@ -34,6 +34,7 @@ ShownSaving shown_saving(const SuggestView& view, const Estimate& share, double 
 
 struct OptionRow {
   std::string name;       // "threshold 0.7"
+  std::string json_name;  // the name, or "both" where released versions wrote that
   std::string action;     // what to do, as an imperative: "raise the autoscaler's threshold to 0.7"
   std::string to_change;  // in a few words: "one flag"; "" for the baseline
   ShownSaving saving;     // of the baseline's cost

@@ -67,7 +67,7 @@ std::string_view standing_of(const SuggestView& view, std::size_t place) {
 Json option_json(const SuggestView& view, const SuggestWords& words, std::size_t place) {
   const Option& option = view.option(place);
   const OptionRow& row = words.rows[place];
-  Json json = {{"name", row.name},
+  Json json = {{"name", row.json_name},
                {"recommended", view.advice.recommends() && place == view.suggestion.choice.chosen},
                {"standing", standing_of(view, place)},
                {"saving", saving_json(row.saving)},
@@ -226,7 +226,7 @@ void add_route_members(const SuggestView& view, const SuggestWords& words, Json&
     const std::vector<std::string> next = script_lines(view, sections[2 * i]);
     const std::vector<std::string> undo = script_lines(view, sections[2 * i + 1]);
     json["routes"].push_back({{"title", sections[2 * i].heading},
-                              {"option", words.rows[view.advice.routes[i].option].name},
+                              {"option", words.rows[view.advice.routes[i].option].json_name},
                               {"next", next},
                               {"undo", undo}});
     for (const UserStep& step : sections[2 * i].steps) {

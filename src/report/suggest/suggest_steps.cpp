@@ -69,6 +69,12 @@ std::string route_lead(const SuggestView& view, const AdvisedRoute& route) {
   return fmt::format("{}", fmt::join(sentences, " "));
 }
 
+// Steps are stored and read on other machines, so this names the page without its folder.
+std::string step_text(const UserStep& step) {
+  return step.page.empty() ? step.text
+                           : fmt::format("{} See {} in tightfit's manual.", step.text, step.page);
+}
+
 // Names from the input must not become markup.
 std::string markdown_text(std::string_view text) {
   std::string escaped;
@@ -111,7 +117,10 @@ void add_steps_as_text(const SuggestView& view, const StepSection& section, Answ
   out.say(section.lead);
   std::size_t number = 0;
   for (const UserStep& step : section.steps) {
-    out.say(step.text, fmt::format("{}. ", ++number));
+    out.say(step_text(step), fmt::format("{}. ", ++number));
+    if (!step.page.empty() && view.locate_page != nullptr) {
+      out.put(fmt::format("   Manual: {}\n", visible_text(view.locate_page(step.page))));
+    }
     for (const CodeBlock& code : code_of(view, section, step)) {
       out.put(fmt::format("     {}\n", fmt::join(code.lines, "\n     ")));
     }
@@ -124,7 +133,7 @@ void add_steps_to_page(const SuggestView& view, const StepSection& section, Answ
   out.say(section.lead);
   std::size_t number = 0;
   for (const UserStep& step : section.steps) {
-    out.say(fmt::format("{}. {}", ++number, step.text));
+    out.say(fmt::format("{}. {}", ++number, step_text(step)));
     for (const CodeBlock& code : code_of(view, section, step)) {
       std::string html;
       for (const std::string& line : code.lines) html += element("code", line) + "\n";
@@ -143,7 +152,7 @@ std::vector<std::string> script_lines(const SuggestView& view, const StepSection
   };
   if (!section.lead.empty()) comment(section.lead);
   for (const UserStep& step : section.steps) {
-    comment(step.text);
+    comment(step_text(step));
     for (const std::string& line : yaml_lines(step.yaml)) lines.push_back("#   " + line);
     for (const ToolCall& call : step.calls) {
       lines.push_back(command_line(call, view.question, section.folder));
@@ -169,11 +178,12 @@ std::string steps_file(const SuggestView& view) {
       has_context
           ? ""
           : " They go to kubectl's current context, so check that it is the right cluster."));
+  text += "\nThe last line of `tightfit --help` says where the manual is.\n";
   for (const StepSection& section : route_sections(view)) {
     text += fmt::format("\n## {}\n{}", section.heading, paragraph(section.lead));
     std::size_t number = 0;
     for (const UserStep& step : section.steps) {
-      text += paragraph(fmt::format("Step {}. {}", ++number, step.text));
+      text += paragraph(fmt::format("Step {}. {}", ++number, step_text(step)));
       for (const CodeBlock& code : code_of(view, section, step)) {
         text += fmt::format("\n```{}\n{}\n```\n", code.language, fmt::join(code.lines, "\n"));
       }

@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "report/render/answer.hpp"
@@ -24,6 +25,8 @@ struct SuggestView {  // NOLINT(bugprone-exception-escape): moving a Json does n
   Caveats own_caveats{};  // those of the advice that the program does not add to every answer
   std::string cluster_name{};
   AskedQuestion question{};
+  // Returns where a page of the manual is on this machine. Null if that is unknown.
+  std::string (*locate_page)(std::string_view) = nullptr;
   // What every forecast over time says, from report/forecast.
   std::vector<std::string> job_assumptions{};
   std::vector<std::string> autoscaler_assumptions{};

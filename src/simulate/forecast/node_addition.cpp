@@ -28,9 +28,9 @@ void add_nodes(NodeAdditions& additions, const NodeShape* shape, std::int64_t no
   }
 }
 
-// In cores. Clouds charge about as much for a core as for 8 GiB.
+// In cores. A core counts as 7.5 GiB, as in capacity_cost(), whose rounding would break ties here.
 double size_of(std::int64_t milli_cpu, std::int64_t memory) {
-  return static_cast<double>(milli_cpu) / 1000 + static_cast<double>(memory) / 0x1p33;
+  return static_cast<double>(milli_cpu) / 1000 + static_cast<double>(memory) / (7.5 * 0x1p30);
 }
 
 class AdditionSearch {

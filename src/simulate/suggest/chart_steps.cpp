@@ -96,8 +96,10 @@ void install_release(const ChartPlan& plan, const ToolArgument& values, Procedur
   if (plan.routes) return;
   out.change({"Route the new pods to it. Before Kubernetes 1.36, this needs the feature gate "
               "MutatingAdmissionPolicy and its beta API. If the command fails, route with Kyverno "
-              "(configs/deploy/README.md) before you go on.",
-              {helm_upgrade(plan, {"--set", "routing.pods=all"})}},
+              "before you go on.",
+              {helm_upgrade(plan, {"--set", "routing.pods=all"})},
+              "",
+              kDeployPage},
              {"If you route with Kyverno, delete that policy."});
 }
 

@@ -84,7 +84,7 @@ std::string values_of_new_release(const ChartPlan& plan, const Snapshot& snapsho
   if (plan.has_windows_nodes) values["nodeSelector"]["kubernetes.io/os"] = "linux";
   if (!plan.architecture.empty()) values["nodeSelector"]["kubernetes.io/arch"] = plan.architecture;
   values["clusterSize"] = {{"nodes", snapshot.nodes.size()}, {"pods", snapshot.pods.size()}};
-  return "# Values for tightfit's chart. configs/deploy/README.md says what routing risks.\n" +
+  return "# Values for tightfit's chart. docs/deploy.md in its manual says what routing risks.\n" +
          tree_yaml(values);
 }
 

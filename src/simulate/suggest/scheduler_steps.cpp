@@ -73,17 +73,18 @@ void change_scheduler_file(const Candidate& candidate, const std::string& file, 
     out.steps.push_back({"The new file differs from today's only in the scoring. Check it.",
                          {{Tool::kValidate, {path_argument(file)}}}});
     return out.change(
-        {fmt::format("Give that file to {} (docs/tasks/roll-out.md).",
-                     candidate.needs_plugin ? "tightfit-scheduler" : "kube-scheduler")},
+        {.text = fmt::format("Give that file to {}.",
+                             candidate.needs_plugin ? "tightfit-scheduler" : "kube-scheduler"),
+         .page = kDeployPage},
         back);
   }
-  out.change(
-      {fmt::format("Add these lines to the scheduler's configuration{} (docs/tasks/roll-out.md). "
-                   "With -c and today's file, suggest makes the edit for you.",
-                   candidate.needs_plugin ? ", and run tightfit-scheduler with it" : ""),
-       {},
-       candidate.lines_to_add},
-      back);
+  out.change({fmt::format("Add these lines to the scheduler's configuration{}. "
+                          "With -c and today's file, suggest makes the edit for you.",
+                          candidate.needs_plugin ? ", and run tightfit-scheduler with it" : ""),
+              {},
+              candidate.lines_to_add,
+              kDeployPage},
+             back);
 }
 
 }  // namespace

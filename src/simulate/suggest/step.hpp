@@ -63,10 +63,13 @@ struct ToolCall {
   std::string output{};  // the file that gets its standard output
 };
 
+inline constexpr std::string_view kDeployPage = "docs/deploy.md";
+
 struct UserStep {
   std::string text;               // whole sentences
   std::vector<ToolCall> calls{};  // none: the user does it by hand
   std::string yaml{};             // the lines that the text says to add
+  std::string_view page{};        // the page of the manual that says how; a literal
 };
 
 // Both lists are in the order in which the user takes them.

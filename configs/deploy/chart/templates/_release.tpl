@@ -54,7 +54,7 @@ name in c.?resources.?requests.orValue({}) || name in c.?resources.?limits.orVal
 {{- end -}}
 {{- end }}
 
-{{- /* The container's resources. docs/reference/chart.md#memory has the measurement behind the request. */ -}}
+{{- /* The container's resources. docs/chart.md#memory has the measurement behind the request. */ -}}
 {{- define "tightfit.resources" -}}
 {{- $resources := deepCopy (.Values.resources | default dict) -}}
 {{- with .Values.clusterSize -}}

@@ -11,7 +11,7 @@
 {{- else if $served.Has (print $version "beta1/MutatingAdmissionPolicy") }}
   {{- $version = print $version "beta1" }}
 {{- else if or ($served.Has "v1/Pod") (semverCompare "<1.36.0-0" $.Capabilities.KubeVersion.Version) }}
-  {{- fail "routing.pods: the cluster does not serve MutatingAdmissionPolicy, which is on from Kubernetes 1.36; set it to none, and route with Kyverno as configs/deploy/README.md shows" }}
+  {{- fail "routing.pods: the cluster does not serve MutatingAdmissionPolicy, which is on from Kubernetes 1.36; set it to none, and route with Kyverno as docs/deploy.md shows" }}
 {{- end }}
 apiVersion: {{ $version }}
 kind: MutatingAdmissionPolicy

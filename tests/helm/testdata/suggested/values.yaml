@@ -1,5 +1,5 @@
 # pack-nodes, by tightfit suggest.
-# Values for tightfit's chart. configs/deploy/README.md says what routing risks.
+# Values for tightfit's chart. docs/deploy.md in its manual says what routing risks.
 stockImage:
   enabled: true
 routing:
