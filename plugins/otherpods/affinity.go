@@ -9,8 +9,10 @@ import (
 
 	v1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
 	utilfeature "k8s.io/apiserver/pkg/util/feature"
+	corelisters "k8s.io/client-go/listers/core/v1"
 	fwk "k8s.io/kube-scheduler/framework"
 	"k8s.io/kubernetes/pkg/scheduler/apis/config"
 	plfeature "k8s.io/kubernetes/pkg/scheduler/framework/plugins/feature"
@@ -29,6 +31,7 @@ type Affinity struct {
 	// byHostname means that the in-tree plugin checks terms about the hostname in Filter, and decides by the number of
 	// nodes with such terms whether Filter runs. So it must see all of them.
 	byHostname bool
+	namespaces corelisters.NamespaceLister
 }
 
 // NewAffinity is its factory, for app.WithPlugin(otherpods.AffinityName, otherpods.NewAffinity). Its arguments
@@ -49,7 +52,8 @@ func newAffinity(ctx context.Context, object runtime.Object, handle fwk.Handle, 
 		return interpodaffinity.New(ctx, args, handle, features)
 	}, func(inTree fwk.Plugin, pods *pods) plugin {
 		fastPath := reflect.ValueOf(features).FieldByName("EnableInterPodAffinityHostnameFastPath") // from 1.37 on
-		return &Affinity{inTree.(*interpodaffinity.InterPodAffinity), pods, fastPath.IsValid() && fastPath.Bool()}
+		return &Affinity{inTree.(*interpodaffinity.InterPodAffinity), pods, fastPath.IsValid() && fastPath.Bool(),
+			handle.SharedInformerFactory().Core().V1().Namespaces().Lister()}
 	})
 }
 
@@ -69,14 +73,25 @@ func (p *Affinity) PreFilter(ctx context.Context, state fwk.CycleState, pod *v1.
 	if p.pods.bypassed(AffinityName) || len(selectors) == 0 && !narrows || !p.pods.follow(state, AffinityName) {
 		return p.InterPodAffinity.PreFilter(ctx, state, pod, nodes)
 	}
-	if len(selectors) > 0 {
-		nodes = p.pods.group("required"+keyOf(selectors), func(other *v1.Pod) bool { return matchesAny(selectors, other) }).list
+	nodes = p.nodesWith(selectors)
+	own := p.hostnameTermsOf(ctx, pod, len(nodes))
+	if own != nil {
+		state.Write(hostnameKey, own)
+		nodes = p.nodesWith(own.counted)
 	}
 	if narrows {
-		p.pods.shownAntiAffinity = p.pods.antiAffinity.against(pod)
+		p.pods.shownAntiAffinity = p.pods.antiAffinity.against(pod, own == nil)
 		defer func() { p.pods.shownAntiAffinity = nil }()
 	}
 	return p.InterPodAffinity.PreFilter(ctx, state, pod, nodes)
+}
+
+// nodesWith returns the nodes with pods that match one of the selectors.
+func (p *Affinity) nodesWith(selectors []labels.Selector) []fwk.NodeInfo {
+	if len(selectors) == 0 {
+		return nil
+	}
+	return p.pods.group("required"+keyOf(selectors), func(other *v1.Pod) bool { return matchesAny(selectors, other) }).list
 }
 
 // PreScore finds the pods that the pod's preferred terms name. Pods with terms of their own count as well.
