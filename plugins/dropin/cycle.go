@@ -65,6 +65,7 @@ func place(plugins *configv1.Plugins, mode cycleargs.Mode) {
 		return
 	}
 	plugins.Bind.Enabled = append([]configv1.Plugin{own}, plugins.Bind.Enabled...)
+	plugins.PostBind.Enabled = append([]configv1.Plugin{own}, plugins.PostBind.Enabled...)
 	// A plugin that only the point enables comes after those of multiPoint: PreFilter needs what the others store.
 	plugins.PreFilter.Disabled = append(plugins.PreFilter.Disabled, own)
 	plugins.PreFilter.Enabled = append(plugins.PreFilter.Enabled, own)
