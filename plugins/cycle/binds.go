@@ -47,7 +47,10 @@ func (b binds) Bind(ctx context.Context, state fwk.CycleState, _ *v1.Pod, _ stri
 	if b.take(ctx) {
 		// A binding that hangs must not hold up the others for good.
 		free := sync.OnceFunc(func() { <-b.places })
-		timer := time.AfterFunc(b.longest, free)
+		timer := time.AfterFunc(b.longest, func() {
+			slowBindings.Inc()
+			free()
+		})
 		state.Write(bindKey, end(func() {
 			timer.Stop()
 			free()

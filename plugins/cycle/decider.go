@@ -7,6 +7,7 @@ import (
 	"errors"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	v1 "k8s.io/api/core/v1"
@@ -26,8 +27,10 @@ type decider struct {
 	args   cycleargs.Args
 	open   func(engine.Config) (decisions, error)
 
-	once        sync.Once
-	postFilters []string // of the profile, in their order
+	once            sync.Once
+	postFilters     []string    // of the profile, in their order
+	seesBindingsEnd bool        // the profile calls the plugin as soon as a binding has succeeded or failed
+	hasEngine       atomic.Bool // for callers that must not wait for mu
 
 	mu       sync.Mutex // held while the engine works
 	engine   decisions  // nil if it does not know all that the profile does, and after free
@@ -43,8 +46,9 @@ type decider struct {
 type decisions interface {
 	cluster
 	Unmodelled(*v1.Pod) string
-	Decide(*v1.Pod) (engine.Decision, error)
-	Scores(*v1.Pod) ([]int64, error)
+	Decide(context.Context, fwk.CycleState, *v1.Pod) (engine.Decision, error)
+	Scores(context.Context, fwk.CycleState, *v1.Pod) ([]int64, error)
+	Points(context.Context, fwk.CycleState, *v1.Pod) ([]fwk.NodePluginScores, error)
 	Diagnose(*v1.Pod) (engine.Refusals, error)
 	HasReadNominations(node string) bool
 	MissedNominations(pod *v1.Pod, node string) bool
@@ -81,10 +85,12 @@ func (d *decider) create(ctx context.Context) error {
 	for _, plugin := range plugins.PostFilter.Enabled {
 		d.postFilters = append(d.postFilters, plugin.Name)
 	}
+	isOwn := func(p config.Plugin) bool { return p.Name == Name }
+	d.seesBindingsEnd = slices.IndexFunc(plugins.PostBind.Enabled, isOwn) == 0 && slices.ContainsFunc(plugins.Reserve.Enabled, isOwn)
 	if !release.Tested() {
 		return nil
 	}
-	plugins.PreFilter.Enabled = slices.DeleteFunc(slices.Clone(plugins.PreFilter.Enabled), func(p config.Plugin) bool { return p.Name == Name })
+	plugins.PreFilter.Enabled = slices.DeleteFunc(slices.Clone(plugins.PreFilter.Enabled), isOwn)
 	made, err := d.open(engine.Config{Plugins: plugins, Args: d.args.Objects(), Handle: d.handle})
 	var unknown *engine.NotModelled
 	switch {
@@ -95,6 +101,7 @@ func (d *decider) create(ctx context.Context) error {
 		return err
 	}
 	d.engine = made
+	d.hasEngine.Store(true)
 	d.fill()
 	logger.Info("The engine knows all plugins of this profile")
 	return nil
@@ -193,5 +200,6 @@ func (d *decider) free() {
 	if d.engine != nil {
 		d.engine.Close()
 		d.engine, d.mirror = nil, nil
+		d.hasEngine.Store(false)
 	}
 }

@@ -55,10 +55,15 @@ type gpuScene struct {
 
 func newGPUScene(t *testing.T, profiles string, mode cycleargs.Mode, seed uint64, shares bool) *gpuScene {
 	t.Helper()
+	return newGPUSceneOf(t, 12, profiles, mode, seed, shares)
+}
+
+func newGPUSceneOf(t *testing.T, nodes int, profiles string, mode cycleargs.Mode, seed uint64, shares bool) *gpuScene {
+	t.Helper()
 	featuregatetesting.SetFeatureGateDuringTest(t, utilfeature.DefaultFeatureGate, "DRAConsumableCapacity", true) // off in 1.35
 	g := &gpuScene{scene: newSchedulerWith(t, profiles, mode, frameworkruntime.Registry{tightfit.Name: tightfit.New}),
 		Cluster: twins.Empty(twins.Claims), random: rand.New(rand.NewPCG(seed, 60)), shares: shares}
-	for i := range 12 {
+	for i := range nodes {
 		g.AddNode(fmt.Sprint("node-", i), 16<<g.random.IntN(3), []int{0, 2, 4, 8}[i%4])
 		g.Nodes[i].Labels[v1.LabelTopologyZone] = fmt.Sprint("zone-", i%3)
 		g.create(t, g.Nodes[i])
@@ -173,7 +178,11 @@ func TestSeededClaims(t *testing.T) {
 				for seed := range *claimCycles / podsOfScene {
 					t.Run(fmt.Sprint(seed), func(t *testing.T) {
 						mode := []cycleargs.Mode{cycleargs.Shadow, cycleargs.Native}[seed/6%2]
-						placed := newGPUScene(t, []string{packGPUs, keepGPUsFree, ""}[seed%3], mode, uint64(seed), seed%2 == 1).churn(t, podsOfScene)
+						nodes := 12
+						if seed%5 == 1 { // enough to search the best nodes first
+							nodes = 80
+						}
+						placed := newGPUSceneOf(t, nodes, []string{packGPUs, keepGPUsFree, ""}[seed%3], mode, uint64(seed), seed%2 == 1).churn(t, podsOfScene)
 						if bound += placed; mode == cycleargs.Native {
 							boundByEngine += placed
 						}
@@ -182,7 +191,7 @@ func TestSeededClaims(t *testing.T) {
 			})
 		})
 	})
-	t.Logf("%v of %v compared cycles differ. %d of %d pods were bound, and the engine chose for %v of %d.", different, compared, bound, *claimCycles, chosen, boundByEngine)
+	t.Logf("%v of %v compared cycles differ. %d of %d pods were bound, and the library chose %v times for %d pods.", different, compared, bound, *claimCycles, chosen, boundByEngine)
 	if different != 0 || compared < 0.95*float64(bound) || chosen < 0.95*float64(boundByEngine) || bound == *claimCycles || bound < *claimCycles/2 {
 		t.Error("none may differ, nearly all must be compared or chosen, and some pods must fit nowhere")
 	}

@@ -237,7 +237,9 @@ func TestDiagnosedPodComesBack(t *testing.T) {
 // undiscerning finds no node for any pod, and takes all refusals to be alike.
 type undiscerning struct{ decisions }
 
-func (undiscerning) Decide(*v1.Pod) (engine.Decision, error) { return engine.Decision{}, nil }
+func (undiscerning) Decide(context.Context, fwk.CycleState, *v1.Pod) (engine.Decision, error) {
+	return engine.Decision{}, nil
+}
 
 func (undiscerning) Diagnose(*v1.Pod) (engine.Refusals, error) {
 	return engine.Refusals{Different: 1, OfNode: make([]uint32, crowdedNodes)}, nil

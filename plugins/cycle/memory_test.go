@@ -54,7 +54,7 @@ func TestMemoryFollowsTheLivePods(t *testing.T) {
 			}
 			place := func(d *decider, p *v1.Pod) (on *framework.NodeInfo, feasible int) {
 				if err := d.ask(infos, func() error {
-					decision, err := d.engine.Decide(p)
+					decision, err := d.engine.Decide(t.Context(), nil, p)
 					if err == nil {
 						on, feasible = d.mirror.byNumber[decision.Node].info.(*framework.NodeInfo), decision.Feasible
 					}
@@ -121,7 +121,7 @@ func BenchmarkRefill(b *testing.B) {
 	refill := func() {
 		overruns.Add(1)
 		if err := d.ask(infos, func() error {
-			decision, err := d.engine.Decide(jobPod(0, 10, 0))
+			decision, err := d.engine.Decide(b.Context(), nil, jobPod(0, 10, 0))
 			if err == nil && decision.Feasible != nodes-10 {
 				return fmt.Errorf("the pod fits on %d nodes", decision.Feasible)
 			}

@@ -30,7 +30,8 @@ var (
 		Namespace: "tightfit", Subsystem: "cycle", Name: "given_up", StabilityLevel: metrics.ALPHA,
 		Help: "Profiles whose engine has failed too often. kube-scheduler's own cycle decides their pods until a restart.",
 	})
-	refills = counter("refills_total", "Times that an engine was emptied and filled again, to free what it kept of deleted pods.")
+	slowBindings = counter("slow_bindings_total", "Bindings that took so long that they stopped counting towards the limit of concurrent bindings.")
+	refills      = counter("refills_total", "Times that an engine was emptied and filled again, to free what it kept of deleted pods.")
 )
 
 func counter(name, help string) *metrics.Counter {
@@ -40,7 +41,7 @@ func counter(name, help string) *metrics.Counter {
 }
 
 var registerMetrics = sync.OnceFunc(func() {
-	legacyregistry.MustRegister(decided, diagnosed, fallbacks, seconds, imageDifferences, heapBytes, givenUp, refills)
+	legacyregistry.MustRegister(decided, diagnosed, fallbacks, seconds, imageDifferences, heapBytes, givenUp, slowBindings, refills)
 	imageDifferences.WithLabelValues(effectScore)
 	imageDifferences.WithLabelValues(effectNode)
 })

@@ -74,6 +74,7 @@ var (
 	_ fwk.ReservePlugin     = &native{}
 	_ fwk.BindPlugin        = &native{}
 	_ fwk.PostBindPlugin    = &native{}
+	_ fwk.SignPlugin        = &native{}
 	_ fwk.EnqueueExtensions = &native{}
 )
 
@@ -108,6 +109,23 @@ func (p *native) Reserve(ctx context.Context, state fwk.CycleState, assumed *v1.
 	return p.binds.Reserve(ctx, state, assumed, node)
 }
 
+// Bind counts a binding only if the plugin will hear of its end. Otherwise it would count until its time is up.
+func (p *native) Bind(ctx context.Context, state fwk.CycleState, pod *v1.Pod, node string) *fwk.Status {
+	if !p.seesBindingsEnd {
+		return fwk.NewStatus(fwk.Skip)
+	}
+	return p.binds.Bind(ctx, state, pod, node)
+}
+
+// SignPod lets kube-scheduler reuse its rankings for pods that may be left to its own cycle. For other pods, a ranking
+// would overrule the library's choice. The queue calls this with its lock held, for which choose may be waiting.
+func (p *native) SignPod(_ context.Context, pod *v1.Pod) ([]fwk.SignFragment, *fwk.Status) {
+	if p.hasEngine.Load() && !engine.MayBeUnmodelled(p.handle.SharedDRAManager(), pod) {
+		return nil, fwk.NewStatus(fwk.Unschedulable, "the native cycle chooses this pod's node")
+	}
+	return nil, nil
+}
+
 // choose returns the names of the nodes that are left to the filters, or the reason why all are.
 func (p *native) choose(ctx context.Context, state fwk.CycleState, pod *v1.Pod, nodes []fwk.NodeInfo) (left sets.Set[string], reason string) {
 	p.mu.Lock()
@@ -120,13 +138,17 @@ func (p *native) choose(ctx context.Context, state fwk.CycleState, pod *v1.Pod, 
 		return nil, reason
 	}
 	var best fwk.NodeInfo
+	var checked []string
 	var refusals engine.Refusals
 	if err := p.ask(nodes, func() error {
-		decision, err := p.engine.Decide(pod)
+		decision, err := p.engine.Decide(ctx, state, pod)
 		switch {
 		case err != nil:
 		case decision.Found:
 			best = p.mirror.byNumber[decision.Node].info
+			if decision.HasDevices {
+				checked = []string{names.DynamicResources}
+			}
 		case slices.Index(p.postFilters, Name) == 0: // no other may see the diagnosis before it is complete
 			refusals, err = p.engine.Diagnose(pod)
 		}
@@ -140,7 +162,7 @@ func (p *native) choose(ctx context.Context, state fwk.CycleState, pod *v1.Pod, 
 	if best == nil {
 		return p.diagnose(ctx, state, pod, refusals)
 	}
-	if status := p.confirm(ctx, state, pod, best); !status.IsSuccess() {
+	if status := p.confirm(ctx, state, pod, best, checked...); !status.IsSuccess() {
 		if len(release.NominatedPods(p.handle, best.Node().Name)) > 0 {
 			return nil, reasonNominated
 		}
@@ -150,6 +172,9 @@ func (p *native) choose(ctx context.Context, state fwk.CycleState, pod *v1.Pod, 
 		p.log(ctx, status.AsError(), "kube-scheduler refuses the node that the engine chose, and looks for another one", pod, "node", klog.KObj(best.Node()))
 		return nil, reasonRefused
 	}
+	if logger := klog.FromContext(ctx).V(scoreVerbosity); logger.Enabled() {
+		p.logRanking(ctx, logger, state, pod, nodes, best.Node().Name)
+	}
 	decided.Inc()
 	state.Write(stateKey, chosen{})
 	return sets.New(best.Node().Name), ""
@@ -157,8 +182,9 @@ func (p *native) choose(ctx context.Context, state fwk.CycleState, pod *v1.Pod, 
 
 // confirm runs the filters on a node, with the pods that are nominated for it, as kube-scheduler will do
 // right after PreFilter. If they disagree with the engine here, the same cycle can still go on with all nodes.
-func (p *native) confirm(ctx context.Context, state fwk.CycleState, pod *v1.Pod, node fwk.NodeInfo) *fwk.Status {
-	state.SetSkipFilterPlugins(withoutFilter(state, pod)) // the scheduler does so when PreFilter has ended
+// The checked filters are left out here, but kube-scheduler still runs them.
+func (p *native) confirm(ctx context.Context, state fwk.CycleState, pod *v1.Pod, node fwk.NodeInfo, checked ...string) *fwk.Status {
+	state.SetSkipFilterPlugins(withoutFilter(state, pod).Insert(checked...)) // the scheduler does so when PreFilter has ended
 	return p.handle.RunFilterPluginsWithNominatedPods(ctx, state, pod, node)
 }
 

@@ -284,18 +284,18 @@ type full struct {
 	questions int
 }
 
-func (f *full) Decide(pod *v1.Pod) (engine.Decision, error) {
+func (f *full) Decide(ctx context.Context, state fwk.CycleState, pod *v1.Pod) (engine.Decision, error) {
 	if f.questions++; f.questions%2 == 1 {
 		clear(f.nodes)
 		clear(f.pods)
 		return engine.Decision{}, engine.ErrStale
 	}
-	return f.scripted.Decide(pod)
+	return f.scripted.Decide(ctx, state, pod)
 }
 
 type failing struct{ scripted }
 
-func (f failing) Decide(*v1.Pod) (engine.Decision, error) {
+func (f failing) Decide(context.Context, fwk.CycleState, *v1.Pod) (engine.Decision, error) {
 	clear(f.nodes)
 	clear(f.pods)
 	return engine.Decision{}, engine.ErrStale

@@ -121,8 +121,9 @@ func (s *observer) compare(ctx context.Context, state fwk.CycleState, pod *v1.Po
 	var refusals engine.Refusals
 	begin := time.Now()
 	err = s.ask(nodes, func() (err error) {
-		if ours, err = s.engine.Scores(pod); err == nil {
-			choice, err = s.engine.Decide(pod) // as in native mode, which takes shortcuts that Scores does not
+		// Decide takes shortcuts that Scores does not. It comes first, because Scores searches all nodes for devices.
+		if choice, err = s.engine.Decide(ctx, state, pod); err == nil {
+			ours, err = s.engine.Scores(ctx, state, pod)
 		}
 		if err == nil && !choice.Found {
 			refusals, err = s.engine.Diagnose(pod)

@@ -76,6 +76,9 @@ func newSchedulerWith(t testing.TB, profiles string, mode cycleargs.Mode, regist
 	if err != nil {
 		t.Fatal(err)
 	}
+	if err := object.(runtime.NestedObjectDecoder).DecodeNestedObjects(serializer.NewCodecFactory(types).UniversalDeserializer()); err != nil {
+		t.Fatal(err)
+	}
 	types.Default(object)
 	written, internal := object.(*configv1.KubeSchedulerConfiguration), &config.KubeSchedulerConfiguration{}
 	for i := range written.Profiles {
@@ -171,7 +174,6 @@ type scripted struct {
 }
 
 func (scripted) Unmodelled(*v1.Pod) string                 { return "" }
-func (scripted) Scores(*v1.Pod) ([]int64, error)           { return nil, nil }
 func (scripted) HasReadNominations(string) bool            { return false }
 func (scripted) MissedNominations(*v1.Pod, string) bool    { return false }
 func (scripted) Diagnose(*v1.Pod) (engine.Refusals, error) { return engine.Refusals{}, nil }
@@ -182,7 +184,13 @@ func (s scripted) Clear() {
 	clear(s.pods)
 }
 
-func (s scripted) Decide(pod *v1.Pod) (engine.Decision, error) {
+func (scripted) Scores(context.Context, fwk.CycleState, *v1.Pod) ([]int64, error) { return nil, nil }
+
+func (scripted) Points(context.Context, fwk.CycleState, *v1.Pod) ([]fwk.NodePluginScores, error) {
+	return nil, nil
+}
+
+func (s scripted) Decide(_ context.Context, _ fwk.CycleState, pod *v1.Pod) (engine.Decision, error) {
 	name := s.choose(pod)
 	for number, node := range s.nodes {
 		if node.Name == name {

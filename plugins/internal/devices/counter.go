@@ -13,7 +13,6 @@ import (
 
 	v1 "k8s.io/api/core/v1"
 	"k8s.io/dynamic-resource-allocation/structured"
-	"k8s.io/klog/v2"
 	fwk "k8s.io/kube-scheduler/framework"
 	"k8s.io/utils/clock"
 
@@ -35,6 +34,7 @@ type Counter struct {
 	mu        sync.Mutex
 	inventory *inventory
 	counts    *Counts
+	counted   *structured.AllocatedState // by counts, if a Judge has read it
 	expires   time.Time
 }
 
@@ -114,7 +114,7 @@ func (c *Counter) Last() *Counts {
 // anew for a pod that allocates devices and for the pod after it. Otherwise they are up to 500 ms old. If they cannot be
 // taken, that is logged and the last ones are returned.
 func (c *Counter) Counts(ctx context.Context, allocates bool) *Counts {
-	return c.countsWith(ctx, allocates, nil)
+	return c.countsWith(ctx, allocates, allocationChange{})
 }
 
 // CountsOf is Counts for a pod that allocates devices, with the allocations that the Judge has just followed.
@@ -122,7 +122,7 @@ func (c *Counter) CountsOf(ctx context.Context, judge *Judge) *Counts {
 	return c.countsWith(ctx, true, judge.allocated)
 }
 
-func (c *Counter) countsWith(ctx context.Context, allocates bool, allocated *structured.AllocatedState) *Counts {
+func (c *Counter) countsWith(ctx context.Context, allocates bool, allocated allocationChange) *Counts {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	now := c.clock.Now()
@@ -135,6 +135,7 @@ func (c *Counter) countsWith(ctx context.Context, allocates bool, allocated *str
 		Uncounted(ctx, ReasonError, "", "err", err)
 		return c.counts
 	}
+	c.counted = allocated.now
 	if !counts.equal(c.counts) {
 		c.counts = counts
 	}
@@ -145,27 +146,21 @@ func (c *Counter) countsWith(ctx context.Context, allocates bool, allocated *str
 }
 
 // count gathers the allocations unless it gets them.
-func (c *Counter) count(ctx context.Context, allocated *structured.AllocatedState) (_ *Counts, err error) {
+func (c *Counter) count(ctx context.Context, allocated allocationChange) (_ *Counts, err error) {
 	if err := c.inventory.update(ctx, c.manager); err != nil || len(c.inventory.devices) == 0 {
 		return nil, err
 	}
-	if allocated == nil {
-		if allocated, err = gather(ctx, c.manager); err != nil {
+	if allocated.now == nil {
+		if allocated.now, err = gather(ctx, c.manager); err != nil {
 			return nil, err
 		}
 	}
-	return c.inventory.count(allocated), nil
-}
-
-// gather includes the devices of pods that are being bound. Gathering fails if a claim changes meanwhile.
-func gather(ctx context.Context, manager fwk.SharedDRAManager) (state *structured.AllocatedState, err error) {
-	for range 5 {
-		if state, err = manager.ResourceClaims().GatherAllocatedState(); err == nil {
-			return state, nil
-		}
-		klog.FromContext(ctx).V(5).Info("Gathering the allocated devices failed", "err", err)
+	// Looking up a device that is free takes a pass over all shares.
+	const few = 16
+	if c.counted != nil && c.counted == allocated.before && c.counts != nil && c.counts.layout == c.inventory.layout && len(allocated.devices) <= few {
+		return c.inventory.recount(c.counts, allocated), nil
 	}
-	return nil, fmt.Errorf("allocated devices: %w", err)
+	return c.inventory.count(allocated.now), nil
 }
 
 // Amount is the devices of one node that count as one resource, in thousandths.
@@ -183,6 +178,8 @@ type Counts struct {
 // layout says where the amounts of a node begin.
 type layout struct {
 	offsets   map[string]int
+	nodes     []string // in the order of their amounts
+	isUniform bool     // all nodes with devices of a resource have the same models
 	resources int
 	models    map[int][]model // by the index of an amount: the different ones of its shared devices
 }
@@ -215,6 +212,29 @@ func (c *Counts) Part(node string, resource int, wanted Wanted) int64 {
 // Differ reports whether the node has other amounts in the other counts.
 func (c *Counts) Differ(other *Counts, node string) bool {
 	return !slices.Equal(c.Of(node), other.Of(node))
+}
+
+// IsUniform reports whether Part is the same on all nodes that have devices of a resource.
+func (c *Counts) IsUniform() bool { return c.layout.isUniform }
+
+// Differing returns the nodes that have other amounts in the other counts. Both counts may be nil.
+func (c *Counts) Differing(other *Counts) (nodes []string) {
+	if c != nil && other != nil && c.layout == other.layout {
+		for i, amount := range c.amounts {
+			if amount != other.amounts[i] {
+				nodes = append(nodes, c.layout.nodes[i/c.layout.resources])
+			}
+		}
+		return slices.Compact(nodes)
+	}
+	for _, counts := range []*Counts{c, other} {
+		if counts != nil {
+			nodes = append(nodes, counts.layout.nodes...)
+		}
+	}
+	nodes = slices.DeleteFunc(nodes, func(node string) bool { return !c.Differ(other, node) })
+	slices.Sort(nodes)
+	return slices.Compact(nodes)
 }
 
 func (c *Counts) equal(other *Counts) bool {

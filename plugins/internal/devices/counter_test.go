@@ -186,10 +186,10 @@ func TestWhenCountsAreTakenAnew(t *testing.T) {
 	clock.SetTime(clock.Now().Add(maxAge))
 	want("later", false, 0)
 	c.allocate("gpu-0")
-	c.tracker.failures = 2
+	c.tracker.failures = 20
 	want("a few failures", true, 1)
 	c.allocate()
-	c.tracker.failures = 5
+	c.tracker.failures = 100
 	want("only failures", false, 1)
 	want("the pod after them", false, 0)
 	if before := counter.Last(); counter.Counts(t.Context(), true) != before {

@@ -165,6 +165,7 @@ func (v *inventory) arrange(from []*knownSlice) {
 			if device.offset, known = v.layout.offsets[device.node]; !known {
 				device.offset = len(v.idle)
 				v.layout.offsets[device.node] = device.offset
+				v.layout.nodes = append(v.layout.nodes, device.node)
 				v.idle = append(v.idle, make([]Amount, v.resources)...)
 			}
 			v.devices[device.id] = device
@@ -180,32 +181,63 @@ func (v *inventory) arrange(from []*knownSlice) {
 			}
 		}
 	}
+	v.layout.isUniform = v.hasUniformModels()
+}
+
+func (v *inventory) hasUniformModels() bool {
+	last := map[int][]model{} // by resource
+	for at, amount := range v.idle {
+		if amount.Total == 0 {
+			continue
+		}
+		if other, seen := last[at%v.resources]; seen && !slices.EqualFunc(other, v.layout.models[at], model.equal) {
+			return false
+		}
+		last[at%v.resources] = v.layout.models[at]
+	}
+	return true
 }
 
 // count returns the amounts with these allocations.
 func (v *inventory) count(allocated *structured.AllocatedState) *Counts {
 	amounts := slices.Clone(v.idle)
-	use := func(id structured.DeviceID, shared bool) {
-		device, part := v.devices[id], int64(Whole)
-		if device.tainted {
-			return
-		}
-		if shared && device.model != nil {
-			part = device.model.used(allocated.AggregatedCapacity[id])
-		}
-		for _, resource := range device.resources {
-			amounts[device.offset+resource].Used += part
-		}
-	}
 	for id := range allocated.AllocatedDevices {
-		use(id, false)
+		v.use(amounts, allocated, id, 1)
 	}
 	shared := sets.KeySet(allocated.AggregatedCapacity) // in 1.35, only these have the shares of bound claims
 	for share := range allocated.AllocatedSharedDeviceIDs {
 		shared.Insert(structured.DeviceID{Driver: share.Driver, Pool: share.Pool, Device: share.Device})
 	}
 	for id := range shared.Difference(allocated.AllocatedDevices) {
-		use(id, true)
+		v.use(amounts, allocated, id, 1)
 	}
 	return &Counts{layout: v.layout, amounts: amounts}
+}
+
+// recount returns the amounts after a change, given those before it.
+func (v *inventory) recount(before *Counts, change allocationChange) *Counts {
+	amounts := slices.Clone(before.amounts)
+	for id := range change.devices {
+		if isAllocated(change.before, id) {
+			v.use(amounts, change.before, id, -1)
+		}
+		if isAllocated(change.now, id) {
+			v.use(amounts, change.now, id, 1)
+		}
+	}
+	return &Counts{layout: v.layout, amounts: amounts}
+}
+
+// use adds an allocated device to the amounts. The sign -1 takes it away.
+func (v *inventory) use(amounts []Amount, allocated *structured.AllocatedState, id structured.DeviceID, sign int64) {
+	device, part := v.devices[id], int64(Whole)
+	if device.tainted {
+		return
+	}
+	if device.model != nil && !allocated.AllocatedDevices.Has(id) {
+		part = device.model.used(allocated.AggregatedCapacity[id])
+	}
+	for _, resource := range device.resources {
+		amounts[device.offset+resource].Used += sign * part
+	}
 }

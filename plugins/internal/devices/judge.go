@@ -5,15 +5,12 @@ package devices
 import (
 	"context"
 	"encoding/binary"
-	"maps"
 	"reflect"
 	"slices"
 	"strings"
-	"time"
 
 	v1 "k8s.io/api/core/v1"
 	resourceapi "k8s.io/api/resource/v1"
-	"k8s.io/apimachinery/pkg/api/resource"
 	"k8s.io/apimachinery/pkg/util/sets"
 	utilfeature "k8s.io/apiserver/pkg/util/feature"
 	"k8s.io/dynamic-resource-allocation/cel"
@@ -38,15 +35,17 @@ type Judge struct {
 	listed    map[string][]any   // these addresses, by node
 	nodeOf    map[poolID]string
 	areLocal  bool // every pool belongs to one node, and its devices concern no other filter
-	allocated *structured.AllocatedState
+	allocated allocationChange
 
-	now       Moment
-	changed   map[string]Moment // when the devices of a node, or their allocations, last changed
-	allChange Moment
+	outdated    Outdated // since the last successful Follow
+	isAsInCycle bool
 }
 
-// Moment counts the calls of Judge.Follow. The first one is 1.
-type Moment uint64
+// Outdated says which answers of Judge.Fits no longer hold, because devices or their allocations have changed.
+type Outdated struct {
+	All   bool
+	Nodes []string
+}
 
 type poolID struct{ driver, pool string }
 
@@ -60,7 +59,7 @@ func NewJudge(manager fwk.SharedDRAManager) *Judge {
 	if manager == nil {
 		return nil
 	}
-	return &Judge{manager: manager, compiled: cel.NewCache(100, celFeatures()), changed: map[string]Moment{},
+	return &Judge{manager: manager, compiled: cel.NewCache(100, celFeatures()),
 		features: dynamicresources.AllocatorFeatures(plfeature.NewSchedulerFeaturesFromGates(utilfeature.DefaultFeatureGate))}
 }
 
@@ -98,37 +97,40 @@ func (j *Judge) ClaimsOf(pod *v1.Pod) *Claims {
 	return &Claims{string(key), list}
 }
 
-// Follow reads the classes, the slices and the allocations, and begins a new Moment. It returns false if the Judge
-// cannot answer in this cluster now; no other method may be called then.
-func (j *Judge) Follow(ctx context.Context) (now Moment, canAnswer bool) {
-	j.now++
+// Follow reads the classes, the slices and the allocations. It returns false if the Judge
+// cannot answer in this cluster now; no other method may be called then. The cycle may be nil.
+func (j *Judge) Follow(ctx context.Context, cycle fwk.CycleState) (outdated Outdated, canAnswer bool) {
+	defer func() { j.outdated = Outdated{All: !canAnswer} }()
 	classes, err := j.manager.DeviceClasses().List()
 	if err != nil {
-		return j.now, false
+		return j.outdated, false
 	}
 	if len(classes) != len(j.classes) || !j.classes.HasAll(classes...) {
-		j.classes, j.allChange = sets.New(classes...), j.now
+		j.classes, j.outdated.All = sets.New(classes...), true
 	}
 	list, err := j.manager.ResourceSlices().ListWithDeviceTaintRules()
 	if err != nil {
-		return j.now, false
+		return j.outdated, false
 	}
 	followPools(j, list)
 	if !j.areLocal {
-		return j.now, false
+		return j.outdated, false
 	}
-	allocated, err := gather(ctx, j.manager)
-	if err != nil {
-		return j.now, false
+	allocated := gatheredIn(cycle)
+	// The plugin has listed the slices between the last call and this one.
+	j.isAsInCycle = allocated != nil && !j.outdated.All && len(j.outdated.Nodes) == 0
+	if allocated == nil {
+		if allocated, err = gather(ctx, j.manager); err != nil {
+			return j.outdated, false
+		}
 	}
 	j.followAllocations(allocated)
-	return j.now, true
+	return j.outdated, true
 }
 
-// Holds reports whether an answer of that Moment about a node still holds, if the node itself has not changed.
-func (j *Judge) Holds(then Moment, node string) bool {
-	return then > 0 && then >= j.allChange && then >= j.changed[node]
-}
+// SeesAsCycle reports whether the last Follow has read the same devices and allocations as DynamicResources has for that
+// cycle. The plugin's filter then repeats the answers of Fits.
+func (j *Judge) SeesAsCycle() bool { return j.isAsInCycle }
 
 // followPools is generic because the type of the list depends on the minor: see published.
 func followPools[T any](j *Judge, list []*T) {
@@ -136,13 +138,13 @@ func followPools[T any](j *Judge, list []*T) {
 	if j.slices != nil && len(list) == len(j.slices) && !slices.ContainsFunc(list, isNew) {
 		return
 	}
-	before, hadAnswers := j.slices, j.areLocal
+	before := j.slices
 	j.slices, j.listed, j.nodeOf, j.areLocal = make(map[any]sliceFacts, len(list)), map[string][]any{}, map[poolID]string{}, true
 	for _, listed := range list {
 		facts, known := before[listed]
 		if delete(before, listed); !known {
 			facts = factsOf(listed)
-			j.changed[facts.node] = j.now
+			j.outdated.Nodes = append(j.outdated.Nodes, facts.node)
 		}
 		if other, has := j.nodeOf[facts.poolID]; facts.node == "" || has && other != facts.node {
 			j.areLocal = false
@@ -151,12 +153,7 @@ func followPools[T any](j *Judge, list []*T) {
 		j.listed[facts.node] = append(j.listed[facts.node], listed)
 	}
 	for _, gone := range before {
-		j.changed[gone.node] = j.now
-	}
-	// The entries of nodes that are gone must not pile up.
-	if !hadAnswers || len(j.changed) > 2*len(j.listed)+100 {
-		j.allChange = j.now
-		clear(j.changed)
+		j.outdated.Nodes = append(j.outdated.Nodes, gone.node)
 	}
 }
 
@@ -183,61 +180,20 @@ func takesFromNode(device resourceapi.Device) bool {
 }
 
 func (j *Judge) followAllocations(now *structured.AllocatedState) {
-	before := j.allocated
-	if j.allocated = now; before == nil {
-		j.allChange = j.now
-		return
+	if j.allocated = changeBetween(j.allocated.now, now); j.allocated.before == nil {
+		j.outdated.All = true
 	}
-	note := func(driver, pool string) {
-		if node, known := j.nodeOf[poolID{driver, pool}]; known {
-			j.changed[node] = j.now
+	for id := range j.allocated.devices {
+		if node, known := j.nodeOf[poolID{id.Driver.String(), id.Pool.String()}]; known {
+			j.outdated.Nodes = append(j.outdated.Nodes, node)
 		}
-	}
-	isSameUse := func(a, b structured.ConsumedCapacity) bool {
-		return maps.EqualFunc(a, b, func(a, b *resource.Quantity) bool { return a.Cmp(*b) == 0 })
-	}
-	for _, id := range differing(before.AllocatedDevices, now.AllocatedDevices, nil) {
-		note(id.Driver.String(), id.Pool.String())
-	}
-	for _, id := range differing(before.AllocatedSharedDeviceIDs, now.AllocatedSharedDeviceIDs, nil) {
-		note(id.Driver.String(), id.Pool.String())
-	}
-	for _, id := range differing(before.AggregatedCapacity, now.AggregatedCapacity, isSameUse) {
-		note(id.Driver.String(), id.Pool.String())
 	}
 }
-
-// differing returns the keys that only one of the maps has, or whose values differ. isSame is nil for sets.
-func differing[M ~map[K]V, K comparable, V any](before, now M, isSame func(V, V) bool) (keys []K) {
-	shared := 0
-	for key, value := range now {
-		old, was := before[key]
-		if was {
-			shared++
-		}
-		if !was || isSame != nil && !isSame(old, value) {
-			keys = append(keys, key)
-		}
-	}
-	if shared == len(before) {
-		return keys
-	}
-	for key := range before {
-		if _, is := now[key]; !is {
-			keys = append(keys, key)
-		}
-	}
-	return keys
-}
-
-// longestSearch ends the allocator's search on one node. Upstream's own filter waits longer, and then has the last word.
-const longestSearch = time.Second
 
 // Fits reports whether the claims can be allocated on the node now. With an error, only upstream's filter can tell.
+// The search ends when the context does. Several calls of Fits may run at once.
 func (j *Judge) Fits(ctx context.Context, claims *Claims, node *v1.Node) (bool, error) {
-	ctx, cancel := context.WithTimeout(ctx, longestSearch)
-	defer cancel()
-	allocator, err := structured.NewAllocator(ctx, j.features, *j.allocated, j.manager.DeviceClasses(),
+	allocator, err := structured.NewAllocator(ctx, j.features, *j.allocated.now, j.manager.DeviceClasses(),
 		asListedBy(j.manager.ResourceSlices().ListWithDeviceTaintRules, j.listed[node.Name]), j.compiled)
 	if err != nil {
 		return false, err

@@ -28,6 +28,8 @@ static void share_heap(void) {
 #cgo nocallback tightfit_cycle_change
 #cgo noescape tightfit_cycle_choose
 #cgo nocallback tightfit_cycle_choose
+#cgo noescape tightfit_cycle_filter
+#cgo nocallback tightfit_cycle_filter
 #cgo noescape tightfit_cycle_score
 #cgo nocallback tightfit_cycle_score
 #cgo noescape tightfit_cycle_diagnose
@@ -64,30 +66,33 @@ type Config struct {
 
 // Engine has a copy of the cluster. It is not safe for concurrent use.
 type Engine struct {
-	cycle     *C.tightfit_cycle
-	objects   *objects
-	changes   flat // that have not been sent yet
-	asking    flat
-	nodes     []*v1.Node       // by number, as they were sent
-	reserved  []reserved       // as it was sent, sorted by node
-	readNodes []string         // whose nominations were read for the last answer, sorted
-	unplaced  *v1.Pod          // for which Decide has just found no node
-	failure   error            // of changes that were sent early
-	counter   *devices.Counter // nil without deviceClasses
-	counts    *devices.Counts  // as they were sent
-	volumes   *volumes         // nil: pods with claims are not modelled
-	limits    attachLimits     // used only with volumes
-	claims    claims
-	labels    []string // scarceNodeLabels
-	refusals  []uint32 // scratch
+	cycle    *C.tightfit_cycle
+	objects  *objects
+	changes  flat // that have not been sent yet
+	asking   flat
+	nodes    []*v1.Node            // by number, as they were sent
+	numbers  map[string]uint32     // of the nodes
+	reserved map[string][]reserved // by node, as it was sent
+	scorers  []string              // the score plugins, in their order
+	unplaced *v1.Pod               // for which Decide has just found no node
+	failure  error                 // of changes that were sent early
+	counter  *devices.Counter      // nil without deviceClasses
+	counts   *devices.Counts       // as they were sent
+	volumes  *volumes              // nil: pods with claims are not modelled
+	limits   attachLimits          // used only with volumes
+	claims   claims
+	labels   []string // scarceNodeLabels
+	refusals []uint32 // scratch
 }
 
 // Decision is where a pod should go.
 type Decision struct {
 	Node     uint32
 	Found    bool
-	Feasible int // nodes where the pod fits
+	Feasible int // nodes where the pod fits; with claims, only those that had to be searched
 	Tied     int // of these, how many have the highest score
+	// HasDevices means that the filter of DynamicResources would only repeat the search that has succeeded on the node.
+	HasDevices bool
 }
 
 // Refused is the score of a node where a pod does not fit, or that does not exist.
@@ -120,7 +125,10 @@ func New(c Config) (*Engine, error) {
 	var profile flat
 	profile.int32(int32(linked))
 	profile.profile(c.Plugins, args)
-	e := &Engine{labels: args.fit.ScarceNodeLabels}
+	e := &Engine{labels: args.fit.ScarceNodeLabels, numbers: map[string]uint32{}, reserved: map[string][]reserved{}}
+	for _, plugin := range c.Plugins.Score.Enabled {
+		e.scorers = append(e.scorers, plugin.Name)
+	}
 	var detail C.tightfit_error
 	C.share_heap()
 	if C.tightfit_cycle_new(profile.c(), &policies[0], C.size_t(len(policies)), &e.cycle, &detail) != C.TIGHTFIT_OK {
@@ -131,7 +139,7 @@ func New(c Config) (*Engine, error) {
 		return nil, err
 	}
 	e.counter = devices.Open(e.objects.devices, args.fit.DeviceClasses)
-	e.claims = newClaims(c, e.objects.devices)
+	e.claims = claims{searcher: newSearcher(c, args.devices, e.objects.devices)}
 	if e.volumes = newVolumes(c); e.volumes != nil {
 		if err := e.limits.start(c.Handle); err != nil {
 			e.Close()
@@ -193,6 +201,7 @@ func (e *Engine) SetNode(node uint32, object *v1.Node) {
 	before := e.nodes[node]
 	e.nodes[node] = object
 	if before == nil {
+		e.numbers[object.Name] = node
 		e.limits.addNode(node, object.Name)
 	}
 	if before == nil || !isSameNode(before, object) {
@@ -214,26 +223,15 @@ func (e *Engine) sendNode(node uint32) {
 	}
 }
 
-// followDevices brings the engine's counts to those by which TightFit would score the pod, and returns what its claims add.
-func (e *Engine) followDevices(pod *v1.Pod) (claimed, error) {
-	if len(pod.Spec.ResourceClaims) > 0 {
-		return e.followClaims(pod)
-	}
-	if e.counter != nil {
-		e.setCounts(e.counter.Counts(context.Background(), e.counter.Requested(requestsOf(pod))))
-	}
-	return claimed{}, nil
-}
-
 // setCounts sends the nodes whose devices have changed.
 func (e *Engine) setCounts(counts *devices.Counts) {
 	before := e.counts
 	if e.counts = counts; counts == before {
 		return
 	}
-	for number, node := range e.nodes {
-		if node != nil && e.counts.Differ(before, node.Name) {
-			e.sendNode(uint32(number))
+	for _, name := range counts.Differing(before) {
+		if number, exists := e.numbers[name]; exists {
+			e.sendNode(number)
 		}
 	}
 }
@@ -243,12 +241,14 @@ func (e *Engine) RemoveNode(node uint32) {
 	e.change(removeNode)
 	e.changes.number(node)
 	e.limits.removeNode(node)
+	delete(e.numbers, e.nodes[node].Name)
 	e.nodes[node] = nil
 }
 
 // AddPod puts a pod on a node.
 func (e *Engine) AddPod(pod, node uint32, info fwk.PodInfo) {
 	e.meet(info.GetPod().Namespace)
+	e.objects.nominated.doubt(info.GetPod()) // the scheduler ends the nomination of a pod that gets its node
 	e.change(addPod)
 	e.changes.number(pod)
 	e.changes.number(node)
@@ -266,36 +266,83 @@ func (e *Engine) RemovePod(pod uint32) {
 	e.limits.removePod(pod)
 }
 
-// Decide chooses the best of all nodes. It and Scores may return ErrClaims.
-func (e *Engine) Decide(pod *v1.Pod) (Decision, error) {
-	if err := e.ask(pod); err != nil {
+// Decide chooses the best of all nodes. It, Scores and Points may return ErrClaims, also because the context has ended.
+// The state is that of the pod's cycle after the other plugins' PreFilter, or nil.
+func (e *Engine) Decide(ctx context.Context, state fwk.CycleState, pod *v1.Pod) (Decision, error) {
+	if err := e.ask(ctx, state, pod, bestNodes); err != nil {
 		return Decision{}, err
 	}
 	var choice C.tightfit_choice
 	var detail C.tightfit_error
-	if C.tightfit_cycle_choose(e.cycle, e.changes.c(), e.asking.c(), &choice, &detail) != C.TIGHTFIT_OK {
-		return Decision{}, e.reset(errors.New(C.GoString(&detail.message[0])))
+	if err := e.sent(C.tightfit_cycle_choose(e.cycle, e.changes.c(), e.asking.c(), &choice, &detail), &detail); err != nil {
+		return Decision{}, err
 	}
-	e.changes = e.changes[:0]
 	if choice.found == 0 {
 		e.unplaced = pod
 	}
-	return Decision{Node: uint32(choice.node), Found: choice.found != 0, Feasible: int(choice.feasible), Tied: int(choice.tied)}, nil
+	return Decision{Node: uint32(choice.node), Found: choice.found != 0, Feasible: int(choice.feasible), Tied: int(choice.tied),
+		HasDevices: len(pod.Spec.ResourceClaims) > 0 && e.claims.judge.SeesAsCycle()}, nil
 }
 
 // Scores returns the weighted sum of scores of each node, by its number, or Refused. It looks at all nodes anew, and
 // so it takes longer than Decide.
-func (e *Engine) Scores(pod *v1.Pod) ([]int64, error) {
-	if err := e.ask(pod); err != nil {
+func (e *Engine) Scores(ctx context.Context, state fwk.CycleState, pod *v1.Pod) ([]int64, error) {
+	if err := e.ask(ctx, state, pod, allNodes); err != nil {
 		return nil, err
 	}
-	scores := make([]int64, len(e.nodes))
+	scores, _, err := e.score(1)
+	return scores, err
+}
+
+// Points is Scores with each plugin's weighted points. It lists only the nodes where the pod fits.
+func (e *Engine) Points(ctx context.Context, state fwk.CycleState, pod *v1.Pod) (nodes []fwk.NodePluginScores, err error) {
+	if err := e.ask(ctx, state, pod, allNodes); err != nil {
+		return nil, err
+	}
+	scores, _, err := e.score(1 + len(e.scorers))
+	if err != nil {
+		return nil, err
+	}
+	for number, node := range e.nodes {
+		if scores[number] == Refused {
+			continue
+		}
+		scored := fwk.NodePluginScores{Name: node.Name, TotalScore: scores[number]}
+		for i, plugin := range e.scorers {
+			if points := scores[(1+i)*len(e.nodes)+number]; points != Refused {
+				scored.Scores = append(scored.Scores, fwk.PluginScore{Name: plugin, Score: points})
+			}
+		}
+		nodes = append(nodes, scored)
+	}
+	return nodes, nil
+}
+
+// score is tightfit_cycle_score for the pod that was written last.
+func (e *Engine) score(columns int) (scores []int64, keepsOrder bool, err error) {
+	scores = make([]int64, columns*len(e.nodes))
+	var keeps C.uint32_t
 	var detail C.tightfit_error
-	if C.tightfit_cycle_score(e.cycle, e.changes.c(), e.asking.c(), (*C.int64_t)(unsafe.SliceData(scores)), C.size_t(len(scores)), &detail) != C.TIGHTFIT_OK {
-		return nil, e.reset(errors.New(C.GoString(&detail.message[0])))
+	status := C.tightfit_cycle_score(e.cycle, e.changes.c(), e.asking.c(), (*C.int64_t)(unsafe.SliceData(scores)),
+		C.size_t(len(e.nodes)), C.size_t(columns), &keeps, &detail)
+	return scores, keeps != 0, e.sent(status, &detail)
+}
+
+// filter is tightfit_cycle_filter for the pod that was written last.
+func (e *Engine) filter(nodes []uint32) ([]uint32, error) {
+	count := C.size_t(len(nodes))
+	var detail C.tightfit_error
+	status := C.tightfit_cycle_filter(e.cycle, e.changes.c(), e.asking.c(), (*C.uint32_t)(unsafe.SliceData(nodes)), &count, &detail)
+	return nodes[:count], e.sent(status, &detail)
+}
+
+// sent takes the result of a call that has sent the changes.
+func (e *Engine) sent(status C.tightfit_status, detail *C.tightfit_error) error {
+	if status != C.TIGHTFIT_OK {
+		return e.reset(errors.New(C.GoString(&detail.message[0])))
 	}
 	e.changes = e.changes[:0]
-	return scores, nil
+	return nil
 }
 
 // Refusals tell which nodes refuse a pod for the same reasons.
@@ -312,7 +359,7 @@ func (e *Engine) Diagnose(pod *v1.Pod) (Refusals, error) {
 		return Refusals{}, nil
 	}
 	if pod != e.unplaced || len(e.changes) > 0 {
-		if err := e.ask(pod); err != nil {
+		if err := e.ask(context.Background(), nil, pod, allNodes); err != nil {
 			return Refusals{}, err
 		}
 	}
@@ -320,15 +367,15 @@ func (e *Engine) Diagnose(pod *v1.Pod) (Refusals, error) {
 	e.refusals = slices.Grow(e.refusals[:0], len(e.nodes))[:len(e.nodes)]
 	var different C.uint32_t
 	var detail C.tightfit_error
-	if C.tightfit_cycle_diagnose(e.cycle, e.changes.c(), e.asking.c(), (*C.uint32_t)(unsafe.SliceData(e.refusals)), C.size_t(len(e.refusals)), &different, &detail) != C.TIGHTFIT_OK {
-		return Refusals{}, e.reset(errors.New(C.GoString(&detail.message[0])))
+	status := C.tightfit_cycle_diagnose(e.cycle, e.changes.c(), e.asking.c(), (*C.uint32_t)(unsafe.SliceData(e.refusals)), C.size_t(len(e.refusals)), &different, &detail)
+	if err := e.sent(status, &detail); err != nil {
+		return Refusals{}, err
 	}
-	e.changes = e.changes[:0]
 	return Refusals{int(different), e.refusals}, nil
 }
 
 // ask writes what the next call sends.
-func (e *Engine) ask(pod *v1.Pod) error {
+func (e *Engine) ask(ctx context.Context, state fwk.CycleState, pod *v1.Pod, searched reach) error {
 	e.unplaced = nil
 	if e.failure != nil {
 		return e.reset(e.failure)
@@ -338,13 +385,19 @@ func (e *Engine) ask(pod *v1.Pod) error {
 	}
 	e.meet(pod.Namespace)
 	e.keepRoom(pod)
-	added, err := e.followDevices(pod)
-	if err != nil {
-		return err
+	if len(pod.Spec.ResourceClaims) > 0 {
+		return e.askWithClaims(ctx, state, pod, searched)
 	}
+	if e.counter != nil {
+		e.setCounts(e.counter.Counts(ctx, e.counter.Requested(requestsOf(pod))))
+	}
+	e.write(pod, claimed{})
+	return nil
+}
+
+func (e *Engine) write(pod *v1.Pod, added claimed) {
 	e.asking = e.asking[:0]
 	e.asking.askingPod(pod, e.objects.features(pod), e.objects.workloads.SelectorOf(pod), e.volumeNodes(pod), added)
-	return nil
 }
 
 // Clear makes the engine empty and frees its memory: it must be told of all nodes and pods again. If it fails, the next
@@ -365,11 +418,12 @@ func (e *Engine) reset(err error) error {
 }
 
 func (e *Engine) forget() {
-	e.changes, e.nodes, e.reserved, e.failure = e.changes[:0], nil, nil, nil
-	e.readNodes, e.unplaced = nil, nil
+	e.changes, e.nodes, e.unplaced, e.failure = e.changes[:0], nil, nil, nil
+	clear(e.numbers)
+	clear(e.reserved)
 	clear(e.objects.namespaces)
 	e.limits.reset()
-	e.claims = claims{judge: e.claims.judge}
+	e.claims = claims{searcher: e.claims.searcher}
 }
 
 // meet tells of a namespace before its first pod.

@@ -115,11 +115,11 @@ func TestDecidesByResources(t *testing.T) {
 	e.SetNode(0, newNode(0, "2"))
 	e.SetNode(1, newNode(1, "8"))
 	e.SetNode(2, newNode(2, "50m"))
-	got, err := e.Decide(newPod("a", "web"))
+	got, err := e.Decide(t.Context(), nil, newPod("a", "web"))
 	if want := (engine.Decision{Node: 1, Found: true, Feasible: 2, Tied: 1}); err != nil || got != want {
 		t.Errorf("%+v, %v; want %+v", got, err, want)
 	}
-	scores, err := e.Scores(newPod("a", "web"))
+	scores, err := e.Scores(t.Context(), nil, newPod("a", "web"))
 	if err != nil || scores[0] >= scores[1] || scores[2] != engine.Refused {
 		t.Errorf("scores %d, %v", scores, err)
 	}
@@ -135,7 +135,7 @@ func TestSpreadsPodsOfAService(t *testing.T) {
 	var used []uint32
 	for i := range 4 {
 		pod := newPod(fmt.Sprint(i), "web")
-		got, err := e.Decide(pod)
+		got, err := e.Decide(t.Context(), nil, pod)
 		if err != nil || !got.Found {
 			t.Fatalf("%+v, %v", got, err)
 		}
@@ -161,7 +161,7 @@ func TestFollowsTheImagesOfNodes(t *testing.T) {
 		for i, node := range nodes {
 			e.SetNode(uint32(i), withImage(node, []string{"web:v1", "other:v1"}[(there+i)%2]))
 		}
-		if got, err := e.Decide(newPod("a", "web")); err != nil || got.Tied != 1 || got.Node != uint32(there%2) {
+		if got, err := e.Decide(t.Context(), nil, newPod("a", "web")); err != nil || got.Tied != 1 || got.Node != uint32(there%2) {
 			t.Errorf("%+v, %v; want node %d", got, err, there%2)
 		}
 	}
@@ -182,7 +182,7 @@ func TestFollowsTheLabelsOfNamespaces(t *testing.T) {
 		TopologyKey: v1.LabelHostname, LabelSelector: &metav1.LabelSelector{MatchLabels: map[string]string{"app": "web"}},
 		NamespaceSelector: &metav1.LabelSelector{MatchLabels: map[string]string{"env": "prod"}},
 	}}}}
-	if got, err := e.Decide(pod); err != nil || got.Feasible != 2 {
+	if got, err := e.Decide(t.Context(), nil, pod); err != nil || got.Feasible != 2 {
 		t.Errorf("%+v, %v; want both nodes", got, err)
 	}
 	changed := namespace.DeepCopy()
@@ -193,7 +193,7 @@ func TestFollowsTheLabelsOfNamespaces(t *testing.T) {
 	var got engine.Decision
 	for range 1000 { // until the informer has told
 		var err error
-		if got, err = e.Decide(pod); err != nil {
+		if got, err = e.Decide(t.Context(), nil, pod); err != nil {
 			t.Fatal(err)
 		}
 		if got.Feasible == 1 {
@@ -218,11 +218,11 @@ func TestAbsurdAmounts(t *testing.T) {
 	if amount := infoOf(t, absurd).CalculateResource().Resource.GetMilliCPU(); amount >= 0 && amount != math.MaxInt64 {
 		t.Fatalf("kube-scheduler takes it for %d", amount)
 	}
-	if _, err := e.Decide(absurd); err != nil {
+	if _, err := e.Decide(t.Context(), nil, absurd); err != nil {
 		t.Error(err)
 	}
 	e.AddPod(0, 0, infoOf(t, absurd))
-	if got, err := e.Decide(newPod("a", "web")); err != nil || !got.Found {
+	if got, err := e.Decide(t.Context(), nil, newPod("a", "web")); err != nil || !got.Found {
 		t.Errorf("%+v, %v; want a node", got, err)
 	}
 }
@@ -231,14 +231,14 @@ func TestIsFilledAgainAfterAnError(t *testing.T) {
 	e := newEngine(t, newConfig(t))
 	e.SetNode(0, newNode(0, "2"))
 	e.RemovePod(7)
-	if _, err := e.Decide(newPod("a", "web")); !errors.Is(err, engine.ErrStale) {
+	if _, err := e.Decide(t.Context(), nil, newPod("a", "web")); !errors.Is(err, engine.ErrStale) {
 		t.Errorf("error %v, want ErrStale", err)
 	}
-	if got, err := e.Decide(newPod("a", "web")); err != nil || got.Found {
+	if got, err := e.Decide(t.Context(), nil, newPod("a", "web")); err != nil || got.Found {
 		t.Errorf("%+v, %v; want an empty cluster", got, err)
 	}
 	e.SetNode(0, newNode(0, "2"))
-	if got, err := e.Decide(newPod("a", "web")); err != nil || !got.Found {
+	if got, err := e.Decide(t.Context(), nil, newPod("a", "web")); err != nil || !got.Found {
 		t.Errorf("%+v, %v; want the node", got, err)
 	}
 }
@@ -257,7 +257,7 @@ func TestScoresByTheRulesOfTightFitArgs(t *testing.T) {
 	pod := newPod("new", "web")
 	for want, strategy := range []string{"", "pack"} {
 		pod.Annotations = map[string]string{"tightfit.dev/strategy": strategy}
-		if got, err := e.Decide(pod); err != nil || got.Node != uint32(want) || got.Tied != 1 {
+		if got, err := e.Decide(t.Context(), nil, pod); err != nil || got.Node != uint32(want) || got.Tied != 1 {
 			t.Errorf("strategy %q: %+v, %v; want node %d", strategy, got, err, want)
 		}
 	}
@@ -283,7 +283,7 @@ func TestRulesMatchLabelsAndOwners(t *testing.T) {
 		pod := newPod("new", "web")
 		pod.Labels = map[string]string{"tier": test.tier}
 		pod.OwnerReferences = []metav1.OwnerReference{{Kind: test.owner, Name: "owner", Controller: &test.controls}}
-		if got, err := e.Decide(pod); err != nil || got.Node != test.want || got.Tied != 1 {
+		if got, err := e.Decide(t.Context(), nil, pod); err != nil || got.Node != test.want || got.Tied != 1 {
 			t.Errorf("%+v: %+v, %v", test, got, err)
 		}
 	}
@@ -344,7 +344,7 @@ func BenchmarkDecide(b *testing.B) {
 					placed++
 				}
 			}
-			if _, err := e.Decide(newPod("first", app)); err != nil {
+			if _, err := e.Decide(b.Context(), nil, newPod("first", app)); err != nil {
 				b.Fatal(err)
 			}
 			pod := newPod("new", app)
@@ -358,7 +358,7 @@ func BenchmarkDecide(b *testing.B) {
 				if kind == "pulling" {
 					e.SetNode(uint32(i%nodes), withImage(newNode(i%nodes, []string{"16", "32"}[i%nodes%2]), fmt.Sprint("image-", i%100)))
 				}
-				got, err := e.Decide(pod)
+				got, err := e.Decide(b.Context(), nil, pod)
 				if err != nil || !got.Found {
 					b.Fatalf("%+v, %v", got, err)
 				}

@@ -3,10 +3,9 @@
 package engine
 
 import (
-	"maps"
 	"slices"
-	"strings"
 	"sync"
+	"time"
 
 	v1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
@@ -22,6 +21,9 @@ import (
 // there are any, and asking for all nodes would take longer than choosing one.
 type nominated struct {
 	nominator fwk.PodNominator
+	store     cache.Store // of pods; it has a change before the scheduler's queue hears of it
+	profile   string
+	lists     map[string]*nominees // by node
 
 	mu    sync.Mutex
 	nodes map[types.UID]string // of waiting pods
@@ -55,83 +57,141 @@ func (n *nominated) forget(object any) {
 
 // reserved is room on a node that is kept for a waiting pod.
 type reserved struct {
-	pod     *v1.Pod // the nominator makes a new copy for each question
-	node    string
-	amounts fwk.PodResource // set by keepRoom
+	pod      *v1.Pod // the nominator makes a new copy for each question
+	priority int32
 }
 
 // isSameNomination ignores changes of the pod.
-func isSameNomination(a, b reserved) bool { return a.pod.UID == b.pod.UID && a.node == b.node }
+func isSameNomination(a, b reserved) bool { return a.pod.UID == b.pod.UID }
 
 // isUnchanged reports whether the pod, too, is known to be the same.
-func isUnchanged(a, b reserved) bool {
-	return isSameNomination(a, b) && a.pod.ResourceVersion == b.pod.ResourceVersion && a.pod.ResourceVersion != ""
+func isUnchanged(a, b reserved) bool { return a.pod == b.pod || isSameVersion(a.pod, b.pod) }
+
+func isSameVersion(a, b *v1.Pod) bool {
+	return a.UID == b.UID && a.ResourceVersion == b.ResourceVersion && a.ResourceVersion != ""
 }
 
-// known returns the nodes with known nominations, sorted.
-func (n *nominated) known() []string {
+// nominees is the nominator's answer for a node. Its copies of hundreds of pods would take most of a cycle's time, so
+// an answer that agrees with the API server is kept until one of its pods changes or is tried.
+type nominees struct {
+	room    []reserved
+	stored  []storedPod // the same pods
+	waiting int         // pods whose status names the node
+	expires time.Time
+}
+
+type storedPod struct {
+	key    string
+	object any
+}
+
+// longestKept bounds the error if an attempt ends before our plugin is asked, and the pod's status cannot be written.
+const longestKept = time.Second
+
+// doubt makes the next read ask for the pod's nominated node again.
+func (n *nominated) doubt(pod *v1.Pod) { delete(n.lists, pod.Status.NominatedNodeName) }
+
+// read returns the lists of all nodes with known nominations.
+func (n *nominated) read() map[string]*nominees {
+	for _, list := range n.lists {
+		list.waiting = 0
+	}
 	n.mu.Lock()
-	defer n.mu.Unlock()
-	return slices.Compact(slices.Sorted(maps.Values(n.nodes)))
+	for _, node := range n.nodes {
+		if list := n.lists[node]; list != nil {
+			list.waiting++
+		} else {
+			n.lists[node] = &nominees{waiting: 1}
+		}
+	}
+	n.mu.Unlock()
+	now := time.Now()
+	for node, list := range n.lists {
+		if list.waiting == 0 {
+			delete(n.lists, node)
+		} else if now.After(list.expires) || list.waiting != len(list.stored) || slices.ContainsFunc(list.stored, n.hasChanged) {
+			list.room, list.expires = n.on(node), now.Add(longestKept)
+			list.stored = n.inStore(list.room, node)
+		}
+	}
+	return n.lists
 }
 
-// against returns the room on these nodes that `pod` must not use.
-func (n *nominated) against(pod *v1.Pod, nodes ...string) (room []reserved) {
-	for _, node := range nodes {
-		for _, info := range release.NominatedPods(n.nominator, node) {
-			other := info.GetPod()
-			if other.UID != pod.UID && corev1helpers.PodPriority(other) >= corev1helpers.PodPriority(pod) {
-				room = append(room, reserved{pod: other, node: node})
-			}
+func (n *nominated) hasChanged(pod storedPod) bool {
+	object, _, _ := n.store.GetByKey(pod.key)
+	return object != pod.object
+}
+
+// inStore returns nil unless the API server has these pods as they are, and we hear of their attempts.
+func (n *nominated) inStore(room []reserved, node string) (found []storedPod) {
+	for _, kept := range room {
+		key := cache.MetaObjectToName(kept.pod).String()
+		object, _, _ := n.store.GetByKey(key)
+		pod, exists := object.(*v1.Pod)
+		if !exists || !isSameVersion(pod, kept.pod) || pod.Status.NominatedNodeName != node || pod.Spec.SchedulerName != n.profile {
+			return nil
 		}
+		found = append(found, storedPod{key, object})
+	}
+	return found
+}
+
+// on asks the nominator.
+func (n *nominated) on(node string) (room []reserved) {
+	for _, info := range release.NominatedPods(n.nominator, node) {
+		room = append(room, reserved{info.GetPod(), corev1helpers.PodPriority(info.GetPod())})
 	}
 	return room
 }
 
+// against returns the part of the room that `pod` must not use.
+func against(pod *v1.Pod, room []reserved) []reserved {
+	mayUse := func(kept reserved) bool {
+		return kept.priority < corev1helpers.PodPriority(pod) || kept.pod.UID == pod.UID
+	}
+	if !slices.ContainsFunc(room, mayUse) {
+		return room
+	}
+	return slices.DeleteFunc(slices.Clone(room), mayUse)
+}
+
 // HasReadNominations reports whether the last answer rests on the scheduler's own list of nominations for the node. For
 // all other nodes it assumed that there are none.
-func (e *Engine) HasReadNominations(node string) bool {
-	_, found := slices.BinarySearch(e.readNodes, node)
-	return found
-}
+func (e *Engine) HasReadNominations(node string) bool { return e.objects.nominated.lists[node] != nil }
 
 // MissedNominations reports whether the scheduler has other nominations for the node than the last answer, for this pod,
 // assumed. They are no part of the snapshot, and the engine hears of a new one only through the API server.
 func (e *Engine) MissedNominations(pod *v1.Pod, node string) bool {
-	first, _ := slices.BinarySearchFunc(e.reserved, node, func(kept reserved, node string) int { return strings.Compare(kept.node, node) })
-	end := first
-	for end < len(e.reserved) && e.reserved[end].node == node {
-		end++
-	}
-	return !slices.EqualFunc(e.objects.nominated.against(pod, node), e.reserved[first:end], isSameNomination)
+	return !slices.EqualFunc(against(pod, e.objects.nominated.on(node)), e.reserved[node], isSameNomination)
 }
 
-// keepRoom tells of the room that `pod` must not use, if it is not the same as for the last pod.
+// keepRoom tells of the room that `pod` must not use, on the nodes where it is not the same as for the last pod.
 func (e *Engine) keepRoom(pod *v1.Pod) {
-	e.readNodes = e.objects.nominated.known()
-	room := e.objects.nominated.against(pod, e.readNodes...)
-	if slices.EqualFunc(room, e.reserved, isUnchanged) {
-		return
-	}
-	// Adding up a pod's requests takes longer than all else here, and few of the pods are new.
-	before := make(map[types.UID]*reserved, len(e.reserved))
-	for i := range e.reserved {
-		before[e.reserved[i].pod.UID] = &e.reserved[i]
-	}
-	for i, kept := range room {
-		e.meet(kept.pod.Namespace)
-		if old := before[kept.pod.UID]; old != nil && isUnchanged(kept, *old) {
-			room[i] = *old
-		} else {
-			room[i].amounts = (&framework.PodInfo{Pod: kept.pod}).CalculateResource()
+	lists := e.objects.nominated.read()
+	for node := range e.reserved {
+		if lists[node] == nil {
+			e.sendRoom(node, nil)
 		}
 	}
-	e.reserved = room
+	for node, list := range lists {
+		if room := against(pod, list.room); !slices.EqualFunc(room, e.reserved[node], isUnchanged) {
+			e.sendRoom(node, room)
+		}
+	}
+}
+
+func (e *Engine) sendRoom(node string, room []reserved) {
+	if e.reserved[node] = room; len(room) == 0 {
+		delete(e.reserved, node)
+	}
+	for _, kept := range room {
+		e.meet(kept.pod.Namespace)
+	}
 	e.change(setNominated)
+	e.changes.text(node)
 	e.changes.length(len(room))
 	for _, kept := range room {
 		e.changes.text(kept.pod.Name)
-		e.changes.text(kept.node)
-		e.changes.placedPod(kept.pod, kept.amounts)
+		e.changes.placedPod(kept.pod, (&framework.PodInfo{Pod: kept.pod}).CalculateResource())
 	}
 }

@@ -42,7 +42,7 @@ type objects struct {
 }
 
 func newObjects(handle fwk.Handle, args profileArgs) (*objects, error) {
-	o := &objects{namespaces: map[string]labels.Set{}, nominated: nominated{nodes: map[types.UID]string{}}, stop: func() {}}
+	o := &objects{namespaces: map[string]labels.Set{}, nominated: nominated{nodes: map[types.UID]string{}, lists: map[string]*nominees{}}, stop: func() {}}
 	var err error
 	if o.version, err = versionutil.Parse(version.Get().String()); err != nil || handle == nil {
 		return o, err
@@ -68,6 +68,7 @@ func newObjects(handle fwk.Handle, args profileArgs) (*objects, error) {
 	}
 	o.stop = func() { _ = informer.RemoveEventHandler(registration) } // it fails only for an informer that has stopped
 	pods := core.Pods().Informer()
+	o.nominated.store, o.nominated.profile = pods.GetStore(), handle.ProfileName()
 	nominations, err := pods.AddEventHandler(cache.ResourceEventHandlerFuncs{
 		AddFunc: o.nominated.note, UpdateFunc: func(_, changed any) { o.nominated.note(changed) }, DeleteFunc: o.nominated.forget,
 	})
@@ -133,6 +134,6 @@ func (o *objects) features(pod *v1.Pod) (required []string) {
 }
 
 // isProvided reports whether a DeviceClass provides the resource. Then its amounts may come from ResourceSlices.
-func (o *objects) isProvided(name v1.ResourceName) bool {
-	return o.devices != nil && schedutil.IsDRAExtendedResourceName(name) && o.devices.DeviceClassResolver().GetDeviceClass(name) != nil
+func isProvided(manager fwk.SharedDRAManager, name v1.ResourceName) bool {
+	return manager != nil && schedutil.IsDRAExtendedResourceName(name) && manager.DeviceClassResolver().GetDeviceClass(name) != nil
 }

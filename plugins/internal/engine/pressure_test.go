@@ -93,10 +93,10 @@ func TestScarceNodeLabelsScoreAsInThePlugin(t *testing.T) {
 			pod.Spec.NodeSelector = map[string]string{[]string{"model", v1.LabelTopologyZone}[random.IntN(2)]: "any"}
 		}
 		want := scores(plugin, pod)
-		if got, err := e.Scores(pod); err != nil || !slices.Equal(got, want) {
+		if got, err := e.Scores(t.Context(), nil, pod); err != nil || !slices.Equal(got, want) {
 			t.Fatalf("pod %d: the engine has %d (%v), the plugin %d", i, got, err, want)
 		}
-		decision, err := e.Decide(pod)
+		decision, err := e.Decide(t.Context(), nil, pod)
 		if err != nil || !decision.Found || want[decision.Node] != slices.Max(want) {
 			t.Fatalf("pod %d: %+v (%v) with the scores %d", i, decision, err, want)
 		}

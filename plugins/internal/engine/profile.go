@@ -16,6 +16,7 @@ import (
 
 	"tightfit.dev/plugins/fitargs"
 	"tightfit.dev/plugins/internal/pluginargs"
+	"tightfit.dev/plugins/internal/release"
 	"tightfit.dev/plugins/otherpods"
 	"tightfit.dev/plugins/tightfit"
 )
@@ -47,24 +48,34 @@ var known = func() map[string]string {
 // idle is a default plugin from 1.38 on. It does nothing for a pod without a node, and the engine takes no others.
 const idle = "DeferredPodScheduling"
 
-// indifferent are the features, by the beginning of their names, that change nothing for pods that the engine takes.
+// indifferent are the feature gates that may have any value, of all supported minors. Any other gate that is changed
+// leaves the profile to kube-scheduler.
 var indifferent = []string{
-	"EnableDRA", "EnableDynamicResourceAllocation", "EnableVolume", "EnableStorageCapacityScoring",
-	"EnableAsyncPreemption", "EnablePodGroup", "EnableCompositePodGroup", "EnableGenericWorkload", "EnableGangScheduling",
-	"EnableTopologyAwareWorkloadScheduling", "EnableWorkloadAwarePreemption", "EnableSchedulingQueueHint",
-	"EnableInPlacePodVerticalScalingSchedulerPreemption", "EnableSchedulerPreQueueingHints",
-	"EnablePodLevelResourcesFixInitContainerLimits",
+	// Upstream's own allocator and its filter for attach limits follow these for us.
+	"DRAAdminAccess", "DRAConsumableCapacity", "DRADerivedAttributes", "DRADeviceBindingConditions", "DRADeviceCompatibilityGroups",
+	"DRADeviceTaints", "DRAFractionalCapacityRange", "DRAListTypeAttributes", "DRAOptionalNodeOperations", "DRAPartitionableDevices",
+	"DRAResourceClaimDeviceStatus", "VolumeLimitScaling",
+	// We follow these ourselves.
+	"DRASchedulerFilterTimeout", "DynamicResourceAllocation",
+	// These concern only pods that fall back.
+	"DRAExtendedResource", "DRANodeAllocatableResources", "DRAPrioritizedList", "DRAWorkloadResourceClaims",
+	"StorageCapacityScoring", "VolumeAttributesClass", "InPlacePodVerticalScalingSchedulerPreemption",
+	"CompositePodGroup", "GangScheduling", "GenericWorkload", "TopologyAwareWorkloadScheduling", "PodLevelResourcesFixInitContainerLimits",
+	// These concern only the queue and the choice of victims.
+	"AsyncPreemption", "PodGroupPreemptionPolicy", "SchedulerPreQueueingHints", "SchedulingQueueHint", "WorkloadAwarePreemption",
 }
 
 // changedFeatures are the feature gates that are not as they are by default, and that matter.
-func changedFeatures() (changed []string) {
-	now := reflect.ValueOf(plfeature.NewSchedulerFeaturesFromGates(utilfeature.DefaultFeatureGate))
-	usual := reflect.ValueOf(plfeature.NewSchedulerFeaturesFromGates(utilfeature.DefaultMutableFeatureGate.DeepCopyAndReset()))
-	for i := range now.NumField() {
-		name := now.Type().Field(i).Name
-		matters := !slices.ContainsFunc(indifferent, func(prefix string) bool { return strings.HasPrefix(name, prefix) })
-		if matters && now.Field(i).Bool() != usual.Field(i).Bool() {
-			changed = append(changed, "feature gate "+strings.TrimPrefix(name, "Enable"))
+func changedFeatures() []string {
+	return differingFeatures(plfeature.NewSchedulerFeaturesFromGates(utilfeature.DefaultFeatureGate),
+		plfeature.NewSchedulerFeaturesFromGates(utilfeature.DefaultMutableFeatureGate.DeepCopyAndReset()))
+}
+
+func differingFeatures[Features any](now, usual Features) (changed []string) {
+	for field := range reflect.TypeFor[Features]().Fields() {
+		name := strings.TrimPrefix(field.Name, "Enable")
+		if !slices.Contains(indifferent, name) && release.Flag(now, field.Name) != release.Flag(usual, field.Name) {
+			changed = append(changed, "feature gate "+name)
 		}
 	}
 	return changed
@@ -78,6 +89,7 @@ type profileArgs struct {
 	nodes    *config.NodeAffinityArgs
 	spread   *config.PodTopologySpreadArgs
 	pods     *config.InterPodAffinityArgs
+	devices  *config.DynamicResourcesArgs
 }
 
 // argsOf reads the arguments of an in-tree plugin or of ours in its place.
@@ -106,6 +118,9 @@ func loadArgs(c Config) (args profileArgs, err error) {
 		return args, err
 	}
 	if args.pods, err = argsOf[*config.InterPodAffinityArgs](c, names.InterPodAffinity); err != nil {
+		return args, err
+	}
+	if args.devices, err = argsOf[*config.DynamicResourcesArgs](c, names.DynamicResources); err != nil {
 		return args, err
 	}
 	scoring := c.Args[names.NodeResourcesFit]

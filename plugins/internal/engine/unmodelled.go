@@ -8,6 +8,7 @@ import (
 
 	v1 "k8s.io/api/core/v1"
 	resourceapi "k8s.io/api/resource/v1"
+	fwk "k8s.io/kube-scheduler/framework"
 
 	"tightfit.dev/plugins/internal/release"
 )
@@ -17,6 +18,7 @@ const ReasonClaims = "resource_claims"
 
 // Unmodelled says why upstream's own cycle has to place a pod, or "".
 func (e *Engine) Unmodelled(pod *v1.Pod) string {
+	e.objects.nominated.doubt(pod) // this attempt may end or move its nomination
 	spec := &pod.Spec
 	switch {
 	case spec.NodeName != "":
@@ -25,12 +27,19 @@ func (e *Engine) Unmodelled(pod *v1.Pod) string {
 		return "pod_group"
 	case pod.Status.NominatedNodeName != "":
 		return "nominated"
-	case len(spec.ResourceClaims) > 0 && e.claims.judge.ClaimsOf(pod) == nil || e.requestsDevices(pod):
+	case len(spec.ResourceClaims) > 0 && e.claims.judge.ClaimsOf(pod) == nil || requestsDevices(e.objects.devices, pod):
 		return ReasonClaims
 	case slices.ContainsFunc(spec.Volumes, restrictsNodes) && !e.knowsVolumes(pod):
 		return "volumes"
 	}
 	return ""
+}
+
+// MayBeUnmodelled reports whether the pod's spec has anything for which Unmodelled may refuse it at every attempt. It is
+// safe for concurrent use. The manager may be nil.
+func MayBeUnmodelled(manager fwk.SharedDRAManager, pod *v1.Pod) bool {
+	return release.HasPodGroup(pod) || len(pod.Spec.ResourceClaims) > 0 || requestsDevices(manager, pod) ||
+		slices.ContainsFunc(pod.Spec.Volumes, restrictsNodes)
 }
 
 // restrictsNodes reports whether a plugin may look at the volume.
@@ -42,9 +51,9 @@ func restrictsNodes(volume v1.Volume) bool {
 
 // requestsDevices reports whether the pod requests a resource that a DeviceClass provides. Other pods need no filter
 // for devices, and their scores ignore such a resource unless deviceClasses counts it.
-func (e *Engine) requestsDevices(pod *v1.Pod) bool {
+func requestsDevices(manager fwk.SharedDRAManager, pod *v1.Pod) bool {
 	for name := range requestsOf(pod) {
-		if e.objects.isProvided(name) || strings.HasPrefix(string(name), resourceapi.ResourceDeviceClassPrefix) {
+		if isProvided(manager, name) || strings.HasPrefix(string(name), resourceapi.ResourceDeviceClassPrefix) {
 			return true
 		}
 	}

@@ -48,8 +48,12 @@ func (e *Engine) knowsVolumes(pod *v1.Pod) bool {
 	if _, known := e.volumes.bound(pod); !known {
 		return false
 	}
-	room := e.objects.nominated.against(pod, e.objects.nominated.known()...)
-	return !slices.ContainsFunc(room, func(kept reserved) bool { return slices.ContainsFunc(kept.pod.Spec.Volumes, restrictsNodes) })
+	for _, list := range e.objects.nominated.read() {
+		if slices.ContainsFunc(against(pod, list.room), func(kept reserved) bool { return slices.ContainsFunc(kept.pod.Spec.Volumes, restrictsNodes) }) {
+			return false
+		}
+	}
+	return true
 }
 
 // boundVolume is the PersistentVolume of one of a pod's volumes.

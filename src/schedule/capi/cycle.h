@@ -50,11 +50,20 @@ tightfit_status tightfit_cycle_choose(tightfit_cycle* cycle, tightfit_flat chang
                                       tightfit_flat pod, tightfit_choice* out,
                                       tightfit_error* error);
 
-// Applies the changes, then writes the weighted sum of scores of each node, by its number. A node
-// that does not exist or where the pod does not fit gets INT64_MIN.
+// Applies the changes, then removes the nodes where the pod does not fit from a list of `*count`
+// node numbers. The others keep their order.
+tightfit_status tightfit_cycle_filter(tightfit_cycle* cycle, tightfit_flat changes,
+                                      tightfit_flat pod, uint32_t* nodes, size_t* count,
+                                      tightfit_error* error);
+
+// Applies the changes, then writes `columns` times `node_count` scores. The first column has the
+// weighted sum of each node, by its number. A node that does not exist or where the pod does not fit
+// gets INT64_MIN there. Further columns have the weighted points of the profile's score plugins, or
+// INT64_MIN where a plugin has not run. `keeps_order` gets 1 if the nodes would rank in the same order
+// with some of them taken away.
 tightfit_status tightfit_cycle_score(tightfit_cycle* cycle, tightfit_flat changes,
                                      tightfit_flat pod, int64_t* out, size_t node_count,
-                                     tightfit_error* error);
+                                     size_t columns, uint32_t* keeps_order, tightfit_error* error);
 
 // Applies the changes, then writes a number for each node, by its number, that is the same for
 // nodes which refuse the pod for the same reasons. `reasons` gets how many such numbers there are:

@@ -109,13 +109,26 @@ tightfit_status tightfit_cycle_choose(tightfit_cycle* cycle, tightfit_flat chang
   });
 }
 
+tightfit_status tightfit_cycle_filter(tightfit_cycle* cycle, tightfit_flat changes,
+                                      tightfit_flat pod, uint32_t* nodes, size_t* count,
+                                      tightfit_error* error) {
+  return about(cycle, changes, pod, error, [&](const schedule::Pod& asking) {
+    *count = cycle->mirror.filter(asking, {nodes, *count});
+  });
+}
+
 tightfit_status tightfit_cycle_score(tightfit_cycle* cycle, tightfit_flat changes,
                                      tightfit_flat pod, int64_t* out, size_t node_count,
-                                     tightfit_error* error) {
+                                     size_t columns, uint32_t* keeps_order, tightfit_error* error) {
   return about(cycle, changes, pod, error, [&](const schedule::Pod& asking) {
-    std::fill_n(out, node_count, std::numeric_limits<std::int64_t>::min());
-    for (const auto& [node, total] : cycle->mirror.score(asking)) {
-      if (node < node_count) out[node] = total;
+    std::fill_n(out, columns * node_count, std::numeric_limits<std::int64_t>::min());
+    const capi::Mirror::Scores scores = cycle->mirror.score(asking);
+    *keeps_order = scores.keeps_order ? 1 : 0;
+    for (std::size_t column = 0; column < std::min(columns, scores.columns.size()); ++column) {
+      for (std::size_t i = 0; i < scores.columns[column].size(); ++i) {
+        const std::uint32_t node = scores.nodes[i];
+        if (node < node_count) out[column * node_count + node] = scores.columns[column][i];
+      }
     }
   });
 }

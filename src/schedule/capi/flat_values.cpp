@@ -229,12 +229,11 @@ schedule::Pod read_placed_pod(FlatReader& reader) {
   return pod;
 }
 
-schedule::Pod read_nominated_pod(FlatReader& reader) {
+schedule::Pod read_nominated_pod(FlatReader& reader, const std::string& node) {
   std::string name = reader.text();
-  std::string node = reader.text();
   schedule::Pod pod = read_placed_pod(reader);
   pod.name = std::move(name);
-  pod.nominated_node_name = std::move(node);
+  pod.nominated_node_name = node;
   return pod;
 }
 

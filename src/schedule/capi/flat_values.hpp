@@ -108,7 +108,7 @@ schedule::Namespace read_namespace(FlatReader& reader);
 // What other pods see of a pod.
 schedule::Pod read_placed_pod(FlatReader& reader);
 // A waiting pod for which a node's room is kept.
-schedule::Pod read_nominated_pod(FlatReader& reader);
+schedule::Pod read_nominated_pod(FlatReader& reader, const std::string& node);
 // All that counts for placing it.
 schedule::Pod read_asking_pod(FlatReader& reader);
 

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "schedule/capi/mirror.hpp"
 
+#include <algorithm>
+#include <functional>
 #include <utility>
 
 #include "schedule/capi/flat_values.hpp"
+#include "schedule/plugins/replica_counts.hpp"
 
 namespace tightfit::capi {
 namespace {
@@ -19,6 +22,27 @@ enum class Change : std::uint8_t {
 
 // How many numbers at the end may be free.
 constexpr std::size_t kMostFree = 1 << 16;
+
+// Whether the differences between the plugin's points stay the same if nodes are taken away.
+bool keeps_differences(const schedule::Cycle& cycle, const schedule::PluginScores& scores) {
+  using enum schedule::Plugin;
+  switch (scores.plugin) {
+    case kNodeResourcesFit:
+      return !schedule::replica_counter(cycle);
+    case kNodeResourcesBalancedAllocation:
+    case kImageLocality:
+      return true;
+    // These scale a node's own score by the best or the worst node.
+    case kTaintToleration:
+    case kNodeAffinity:
+    case kInterPodAffinity:
+    case kDynamicResources:
+      return std::adjacent_find(scores.raw.begin(), scores.raw.end(), std::not_equal_to()) ==
+             scores.raw.end();
+    default:
+      return false;
+  }
+}
 
 }  // namespace
 
@@ -71,9 +95,12 @@ std::string_view Mirror::change(FlatReader& changes) {
       continue;
     }
     if (kind == Change::kSetNominated) {
-      for (const schedule::Pod& pod : nominated_) cluster_->end_nomination(pod);
-      nominated_ = changes.list([&] { return read_nominated_pod(changes); });
-      for (const schedule::Pod& pod : nominated_) cluster_->nominate(pod);
+      const std::string node = changes.text();
+      std::vector<schedule::Pod>& pods = nominated_[node];
+      for (const schedule::Pod& pod : pods) cluster_->end_nomination(pod);
+      pods = changes.list([&] { return read_nominated_pod(changes, node); });
+      for (const schedule::Pod& pod : pods) cluster_->nominate(pod);
+      if (pods.empty()) nominated_.erase(node);
       continue;
     }
     const std::uint32_t number = changes.number();
@@ -137,8 +164,8 @@ schedule::Decision Mirror::choose(const schedule::Pod& pod) {
   if (scheduler_ == nullptr) {
     scheduler_ = std::make_unique<schedule::Scheduler>(*cluster_, profile_, most_.known);
   }
-  // Of nodes that are equally good, it is another one each time. Otherwise a pod that fails on one
-  // of them would come back to it again and again. In kube-scheduler, too, they have no fixed
+  // The search begins one node later each time. Otherwise a pod that fails on one of several
+  // equally good nodes would come back to it for ever. In kube-scheduler, too, they have no fixed
   // order.
   scheduler_->memory().next_start = ++turn_;
   schedule::Decision decision = scheduler_->decide(pod);
@@ -146,26 +173,47 @@ schedule::Decision Mirror::choose(const schedule::Pod& pod) {
   return decision;
 }
 
-std::vector<Mirror::Total> Mirror::score(const schedule::Pod& pod) {
-  note_shares_of(pod);
-  std::vector<Total> totals;
+std::size_t Mirror::filter(const schedule::Pod& pod, std::span<std::uint32_t> nodes) {
   const schedule::Cycle cycle = make_cycle(*cluster_, profile_, pod);
   schedule::NodeFilters filters(cycle);
-  if (filters.refused_pod()) return totals;
+  if (filters.refused_pod()) return 0;
+  const auto is_refused = [&](std::uint32_t number) {
+    const schedule::NodeId node = find(nodes_, number);
+    return node == kNone || filters.refuse(node).has_value();
+  };
+  return std::remove_if(nodes.begin(), nodes.end(), is_refused) - nodes.begin();
+}
+
+Mirror::Scores Mirror::score(const schedule::Pod& pod) {
+  note_shares_of(pod);
+  const schedule::Cycle cycle = make_cycle(*cluster_, profile_, pod);
+  schedule::NodeFilters filters(cycle);
+  if (filters.refused_pod()) return {};
   std::vector<schedule::NodeId> feasible;
   for (const schedule::NodeId node : filters.only() ? *filters.only() : cluster_->order()) {
     const auto refusal = filters.refuse(node);
     if (!refusal) feasible.push_back(node);
-    if (refusal && refusal->verdict.code == schedule::Code::kError) return totals;
+    if (refusal && refusal->verdict.code == schedule::Code::kError) return {};
   }
-  if (feasible.empty()) return totals;
-  if (feasible.size() == 1) return {{node_numbers_[feasible.front()], 0}};
-  const schedule::NodeScores scores = schedule::score_nodes(cycle, feasible);
-  if (scores.failure) return totals;
-  for (std::size_t i = 0; i < feasible.size(); ++i) {
-    totals.push_back({node_numbers_[feasible[i]], scores.totals[i]});
+  Scores made;
+  for (const schedule::NodeId node : feasible) made.nodes.push_back(node_numbers_[node]);
+  if (feasible.size() < 2) {
+    made.columns.emplace_back(feasible.size(), 0);
+    return made;
   }
-  return totals;
+  schedule::NodeScores scores = schedule::score_nodes(cycle, feasible);
+  if (scores.failure) return {};
+  made.columns.push_back(std::move(scores.totals));
+  auto next = scores.plugins.begin();
+  for (const schedule::ScorePlugin& scorer : profile_.score) {
+    std::vector<std::int64_t>& column = made.columns.emplace_back();
+    if (next == scores.plugins.end() || next->plugin != scorer.plugin) continue;
+    made.keeps_order = made.keeps_order && keeps_differences(cycle, *next);
+    column = std::move(next->normalized);
+    for (std::int64_t& points : column) points *= scorer.weight;
+    ++next;
+  }
+  return made;
 }
 
 std::uint32_t Mirror::diagnose(const schedule::Pod& pod, std::span<std::uint32_t> refusals) {

@@ -3,8 +3,10 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <span>
+#include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -42,13 +44,18 @@ class Mirror {
   // The node has its number here, or kNoNode.
   schedule::Decision choose(const schedule::Pod& pod);
 
-  // The weighted sum of scores of each node where the pod fits. A single one is not scored, as in
-  // kube-scheduler, and has 0.
-  struct Total {
-    std::uint32_t node = 0;
-    std::int64_t total = 0;
+  // Moves the numbers of the nodes where the pod fits to the front, and returns how many they are.
+  std::size_t filter(const schedule::Pod& pod, std::span<std::uint32_t> nodes);
+
+  struct Scores {
+    std::vector<std::uint32_t> nodes;  // where the pod fits
+    // The weighted sums of these nodes, then the weighted points of each score plugin of the
+    // profile. The column of a plugin that skips the pod is empty.
+    std::vector<std::vector<std::int64_t>> columns;
+    bool keeps_order = true;  // also if some of the nodes are taken away
   };
-  std::vector<Total> score(const schedule::Pod& pod);
+  // A single node is not scored, as in kube-scheduler, and has the sum 0.
+  Scores score(const schedule::Pod& pod);
 
   // Writes, by the node's number, which of the different refusals of the pod is that node's, and
   // returns how many there are. 0 if the pod fits somewhere, if a plugin fails, or if a PreFilter
@@ -75,7 +82,7 @@ class Mirror {
   std::size_t turn_ = 0;
   Numbers nodes_;
   Numbers pods_;
-  std::vector<schedule::Pod> nominated_;
+  std::map<std::string, std::vector<schedule::Pod>> nominated_;  // by the node's name
   std::size_t pod_count_ = 0;
   Numbers node_numbers_;  // by NodeId
 };

@@ -146,12 +146,23 @@ TEST_F(CycleCapi, ChoosesAndScores) {
   expect_large(cluster_);
   const Flat removal = Flat().byte(3).number(0);
   std::array<std::int64_t, 3> scores{};
+  std::uint32_t keeps_order = 0;
   ASSERT_EQ(tightfit_cycle_score(cycle_, removal.view(), asking_pod().view(), scores.data(),
-                                 scores.size(), nullptr),
+                                 scores.size(), 1, &keeps_order, nullptr),
             TIGHTFIT_OK);
   EXPECT_GT(scores[1], scores[0]);
   EXPECT_GT(scores[0], 0);
   EXPECT_EQ(scores[2], std::numeric_limits<std::int64_t>::min());
+}
+
+TEST_F(CycleCapi, FiltersTheListedNodes) {
+  std::array<std::uint32_t, 3> nodes{0, 7, 1};  // the port of 0 is taken, and 7 does not exist
+  std::size_t count = nodes.size();
+  ASSERT_EQ(tightfit_cycle_filter(cycle_, cluster_.view(), asking_pod().view(), nodes.data(),
+                                  &count, nullptr),
+            TIGHTFIT_OK);
+  EXPECT_EQ(count, 1u);
+  EXPECT_EQ(nodes[0], 1u);
 }
 
 // A pod that fails on one of them must not come back to it again and again.

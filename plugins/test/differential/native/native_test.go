@@ -5,6 +5,7 @@
 package native
 
 import (
+	"context"
 	"errors"
 	"flag"
 	"fmt"
@@ -114,7 +115,7 @@ func compareProfile(live *upstream.Live, profile upstream.LiveProfile, nodes []*
 			continue
 		}
 		want, wantErr := live.Scores(profile, pod)
-		scores, err := e.Scores(pod)
+		scores, err := e.Scores(context.Background(), nil, pod)
 		if err != nil {
 			return err
 		}
@@ -128,7 +129,7 @@ func compareProfile(live *upstream.Live, profile upstream.LiveProfile, nodes []*
 				return fmt.Errorf("pod %d, %s on %s: score %d, upstream %d (error %v)", i, pod.Name, name, got, score, wantErr)
 			}
 		}
-		decision, err := e.Decide(pod)
+		decision, err := e.Decide(context.Background(), nil, pod)
 		if err != nil {
 			return err
 		}
