@@ -13,11 +13,11 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 	"time"
 
+	"golang.org/x/sys/unix"
 	v1 "k8s.io/api/core/v1"
 	resourceapi "k8s.io/api/resource/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
@@ -64,6 +64,8 @@ const floorProfile = `profiles:
 type queue struct {
 	pods   []*v1.Pod
 	claims []*resourceapi.ResourceClaim
+	// late pods are created after the first binding. A scheduler would decide most of a short queue before that.
+	late int
 }
 
 // drained is how fast a scheduler emptied its queue, round by round.
@@ -164,10 +166,14 @@ func reportRatios(t *testing.T, kind string, isFull bool, made map[string]draine
 		FullFaster   float64 `json:"full_faster"`
 		OfFloor      float64 `json:"of_floor"`
 		ClaimsFaster float64 `json:"claims_faster"`
+		PoolFaster   float64 `json:"pool_faster"`
 		OfSpreading  float64 `json:"limits_of_spreading"`
 	}
 	if *queueGates != "" {
 		must(t, timing.ReadGates(*queueGates, "queue", &gates))
+	}
+	if kind == claimForPool {
+		gates.ClaimsFaster = gates.PoolFaster
 	}
 	if !isFull {
 		gates.FullFaster = 0
@@ -200,7 +206,7 @@ func withSpread(format string, values []float64) string {
 func drain(t *testing.T, q queue, by contender) (perSecond, cpuMillis float64) {
 	waiting := q.pods
 	createClaims(t, q.claims)
-	inAnyOrder(t, waiting, createPod)
+	inAnyOrder(t, waiting[q.late:], createPod)
 	t.Cleanup(func() { deletePods(t, "queue=waiting") })
 	fitting := len(slices.DeleteFunc(slices.Clone(waiting), hasGPU))
 	bound := countBindings(t)
@@ -214,6 +220,7 @@ func drain(t *testing.T, q queue, by contender) (perSecond, cpuMillis float64) {
 		return bound(), cpuTime(t, s.pid), time.Now()
 	}
 	first, firstCPU, begin := await(1)
+	inAnyOrder(t, waiting[:q.late], createPod)
 	last, cpu, end := await(fitting)
 	wantDrained(t, s, fitting, len(waiting)-fitting)
 	if len(q.claims) > 0 && by.name != floor {
@@ -258,13 +265,9 @@ func countBindings(t *testing.T) func() int {
 	}
 }
 
-// cpuTime is that of a process so far, with all its threads.
-func cpuTime(t *testing.T, pid int) (total time.Duration) {
-	_, afterName, _ := strings.Cut(textOf(t, fmt.Sprintf("/proc/%d/stat", pid)), ") ")
-	for _, field := range strings.Fields(afterName)[11:13] { // utime and stime
-		ticks, err := strconv.Atoi(field)
-		must(t, err)
-		total += time.Duration(ticks) * 10 * time.Millisecond
-	}
-	return total
+// cpuTime is that of a process so far, with all its threads. The ticks in /proc would be too coarse for a short queue.
+func cpuTime(t *testing.T, pid int) time.Duration {
+	var used unix.Timespec
+	must(t, unix.ClockGettime(int32(^pid<<3|2), &used)) // the clock that clock_getcpuclockid(3) gives on Linux
+	return time.Duration(used.Nano())
 }

@@ -5,6 +5,7 @@ package e2e
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -36,6 +37,42 @@ func TestQueueWithClaimsIsDrained(t *testing.T) {
 			compareQueues(t, kind, halfFullGPUs(t, *queueNodes/2, *queuePods/5, strings.HasSuffix(kind, "share")), schedulers)
 		})
 	}
+	t.Run("", func(t *testing.T) {
+		compareQueues(t, claimForPool, smallPool(t, min(*queuePods/5, 64)), schedulers[:3])
+	})
+}
+
+const claimForPool = "a claim for a pool"
+
+// smallPool creates 102 nodes, and returns pods that select two of them and claim 16 GPUs. The other nodes have 12, and a
+// search there takes long to fail. No two claims are equal, so no answer can be cached.
+func smallPool(t *testing.T, pods int) (waiting queue) {
+	emptyAfter(t)
+	cluster := twins.Empty(twins.Claims)
+	for i := range 2 {
+		name := fmt.Sprint("training-", i)
+		cluster.AddNode(name, 96, 0)
+		cluster.Nodes[i].Labels["pool"] = "training"
+		all := twins.Slice(name, 4*resourceapi.ResourceSliceMaxDevices)
+		all.Spec.Pool.ResourceSliceCount = 4
+		for devices := range slices.Chunk(all.Spec.Devices, resourceapi.ResourceSliceMaxDevices) {
+			slice := *all
+			slice.Name, slice.Spec.Devices = name+"-"+devices[0].Name, devices
+			cluster.Slices = append(cluster.Slices, &slice)
+		}
+	}
+	for i := range 100 {
+		cluster.AddNode(fmt.Sprint("serving-", i), 96, 12)
+	}
+	for i := range pods {
+		p, claim := cluster.Pod(fmt.Sprint("waiting-", i), 1, 16)
+		p.Labels, p.Spec.NodeSelector = map[string]string{"queue": "waiting"}, map[string]string{"pool": "training"}
+		claim.UID, claim.ResourceVersion, claim.Spec.Devices.Requests[0].Name = "", "", p.Name
+		waiting.pods, waiting.claims = append(waiting.pods, p), append(waiting.claims, claim)
+	}
+	createGPUNodes(t, cluster)
+	waiting.late = pods - 1
+	return waiting
 }
 
 // halfFullGPUs creates the cluster, and returns the pods that are to wait there.
@@ -66,6 +103,13 @@ func halfFullGPUs(t *testing.T, nodes, pods int, shares bool) (waiting queue) {
 		}
 		waiting.pods[i].Labels = map[string]string{"queue": "waiting"}
 	}
+	createGPUNodes(t, cluster)
+	createClaims(t, running.claims)
+	inAnyOrder(t, running.pods, createPod)
+	return waiting
+}
+
+func createGPUNodes(t *testing.T, cluster *twins.Cluster) {
 	api, ended := client.ResourceV1(), context.WithoutCancel(t.Context())
 	_, err := api.DeviceClasses().Create(t.Context(), cluster.Class, metav1.CreateOptions{})
 	must(t, err)
@@ -75,9 +119,6 @@ func halfFullGPUs(t *testing.T, nodes, pods int, shares bool) (waiting queue) {
 	})
 	inAnyOrder(t, cluster.Nodes, createNode)
 	inAnyOrder(t, cluster.Slices, createSlice)
-	createClaims(t, running.claims)
-	inAnyOrder(t, running.pods, createPod)
-	return waiting
 }
 
 // wantClaimsAllocated checks that each pod is on the node of its GPU, that no GPU is given out beyond its memory, and that
@@ -105,7 +146,8 @@ func wantClaimsAllocated(t *testing.T, s *scheduler, by contender, count int) {
 			}
 		}
 	}
-	if decided := s.metrics(t).sum("tightfit_cycle_decisions_total"); by.name == nativePackGPUs && decided != float64(count) {
-		t.Errorf("the engine has chosen for %v of %d pods", decided, count)
+	counted := s.metrics(t)
+	if decided := counted.sum("tightfit_cycle_decisions_total"); by.name == nativePackGPUs && decided != float64(count) {
+		t.Errorf("the library has chosen for %v of %d pods; fallbacks: %v", decided, count, counted["tightfit_cycle_fallbacks_total"].GetMetric())
 	}
 }
