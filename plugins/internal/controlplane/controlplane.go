@@ -80,7 +80,7 @@ func Start(ctx context.Context, options Options) (_ *ControlPlane, err error) {
 			err = fmt.Errorf("control plane: %w", errors.Join(err, c.Stop()))
 		}
 	}()
-	if c.etcd, err = startEtcd(ctx, dir.Path); err != nil {
+	if c.etcd, err = StartEtcd(ctx, dir.Path); err != nil {
 		return nil, err
 	}
 	credentials, err := newCredentials(dir.Path)

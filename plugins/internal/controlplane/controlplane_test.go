@@ -57,7 +57,7 @@ func TestEtcdListensInItsFolderOnly(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer os.RemoveAll(dir)
-	etcd, err := startEtcd(t.Context(), dir)
+	etcd, err := StartEtcd(t.Context(), dir)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -11,9 +11,9 @@ import (
 	"go.etcd.io/etcd/server/v3/embed"
 )
 
-// startEtcd runs an etcd of one member with its data and sockets in dir, and waits until it serves.
+// StartEtcd runs an etcd of one member with its data and sockets in dir, and waits until it serves.
 // The folder's mode, 0700, is what keeps other users out.
-func startEtcd(ctx context.Context, dir string) (*embed.Etcd, error) {
+func StartEtcd(ctx context.Context, dir string) (*embed.Etcd, error) {
 	peer := url.URL{Scheme: "unix", Path: filepath.Join(dir, "peer")}
 	client := url.URL{Scheme: "unix", Path: filepath.Join(dir, "client")}
 	config := embed.NewConfig()

@@ -32,7 +32,7 @@ start_recipes() {
 # folder.
 copy_package() {
   recipes+=("$1")
-  mkdir "$1"
+  mkdir -p "$1"
   cp "$kubernetes/$2"/*.go "$1/"
   chmod u+w "$1"/*.go
 }
@@ -43,7 +43,7 @@ compile() {
   local file separator=""
   {
     printf '{"Replace": {'
-    for file in "$1"/*.go; do
+    find "$1" -name '*.go' | while read -r file; do
       printf '%s"%s/%s": "%s/%s"' "$separator" "$here" "$file" "$work" "$file"
       separator=", "
     done
