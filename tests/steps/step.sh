@@ -82,6 +82,7 @@ run() {
     differential) go_tests ./test/differential/... ;;
     upstream) upstream_tests ;;
     mutation) upstream_tests --mutate ;;
+    conformance) plugins/test/conformance/run.sh ;;
     helm) PATH="$PATH:$root/build/tools" go test -C tests/helm -vet=off -count=1 -v ./... ;;
     subproject) tests/install/subproject_test.sh ;;
     go-module) tests/install/go_module_test.sh ;;
