@@ -71,6 +71,10 @@ func TestEveryFile(t *testing.T) {
 			case strings.HasPrefix(name, "examples/keda/"):
 				kinds["KEDA's"]++
 				testCustomResource(t, text)
+			case name == "examples/descheduler.yaml": // its fields belong to the descheduler
+				if _, err := strictyaml.YAMLToJSONStrict(text); err != nil {
+					t.Error(err)
+				}
 			case strings.HasPrefix(name, "examples/ci/"):
 				kinds["pipelines"]++
 				testPipeline(t, text)
