@@ -42,6 +42,8 @@ READABLE = {
     "sacct with a queue": ("JobName|Submit|End|Elapsed" + REST, "{name}|{start}|{late:%FT%T}|" + CLOCK + SAME),
     "Spark's history": ("App Name|startTime|endTime|spark.executor.cores|spark.executor.memory|spark.executor.instances",
                         "{name}|{at:%FT%T}.000GMT|{end:%FT%T}.000GMT|{cores}|{mebi}m|{count}"),
+    "other uses of known headings": ("name|start|duration|cpu|memory|count|queued|created",
+                                     "{name}|{ms}|{seconds}|{cores}|{gibi}Gi|{count}|30|by a schedule"),
     "Spark in ms": ("appName|startTimeEpoch|durationMs|cores|mem|executors", "{name}|{ms}|{seconds}000|{cores}|{gibi}g|{count}"),
     "GitHub Actions": ("name|created_at|started_at|completed_at|vCPU|RAM|pods", "{name}|{start}|{start}|{end:%FT%TZ}|{cores}|{gibi} GiB|{count}"),
     "GitLab": ("id|name|started_at|finished_at|duration|cpu_requests|memory_requests|parallelism",

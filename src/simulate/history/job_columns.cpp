@@ -145,6 +145,9 @@ class ColumnFinder {
       if (!own.column.empty()) found_.push_back(own);
     }
     std::ranges::stable_sort(found_, {}, &JobHeading::rank);
+    const std::string_view start = first_cell("start");
+    std::erase_if(found_,
+                  [&](const JobHeading& each) { return holds_something_else(each, start); });
   }
 
   Result<JobColumns, TableCell> find() {
@@ -176,6 +179,21 @@ class ColumnFinder {
   }
 
  private:
+  // A table is complete without these columns, and their headings have other uses: "workers" may
+  // name a pool, and "queued" may be a wait.
+  bool holds_something_else(const JobHeading& own, std::string_view start) const {
+    if (own.place >= first_.size() || first_[own.place].text.empty()) return false;
+    const std::string& cell = first_[own.place].text;
+    const std::optional<double> number = parse_real(cell);
+    if (own.column == "count") return !number && bare_word(heading_[own.place].text) != "count";
+    if (own.column != "submission" || start.empty()) return false;
+    const std::optional<double> started = parse_real(start);
+    if (!started) return cell.find(':') == std::string::npos;
+    // Smaller numbers count from the beginning of the history, and not from 1970.
+    constexpr double kLeastUnixTime = 1e8;
+    return !number || (*started >= kLeastUnixTime && *number < kLeastUnixTime);
+  }
+
   const JobHeading* best(std::string_view column) const {
     const auto found = std::ranges::find(found_, column, &JobHeading::column);
     return found != found_.end() ? &*found : nullptr;
