@@ -163,7 +163,7 @@ Caveats omitted_autoscaler(const Forecaster& forecaster,
   return {
       {CaveatKind::kNodeAutoscaler,
        fmt::format("this forecast leaves out {}, whose new nodes would let the update of {} "
-                   "finish; --duration 1h includes it",
+                   "finish; --duration 1d includes it",
                    autoscaling.running.front()->name, listed_names({names.begin(), names.end()})),
        kMayBeBetter}};
 }
