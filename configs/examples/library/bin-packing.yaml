@@ -12,4 +12,4 @@ profiles:
             type: RequestedToCapacityRatio
             resources: [{name: intel.com/foo, weight: 5}, {name: memory, weight: 1}, {name: cpu, weight: 3}]
             requestedToCapacityRatio:
-              shape: [{utilization: 10, score: 1}, {utilization: 100, score: 10}]
+              shape: [{utilization: 0, score: 1}, {utilization: 20, score: 2}, {utilization: 100, score: 10}]
