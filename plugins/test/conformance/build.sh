@@ -40,7 +40,6 @@ connect_suite() {
   edit server/testserver.go '":0"' '"127.0.0.1:0"'
   edit framework/etcd.go 'startEtcd\(klog.Background\(\), false\)' 'hook.StartEtcd()'
   edit framework/etcd.go 'http://127.0.0.1:2379' ''
-  edit framework/goleak.go '600 \*' '60 *'
   # This test breaks a kubeconfig with an address that is not ours. A wrong path on its own server does as well.
   edit scheduler/serving/endpoints_test.go '"127.0.0.1", "127.0.0.2"' 'server.ClientConfig.Host, server.ClientConfig.Host+"/broken"'
   # This test would reset our counters too.
