@@ -172,9 +172,7 @@ func (p *native) choose(ctx context.Context, state fwk.CycleState, pod *v1.Pod, 
 		p.log(ctx, status.AsError(), "kube-scheduler refuses the node that the engine chose, and looks for another one", pod, "node", klog.KObj(best.Node()))
 		return nil, reasonRefused
 	}
-	if logger := klog.FromContext(ctx).V(scoreVerbosity); logger.Enabled() {
-		p.logRanking(ctx, logger, state, pod, nodes, best.Node().Name)
-	}
+	p.logRanking(ctx, state, pod, nodes, best.Node().Name)
 	decided.Inc()
 	state.Write(stateKey, chosen{})
 	return sets.New(best.Node().Name), ""

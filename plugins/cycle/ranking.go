@@ -18,7 +18,11 @@ const (
 )
 
 // logRanking says why a node was chosen. The choice keeps no points, so all nodes are scored once more.
-func (d *decider) logRanking(ctx context.Context, logger klog.Logger, state fwk.CycleState, pod *v1.Pod, nodes []fwk.NodeInfo, chosen string) {
+func (d *decider) logRanking(ctx context.Context, state fwk.CycleState, pod *v1.Pod, nodes []fwk.NodeInfo, chosen string) {
+	logger := klog.FromContext(ctx).V(scoreVerbosity)
+	if !logger.Enabled() { // --vmodule goes by the name of the file with this check
+		return
+	}
 	var ranking []fwk.NodePluginScores
 	if err := d.ask(nodes, func() (err error) {
 		ranking, err = d.engine.Points(ctx, state, pod)

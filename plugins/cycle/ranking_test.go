@@ -5,11 +5,13 @@ package cycle
 import (
 	"encoding/json"
 	"maps"
+	"strings"
 	"testing"
 
 	"github.com/go-logr/logr/funcr"
 	v1 "k8s.io/api/core/v1"
 	"k8s.io/klog/v2"
+	"k8s.io/klog/v2/textlogger"
 	fwk "k8s.io/kube-scheduler/framework"
 	"k8s.io/kubernetes/pkg/scheduler/framework"
 )
@@ -61,5 +63,18 @@ func TestRankingIsLogged(t *testing.T) {
 		if !maps.Equal(one.Points, want) || one.Score != answers[i].total {
 			t.Errorf("%+v, want %d from %v", one, answers[i].total, want)
 		}
+	}
+}
+
+func TestRankingAloneCanBeTurnedOn(t *testing.T) {
+	s, p, _ := searchScene(t, "")
+	var text strings.Builder
+	config := textlogger.NewConfig(textlogger.Output(&text))
+	if err := config.VModule().Set("ranking=10"); err != nil {
+		t.Fatal(err)
+	}
+	s.left(klog.NewContext(t.Context(), textlogger.NewLogger(config)), p)
+	if got := strings.Count(text.String(), "ranked a node"); got != loggedNodes {
+		t.Errorf("the log has %d nodes: %s", got, &text)
 	}
 }
