@@ -77,7 +77,11 @@ function(tightfit_test name library)
   tightfit_flags(${name})
   target_precompile_headers(${name} REUSE_FROM test_forced_kernel)
   target_link_libraries(${name} PRIVATE ${library} test_forced_kernel test_support GTest::gtest_main)
-  gtest_discover_tests(${name} TEST_PREFIX "${name}." DISCOVERY_TIMEOUT 60 PROPERTIES TIMEOUT 300)
+  set(timeout 300)
+  if(TIGHTFIT_SANITIZE)
+    set(timeout 1200)  # some property tests take minutes in this build
+  endif()
+  gtest_discover_tests(${name} TEST_PREFIX "${name}." DISCOVERY_TIMEOUT 60 PROPERTIES TIMEOUT ${timeout})
 endfunction()
 
 # One executable per folder of units. ctest starts it once for each test.

@@ -32,5 +32,5 @@ endforeach()
 set_tests_properties(cli.memory PROPERTIES SKIP_RETURN_CODE 77)  # under sanitizers
 if(TIGHTFIT_SANITIZE)
   # They make many forecasts, and this build is not optimized.
-  set_tests_properties(cli.suggest cli.karpenter PROPERTIES TIMEOUT 3600)
+  set_tests_properties(cli.suggest cli.karpenter cli.one_story PROPERTIES TIMEOUT 3600)
 endif()
