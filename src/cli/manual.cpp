@@ -6,32 +6,12 @@
 #include <filesystem>
 #include <system_error>
 
-#ifdef __APPLE__
-#include <mach-o/dyld.h>
-
-#include <climits>
-#include <cstdint>
-#endif
-
 namespace tightfit::cli {
-namespace {
-
-// argv[0] would not do, because it has no folder if the shell found the program in PATH.
-std::filesystem::path running_program() {
-#ifdef __APPLE__
-  char path[PATH_MAX];
-  std::uint32_t size = sizeof path;
-  return _NSGetExecutablePath(path, &size) == 0 ? path : "";
-#else
-  return "/proc/self/exe";
-#endif
-}
-
-}  // namespace
 
 std::string locate_manual_page(std::string_view page) {
   std::error_code error;
-  const auto folder = std::filesystem::canonical(running_program(), error).parent_path();
+  // argv[0] would not do, because it has no folder if the shell found the program in PATH.
+  const auto folder = std::filesystem::canonical("/proc/self/exe", error).parent_path();
   if (!error) {
     // krew puts all files into one folder.
     for (const char* manual : {TIGHTFIT_BINDIR_TO_DOCDIR, "."}) {
