@@ -60,8 +60,9 @@ func (p *Affinity) hostnameTermsOf(ctx context.Context, pod *v1.Pod, matching in
 }
 
 // Filter gives the in-tree plugin's answer. Its reasons have an order: the pod's affinity, the pod's anti-affinity, and
-// the anti-affinity of other pods. It is safe for concurrent use.
-func (p *Affinity) Filter(ctx context.Context, state fwk.CycleState, pod *v1.Pod, node fwk.NodeInfo) *fwk.Status {
+// the anti-affinity of other pods. It is safe for concurrent use. The receiver is a value, because released
+// versions had this method on values too.
+func (p Affinity) Filter(ctx context.Context, state fwk.CycleState, pod *v1.Pod, node fwk.NodeInfo) *fwk.Status {
 	status := p.InterPodAffinity.Filter(ctx, state, pod, node)
 	data, _ := state.Read(hostnameKey)
 	own, isChecked := data.(*hostnameTerms)
