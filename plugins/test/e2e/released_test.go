@@ -24,6 +24,7 @@ var (
 		"tightfit_cycle_given_up":                         nil,
 		"tightfit_cycle_heap_bytes":                       nil,
 		"tightfit_cycle_refills_total":                    nil,
+		"tightfit_cycle_slow_bindings_total":              nil,
 		"tightfit_cycle_seconds_total":                    nil,
 		"tightfit_fallbacks_total":                        {"reason"},
 		"tightfit_kubernetes_info":                        {"linked", "emulated", "tested"},
