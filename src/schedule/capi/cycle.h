@@ -57,10 +57,10 @@ tightfit_status tightfit_cycle_filter(tightfit_cycle* cycle, tightfit_flat chang
                                       tightfit_error* error);
 
 // Applies the changes, then writes `columns` times `node_count` scores. The first column has the
-// weighted sum of each node, by its number. A node that does not exist or where the pod does not fit
-// gets INT64_MIN there. Further columns have the weighted points of the profile's score plugins, or
-// INT64_MIN where a plugin has not run. `keeps_order` gets 1 if the nodes would rank in the same order
-// with some of them taken away.
+// weighted sum of each node, by its number. A node that does not exist or where the pod does not
+// fit gets INT64_MIN there. Further columns have the weighted points of the profile's score
+// plugins, or INT64_MIN where a plugin has not run. `keeps_order` gets 1 if the nodes would rank in
+// the same order with some of them taken away.
 tightfit_status tightfit_cycle_score(tightfit_cycle* cycle, tightfit_flat changes,
                                      tightfit_flat pod, int64_t* out, size_t node_count,
                                      size_t columns, uint32_t* keeps_order, tightfit_error* error);
