@@ -150,8 +150,7 @@ if(NOT BUILD_SHARED_LIBS AND TIGHTFIT_CLI)
   target_compile_definitions(tightfit_cli PRIVATE SPDLOG_FMT_EXTERNAL)
   # The program finds its manual by a relative path, so that the installed folder can move.
   file(RELATIVE_PATH TO_DOCDIR ${CMAKE_INSTALL_FULL_BINDIR} ${CMAKE_INSTALL_FULL_DOCDIR})
-  set_source_files_properties(cli/manual.cpp PROPERTIES SKIP_PRECOMPILE_HEADERS ON
-    COMPILE_DEFINITIONS TIGHTFIT_BINDIR_TO_DOCDIR="${TO_DOCDIR}")
+  target_compile_definitions(tightfit_cli PRIVATE TIGHTFIT_BINDIR_TO_DOCDIR="${TO_DOCDIR}")
   file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/share/doc/tightfit)
   file(CREATE_LINK ${PROJECT_SOURCE_DIR}/docs ${PROJECT_BINARY_DIR}/share/doc/tightfit/docs SYMBOLIC)
   target_include_directories(tightfit_cli SYSTEM PRIVATE ${TIGHTFIT_SPDLOG})

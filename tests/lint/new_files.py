@@ -105,6 +105,8 @@ def tidy(files: list[Path]) -> bool:
     lines = json.dumps([{"name": str(file)} for file in files])
     flags = ["-std=c99" if is_c else "-std=c++20", '-DTIGHTFIT_TEST_DATA=""', "-DSPDLOG_FMT_EXTERNAL", "-w"]
     flags += [f"-I{ROOT / folder}" for folder in ("include", "src", "src/lib", "tests")]
+    if first.is_relative_to("src/cli"):
+        flags.append('-DTIGHTFIT_BINDIR_TO_DOCDIR="../share"')
     command = ["clang-tidy-22", "--quiet", f"--header-filter={only}", f"--line-filter={lines}", str(unit), "--", *flags]
     checks = "-*,clang-analyzer-*" if ANALYZER else "-clang-analyzer-*"
     if first.is_relative_to("configs/examples"):
