@@ -122,11 +122,11 @@ func (s *observer) compare(ctx context.Context, state fwk.CycleState, pod *v1.Po
 	begin := time.Now()
 	err = s.ask(nodes, func() (err error) {
 		// Decide takes shortcuts that Scores does not. It comes first, because Scores searches all nodes for devices.
-		if choice, err = s.engine.Decide(ctx, state, pod); err == nil {
-			ours, err = s.engine.Scores(ctx, state, pod)
-		}
-		if err == nil && !choice.Found {
+		if choice, err = s.engine.Decide(ctx, state, pod); err == nil && !choice.Found {
 			refusals, err = s.engine.Diagnose(pod)
+		}
+		if err == nil {
+			ours, err = s.engine.Scores(ctx, state, pod)
 		}
 		return err
 	})

@@ -348,7 +348,7 @@ func (e *Engine) sent(status C.tightfit_status, detail *C.tightfit_error) error 
 // Refusals tell which nodes refuse a pod for the same reasons.
 type Refusals struct {
 	Different int      // 0: the engine cannot tell
-	OfNode    []uint32 // by the node's number, each less than Different; valid until the next call
+	OfNode    []uint32 // by the node's number, each less than Different; valid until the next Diagnose
 }
 
 // Diagnose sorts the nodes by why they refuse a pod. It cannot tell if the pod fits somewhere, if a PreFilter refuses it
