@@ -5,7 +5,6 @@ package otherpods
 import (
 	"context"
 	"fmt"
-	"reflect"
 
 	v1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -19,6 +18,7 @@ import (
 	"k8s.io/kubernetes/pkg/scheduler/framework/plugins/interpodaffinity"
 
 	"tightfit.dev/plugins/internal/pluginargs"
+	"tightfit.dev/plugins/internal/release"
 )
 
 // AffinityName is the name of Affinity in the registry and in configurations.
@@ -51,8 +51,8 @@ func newAffinity(ctx context.Context, object runtime.Object, handle fwk.Handle, 
 	return inPlace(AffinityName, handle, func(handle fwk.Handle) (fwk.Plugin, error) {
 		return interpodaffinity.New(ctx, args, handle, features)
 	}, func(inTree fwk.Plugin, pods *pods) plugin {
-		fastPath := reflect.ValueOf(features).FieldByName("EnableInterPodAffinityHostnameFastPath") // from 1.37 on
-		return &Affinity{inTree.(*interpodaffinity.InterPodAffinity), pods, fastPath.IsValid() && fastPath.Bool(),
+		fastPath := release.Flag(features, "EnableInterPodAffinityHostnameFastPath") // from 1.37 on
+		return &Affinity{inTree.(*interpodaffinity.InterPodAffinity), pods, fastPath,
 			handle.SharedInformerFactory().Core().V1().Namespaces().Lister()}
 	})
 }
