@@ -87,7 +87,7 @@ func changeBetween(before, now *structured.AllocatedState) allocationChange {
 }
 
 // useComparer returns a function that compares what is consumed of a device. Most devices have the same capacities as
-// the one before, and looking those up is much faster than iterating over a small map.
+// the one before, and looking those up saves iterating over a map for each device.
 func useComparer[M ~map[Name]*resource.Quantity, Name comparable]() func(a, b M) bool {
 	var last []Name
 	isSame := func(a, b *resource.Quantity) bool { return a != nil && b != nil && a.Equal(*b) }

@@ -18,7 +18,7 @@ import (
 )
 
 // longestSearch bounds how long one pod's claims hold up the queue. After that time no further node is searched, and
-// the search on one node ends. Upstream's own filter waits longer by default, and then has the last word.
+// no node is searched for longer. Upstream's own filter waits longer by default, and then has the last word.
 const longestSearch = time.Second
 
 // fillingBatch is how many nodes are searched at least for a kind of claims that has come before, so that the cache fills.
