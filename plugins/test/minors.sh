@@ -54,7 +54,8 @@ trap 'rm -rf "$bin"' EXIT
 
 # test_minor MINOR: tests everything with one minor.
 test_minor() (
-  export GOFLAGS="$GOFLAGS -buildvcs=false -vet=off"
+  # Kubernetes compiles in a fifth less time if nothing is inlined.
+  export GOFLAGS="$GOFLAGS -buildvcs=false -vet=off '-gcflags=k8s.io/...=-dwarf=false -l'"
   settings="$(./kubernetes-env.sh "$1")"
   eval "$settings"
   ldflags="$(internal/loader/ldflags.sh)"
