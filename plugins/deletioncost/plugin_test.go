@@ -17,7 +17,6 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/wait"
-	"k8s.io/client-go/discovery"
 	fakediscovery "k8s.io/client-go/discovery/fake"
 	"k8s.io/client-go/informers"
 	"k8s.io/client-go/kubernetes"
@@ -43,11 +42,22 @@ type cluster struct {
 }
 
 // ownDiscovery keeps the requests that the plugin makes in the background out of those that the tests count.
-type ownDiscovery struct{ kubernetes.Interface }
+// The type of the discovery client differs between the minors.
+type ownDiscovery[Client any] struct {
+	kubernetes.Interface
+	client Client
+}
 
-func (ownDiscovery) Discovery() discovery.DiscoveryInterfaces { return fake.NewClientset().Discovery() }
+func (o ownDiscovery[Client]) Discovery() Client { return o.client }
 
-func (c *cluster) ClientSet() kubernetes.Interface                        { return ownDiscovery{c.client} }
+func withDiscovery[Client any](rest kubernetes.Interface, client Client) ownDiscovery[Client] {
+	return ownDiscovery[Client]{rest, client}
+}
+
+func (c *cluster) ClientSet() kubernetes.Interface {
+	return withDiscovery(c.client, fake.NewClientset().Discovery())
+}
+
 func (c *cluster) SharedInformerFactory() informers.SharedInformerFactory { return c.factory }
 func (c *cluster) APICacher() fwk.APICacher                               { return c.queue }
 

@@ -40,7 +40,8 @@ type twin struct {
 
 func newTwin(t *testing.T, source twins.Source, changes ...func(*twins.Cluster, []*v1.Pod)) *twin {
 	t.Helper()
-	featuregatetesting.SetFeatureGateDuringTest(t, utilfeature.DefaultFeatureGate, "DRAExtendedResource", true) // off in 1.35
+	featuregatetesting.SetFeatureGateDuringTest(t, utilfeature.DefaultFeatureGate, "DRAExtendedResource", true)   // off in 1.35
+	featuregatetesting.SetFeatureGateDuringTest(t, utilfeature.DefaultFeatureGate, "DRAConsumableCapacity", true) // off in 1.35
 	c, w := twins.New(source, 1, 60, 0, 4, 8), &twin{}
 	for gpus := range 4 {
 		pod, claim := c.Pod(fmt.Sprint("waiting-", gpus), 2, gpus)
