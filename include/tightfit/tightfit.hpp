@@ -512,7 +512,7 @@ class NodeTable {
   [[nodiscard]] bool remove_pod(std::string_view name, const Pod& pod);
 
   // The node with the highest score among those where the pod fits, or nothing if it fits nowhere.
-  // Of equal nodes the first by name wins, whereas kube-scheduler draws one at random.
+  // Of equal nodes the first by name wins, whereas kube-scheduler may take any of them.
   std::optional<NodeScore> best(const Pod& pod) const;
   // All nodes where the pod fits, the highest score first. Equal nodes are sorted by name.
   std::vector<NodeScore> rank(const Pod& pod) const;

@@ -25,7 +25,7 @@ type NodeScore struct {
 }
 
 // Best returns the node with the highest score among those where the pod fits, or [ErrNoFit]. Of equal nodes the first by name
-// wins, whereas kube-scheduler draws one at random. It does not add the pod to the node. To ask where a running pod
+// wins, whereas kube-scheduler may take any of them. It does not add the pod to the node. To ask where a running pod
 // could go, remove it first, or it counts against its own node.
 func (t *Table) Best(pod *v1.Pod) (NodeScore, error) {
 	ranked, err := t.Rank(pod, 1)
