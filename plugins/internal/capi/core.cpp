@@ -7,6 +7,7 @@
 
 // The scorer in one piece: the sources of src/ that it needs, and nothing of anybody else's. One
 // that is missing here is an undefined symbol when an executable is linked.
+#include "api/model.cpp"
 #include "api/profile.cpp"
 #include "base/names.cpp"
 #include "base/text.cpp"

@@ -14,6 +14,7 @@
 
 #include "api/model.hpp"
 #include "api/pod.hpp"
+#include "base/special_members.hpp"
 #include "base/status.hpp"
 #include "core/semantics.hpp"
 #include "document/findings.hpp"
@@ -77,9 +78,11 @@ enum class Routing : std::uint8_t { kNone, kKnown, kAssumed };
 
 // What the scheduler's plugins read of a pod, and more that is known about it.
 struct SnapshotPod : schedule::Pod {  // of a template: with the workload's name
-  std::string workload_kind;          // "Deployment", ...; "" unless from a template
-  bool has_workload = false;          // of a template: the workload is in the cluster already
-  std::int64_t replicas = 1;          // of the workload
+  TIGHTFIT_DECLARE_SPECIAL_MEMBERS(SnapshotPod);
+
+  std::string workload_kind;  // "Deployment", ...; "" unless from a template
+  bool has_workload = false;  // of a template: the workload is in the cluster already
+  std::int64_t replicas = 1;  // of the workload
   PodState state = PodState::kPending;
   std::vector<std::string> empty_dirs;  // volumes whose content is lost with the pod
   // Requests are filled in from limits, as the API server does it.
@@ -276,9 +279,10 @@ struct KindsPresent {
 // Moving it does not move its pods in memory. It cannot be copied: the workloads of the copy would
 // point into the original.
 struct Snapshot {
-  Snapshot() = default;
-  Snapshot(Snapshot&&) = default;
-  Snapshot& operator=(Snapshot&&) = default;
+  Snapshot();
+  Snapshot(Snapshot&&);
+  Snapshot& operator=(Snapshot&&);
+  ~Snapshot();
 
   // In the order of the input. There are many large elements, so they are never moved.
   std::deque<SnapshotNode> nodes;

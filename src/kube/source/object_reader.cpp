@@ -46,6 +46,11 @@ bool is_for_people(std::string_view text) {
 
 }  // namespace
 
+ObjectReader::ObjectReader(Semantics semantics, Snapshot& snapshot)
+    : semantics_(semantics), snapshot_(snapshot) {}
+
+ObjectReader::~ObjectReader() = default;
+
 void ObjectReader::read_files(const std::vector<std::string>& names, bool recursive,
                               Progress* progress) {
   Progress unseen;

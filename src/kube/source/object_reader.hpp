@@ -62,8 +62,8 @@ std::string written_title(const TextObject& object);
 // Adds the objects of inputs to a snapshot, and the errors in them.
 class ObjectReader : public ObjectSink {
  public:
-  ObjectReader(Semantics semantics, Snapshot& snapshot)
-      : semantics_(semantics), snapshot_(snapshot) {}
+  ObjectReader(Semantics semantics, Snapshot& snapshot);
+  ~ObjectReader() override;
 
   // Manifests in the next inputs that name no namespace get this one instead of "default".
   void set_namespace(const std::string& name) { namespace_ = name; }

@@ -14,6 +14,8 @@
 #include <string_view>
 #include <vector>
 
+#include "base/special_members.hpp"
+
 namespace tightfit::schedule {
 
 struct Label {
@@ -182,6 +184,8 @@ struct PodClaim {
 
 // What a pod requires of a node. It is the same for all pods of a template.
 struct PodRequirements {
+  TIGHTFIT_DECLARE_SPECIAL_MEMBERS(PodRequirements);
+
   // For NodeResourcesFit's filter: the requests without defaults.
   Resources filter_request;
   // For its score: with 100m cpu and 200Mi memory for each container that does not request them.
@@ -222,6 +226,8 @@ struct PodRequirements {
 };
 
 struct Pod : PodRequirements {
+  TIGHTFIT_DECLARE_SPECIAL_MEMBERS(Pod);
+
   std::string namespace_name;
   std::string name;
   Labels labels;
@@ -393,6 +399,8 @@ struct VolumeAttachment {
 
 // The objects that the volume plugins look up.
 struct Storage {
+  TIGHTFIT_DECLARE_SPECIAL_MEMBERS(Storage);
+
   std::vector<PersistentVolumeClaim> claims;
   std::vector<PersistentVolume> volumes;
   std::vector<StorageClass> classes;
@@ -415,6 +423,8 @@ struct Devices;  // of schedule/device_model.hpp
 
 // The objects other than nodes and pods that plugins look up.
 struct Surroundings {
+  TIGHTFIT_DECLARE_SPECIAL_MEMBERS(Surroundings);
+
   std::vector<Namespace> namespaces;
   std::vector<Service> services;
   std::vector<Controller> controllers;

@@ -42,6 +42,8 @@ bool applies_to(const PodChoice& pods, const Pod& pod) {
 
 }  // namespace
 
+TIGHTFIT_DEFINE_SPECIAL_MEMBERS(Profile);
+
 std::string_view plugin_name(Plugin plugin) noexcept {
   return kNames[static_cast<std::size_t>(plugin)];
 }

@@ -11,6 +11,7 @@
 
 #include "api/model.hpp"
 #include "api/pod_choice.hpp"
+#include "base/special_members.hpp"
 #include "core/policy.hpp"
 #include "core/replica_limits.hpp"
 #include "core/semantics.hpp"
@@ -91,6 +92,8 @@ struct Extender {
 // A profile of the scheduler's configuration, with all defaults filled in. A default-constructed
 // one has no plugins.
 struct Profile {
+  TIGHTFIT_DECLARE_SPECIAL_MEMBERS(Profile);
+
   std::string scheduler_name = "default-scheduler";
   Semantics semantics = kDefaultSemantics;
 

@@ -98,6 +98,8 @@ Scheduler::Scheduler(Cluster& cluster, Profile profile, MostKnown most, Views vi
       scale_(profile_),
       amounts_(cluster, profile_) {}
 
+Scheduler::~Scheduler() = default;
+
 Decision Scheduler::decide(const Pod& pod) {
   if (can_remember(pod)) {
     const auto decision =

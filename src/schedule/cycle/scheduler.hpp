@@ -47,6 +47,7 @@ class Scheduler {
             Views views = Views::kWhereFaster);
   Scheduler(const Scheduler&) = delete;
   Scheduler& operator=(const Scheduler&) = delete;
+  ~Scheduler();
 
   Decision decide(const Pod& pod);
   // As best_victims(). REQUIRES: decide() has just found the pod unschedulable.

@@ -14,6 +14,10 @@ Cluster::Cluster(const Surroundings& surroundings)
       volumes_(surroundings.storage),
       devices_(surroundings.devices) {}
 
+Cluster::Cluster(const Cluster&) = default;
+Cluster::Cluster(Cluster&&) = default;
+Cluster::~Cluster() = default;
+
 void Cluster::checkpoint() { checkpoints_.push_back({undo_.size(), volumes_.reservation_count()}); }
 
 void Cluster::rollback() {

@@ -87,6 +87,10 @@ enum class NodeMatch : std::uint8_t { kUnknown, kNo, kYes };
 class Cluster {
  public:
   explicit Cluster(const Surroundings& surroundings = {});
+  // These are compiled once, for the reason in base/special_members.hpp.
+  Cluster(const Cluster&);
+  Cluster(Cluster&&);
+  ~Cluster();
 
   // Call it in the order in which the scheduler learned of the nodes. A node with the same name as
   // an earlier one replaces it and keeps its pods. If only its amounts or images are others, nearly

@@ -36,6 +36,10 @@ ClusterState::ClusterState(const Scene& scene, const Prices& prices, Semantics s
   }
 }
 
+ClusterState::ClusterState(const ClusterState&) = default;
+ClusterState::ClusterState(ClusterState&&) = default;  // NOLINT(performance-noexcept-move-*)
+ClusterState::~ClusterState() = default;
+
 WorkloadIndex ClusterState::add_workload(LiveWorkload workload) {
   counts_.lost += lost_pods(workloads_.emplace_back(std::move(workload)));
   specs_.emplace_back();

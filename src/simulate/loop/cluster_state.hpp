@@ -80,6 +80,10 @@ class ClusterState {
 
   // It has the nodes and no workloads yet: see load_workloads().
   ClusterState(const Scene& scene, const Prices& prices, Semantics semantics);
+  // These are compiled once, for the reason in base/special_members.hpp.
+  ClusterState(const ClusterState&);
+  ClusterState(ClusterState&&);  // NOLINT(performance-noexcept-move-constructor): it allocates.
+  ~ClusterState();
 
   WorkloadIndex add_workload(LiveWorkload workload);
   // Adds a pod of the input; `id`: in the scene's cluster, if it has a node. Call it in the order
