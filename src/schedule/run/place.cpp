@@ -217,7 +217,7 @@ bool PodRun::preempt(std::size_t number) {
   }
   ++preempting.preemptions;
   Pod& nominated = nominated_.emplace_back(pod);
-  nominated.name += "#" + std::to_string(number);
+  nominated.name.append(1, '#').append(std::to_string(number));
   nominated.nominated_node_name = cluster_.node_name(chosen.node);
   // The room on the node is no longer kept for nominated pods with a lower priority.
   std::vector<Pod> outranked;
