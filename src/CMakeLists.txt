@@ -11,7 +11,8 @@ if(NOT BUILD_SHARED_LIBS)
   file(GLOB_RECURSE SCHEDULE_SOURCES CONFIGURE_DEPENDS schedule/*.cpp)
   add_library(tightfit_schedule STATIC EXCLUDE_FROM_ALL ${SCHEDULE_SOURCES})
   tightfit_flags(tightfit_schedule)
-  tightfit_precompile(tightfit_schedule)
+  tightfit_unit(state schedule/state schedule/devices)
+  tightfit_unit(cycle schedule/cycle schedule/plugins schedule/run)
   target_include_directories(tightfit_schedule PUBLIC ${TIGHTFIT_INCLUDE_ROOTS})
   target_link_libraries(tightfit_schedule PUBLIC tightfit)
 endif()
@@ -54,27 +55,20 @@ if((TIGHTFIT_SIMDJSON OR NOT CMAKE_CROSSCOMPILING) AND (TIGHTFIT_HPA OR (NOT BUI
   target_link_libraries(tightfit::fmt INTERFACE $<IF:$<BOOL:${fmt_FOUND}>,fmt::fmt,tightfit::fmt_headers>)
 endif()
 
-# Reading objects and autoscaling, with a C ABI of its own (hpa.h). Both forms of the library compile
-# the inside with the same command, so that the compiler cache serves the second one.
+# Autoscaling, with a C ABI of its own (hpa.h). Both forms of the library compile the inside with the
+# same command, so that the compiler cache serves the second one.
 if(DESK)
-  # A program that links the archive but nothing of kube/source needs neither simdjson nor zlib.
-  file(GLOB HPA_SOURCES CONFIGURE_DEPENDS threads/*.cpp kube/*/*.cpp hpa/*.cpp hpa/input/*.cpp
-    hpa/lint/*.cpp hpa/replay/*.cpp)
+  file(GLOB HPA_SOURCES CONFIGURE_DEPENDS threads/*.cpp kube/objects/*.cpp kube/schema/*.cpp hpa/*.cpp)
   file(GLOB HPA_CAPI CONFIGURE_DEPENDS hpa/capi/*.cpp)
   add_library(tightfit_hpa_inside STATIC EXCLUDE_FROM_ALL ${HPA_SOURCES})
   tightfit_flags(tightfit_hpa_inside)
-  tightfit_precompile(tightfit_hpa_inside)
-  # The fast reader is made of thousands of small templates, and GCC stops inlining when a unit has
-  # grown by 40 %.
-  set_source_files_properties(kube/source/object_dom.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON
-    COMPILE_OPTIONS $<$<AND:$<CONFIG:Release>,$<CXX_COMPILER_ID:GNU>>:--param=inline-unit-growth=200>)
+  tightfit_unit(objects kube/objects kube/schema)
   target_include_directories(tightfit_hpa_inside PUBLIC ${TIGHTFIT_INCLUDE_ROOTS}
     ${PROJECT_SOURCE_DIR}/include)
-  target_link_libraries(tightfit_hpa_inside PRIVATE ${YAML} nlohmann_json::nlohmann_json
-    tightfit::fmt_headers simdjson::simdjson Threads::Threads ZLIB::ZLIB)
+  target_link_libraries(tightfit_hpa_inside PRIVATE ${YAML} tightfit::fmt_headers Threads::Threads)
   if(BUILD_SHARED_LIBS)
     # The shared scoring library hides its inside, so this one holds the parts that it uses itself. From
-    # an archive the linker takes no others, and so neither simdjson nor zlib.
+    # an archive the linker takes no others.
     target_sources(tightfit_hpa_inside PRIVATE $<TARGET_OBJECTS:tightfit> $<TARGET_OBJECTS:tightfit_readers>)
     add_library(tightfit_hpa SHARED ${HPA_CAPI})
     target_include_directories(tightfit_hpa
@@ -86,9 +80,7 @@ if(DESK)
     add_library(tightfit_hpa STATIC ${HPA_CAPI} $<TARGET_OBJECTS:tightfit_hpa_inside>)
     target_include_directories(tightfit_hpa
       PUBLIC "$<BUILD_INTERFACE:${TIGHTFIT_INCLUDE_ROOTS}>" $<INSTALL_INTERFACE:include>)
-    target_link_libraries(tightfit_hpa PUBLIC tightfit PRIVATE ${YAML}
-      $<BUILD_INTERFACE:nlohmann_json::nlohmann_json> $<BUILD_INTERFACE:simdjson::simdjson>
-      $<BUILD_INTERFACE:ZLIB::ZLIB> $<BUILD_INTERFACE:Threads::Threads>)
+    target_link_libraries(tightfit_hpa PUBLIC tightfit PRIVATE ${YAML} $<BUILD_INTERFACE:Threads::Threads>)
   endif()
   add_library(tightfit::hpa ALIAS tightfit_hpa)
   tightfit_flags(tightfit_hpa)
@@ -98,6 +90,23 @@ if(DESK)
   set_target_properties(tightfit_hpa PROPERTIES EXPORT_NAME hpa
     VERSION ${PROJECT_VERSION} SOVERSION ${PROJECT_VERSION_MAJOR}
     ARCHIVE_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR} LIBRARY_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
+endif()
+
+# Reading dumps, live clusters and metrics. hpa.h needs none of it.
+if(DESK AND NOT BUILD_SHARED_LIBS)
+  file(GLOB INPUT_SOURCES CONFIGURE_DEPENDS kube/devices/*.cpp kube/redact/*.cpp kube/source/*.cpp
+    hpa/input/*.cpp hpa/lint/*.cpp hpa/replay/*.cpp)
+  add_library(tightfit_input STATIC EXCLUDE_FROM_ALL ${INPUT_SOURCES})
+  tightfit_flags(tightfit_input)
+  tightfit_unit(source kube/source kube/redact)
+  tightfit_unit(hpa_input hpa/input hpa/lint hpa/replay)
+  tightfit_precompile(tightfit_input)
+  # The fast reader is made of thousands of small templates, and GCC stops inlining when a unit has
+  # grown by 40 %.
+  set_source_files_properties(kube/source/object_dom.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON
+    COMPILE_OPTIONS $<$<AND:$<CONFIG:Release>,$<CXX_COMPILER_ID:GNU>>:--param=inline-unit-growth=200>)
+  target_link_libraries(tightfit_input PUBLIC tightfit_hpa PRIVATE ${YAML} nlohmann_json::nlohmann_json
+    tightfit::fmt simdjson::simdjson Threads::Threads ZLIB::ZLIB)
 endif()
 
 # The rest of it: simulating, advising, reporting.
@@ -133,9 +142,15 @@ if(DESK AND NOT BUILD_SHARED_LIBS)
   add_library(tightfit_desk STATIC EXCLUDE_FROM_ALL $<TARGET_OBJECTS:tightfit_loop> ${DESK_SOURCES}
     ${CMAKE_CURRENT_BINARY_DIR}/ready_policies.cpp ${CMAKE_CURRENT_BINARY_DIR}/shipped_files.cpp)
   tightfit_flags(tightfit_desk)
+  tightfit_unit(cluster cluster lint prices)
+  tightfit_unit(explain explain explain/compat)
+  tightfit_unit(disruption disruption/autoscaler disruption/drain)
+  tightfit_unit(simulate simulate simulate/history)
+  tightfit_unit(forecast simulate/forecast simulate/suggest)
+  tightfit_unit(report_parts report/forecast report/suggest report/render)
   tightfit_precompile(tightfit_desk)
   tightfit_small(tightfit_desk)
-  target_link_libraries(tightfit_desk PUBLIC tightfit_hpa tightfit_schedule tightfit::fmt
+  target_link_libraries(tightfit_desk PUBLIC tightfit_input tightfit_schedule tightfit::fmt
     PRIVATE nlohmann_json::nlohmann_json)
 endif()
 
@@ -146,7 +161,6 @@ if(NOT BUILD_SHARED_LIBS AND TIGHTFIT_CLI)
   file(GLOB CLI_SOURCES CONFIGURE_DEPENDS cli/*.cpp)
   add_executable(tightfit_cli ${CLI_SOURCES})
   tightfit_flags(tightfit_cli)
-  tightfit_precompile(tightfit_cli)
   target_compile_definitions(tightfit_cli PRIVATE SPDLOG_FMT_EXTERNAL)
   # The program finds its manual by a relative path, so that the installed folder can move.
   file(RELATIVE_PATH TO_DOCDIR ${CMAKE_INSTALL_FULL_BINDIR} ${CMAKE_INSTALL_FULL_DOCDIR})
@@ -158,7 +172,7 @@ if(NOT BUILD_SHARED_LIBS AND TIGHTFIT_CLI)
   target_link_libraries(tightfit_cli PRIVATE tightfit_desk CLI11::CLI11 nlohmann_json::nlohmann_json)
   # Of each template the linker keeps the first copy. That should not be one made with -Os, which
   # copies strings slowly.
-  foreach(fast tightfit_hpa_inside tightfit_schedule tightfit_loop)
+  foreach(fast tightfit_hpa_inside tightfit_input tightfit_schedule tightfit_loop)
     list(APPEND FAST_OBJECTS "$<FILTER:$<TARGET_OBJECTS:${fast}>,INCLUDE,[.]o$>")
   endforeach()
   target_link_options(tightfit_cli PRIVATE

@@ -93,7 +93,7 @@ foreach(folder ${UNIT_FOLDERS})
   if(folder MATCHES "^(kube|simulate|lint|explain|report)$")
     set(library test_desk_support)
   elseif(folder STREQUAL "hpa")
-    set(library tightfit_hpa)
+    set(library tightfit_input)
   elseif(folder STREQUAL "schedule")
     set(library tightfit_schedule)
   endif()
@@ -104,7 +104,7 @@ endforeach()
 # The files of unit/hpa with tests that start threads, which are all that tests/run.sh needs under the
 # thread sanitizer.
 if(TIGHTFIT_SANITIZE STREQUAL "thread")
-  tightfit_test(threads_hpa tightfit_hpa unit/hpa/explain_cluster_test.cpp
+  tightfit_test(threads_hpa tightfit_input unit/hpa/explain_cluster_test.cpp
     unit/hpa/parallel_sync_test.cpp unit/hpa/replay_test.cpp)
 endif()
 # Most of these compile in the time of one, because what takes long is the JSON library.

@@ -92,3 +92,12 @@ function(tightfit_unity target)
     set_source_files_properties(${source} PROPERTIES UNITY_GROUP "${group}")
   endforeach()
 endfunction()
+
+# tightfit_unit(NAME FOLDER...), after tightfit_flags: compiles these folders of one target as one
+# unit. Each unit instantiates the same containers again, which takes several seconds. But a unit
+# should need no more than 2 GB to compile, and a program links all of a unit or nothing of it.
+function(tightfit_unit name)
+  list(TRANSFORM ARGN APPEND /*.cpp OUTPUT_VARIABLE patterns)
+  file(GLOB sources ${patterns})
+  set_source_files_properties(${sources} PROPERTIES UNITY_GROUP ${name})
+endfunction()
