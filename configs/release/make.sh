@@ -40,7 +40,7 @@ esac
 
 out="$(realpath -m -- "${1:-$root/build/dist}")"
 logs="$root/build/logs/release"
-jobs="${TIGHTFIT_JOBS:-$(nproc)}"
+jobs="$(setup_jobs)"
 trap progress_stop EXIT
 setup_packages "$logs/setup.log" "${SETUP_BUILD[@]}" "${SETUP_CLI[@]}" "${SETUP_RELEASE[@]}"
 setup_go "$logs/setup.log"

@@ -66,8 +66,14 @@ setup_describe() {
   esac
 }
 
-# How many compilers run at a time.
-setup_jobs() { echo "${TIGHTFIT_JOBS:-$(nproc 2>/dev/null || getconf _NPROCESSORS_ONLN)}"; }
+# How many compilers run at a time. Each gets a processor and about 2 GB of memory.
+setup_jobs() {
+  local jobs room
+  jobs="$(nproc 2>/dev/null || getconf _NPROCESSORS_ONLN)"
+  room="$(awk '$1 == "MemTotal:" { print int($2 / 1900000) }' /proc/meminfo 2>/dev/null)" || room=""
+  if [[ -n "$room" ]] && ((room < jobs)); then jobs=$((room > 1 ? room : 1)); fi
+  echo "${TIGHTFIT_JOBS:-$jobs}"
+}
 
 # setup_packages LOG PACKAGE:WITNESS...: installs what is missing, as root or by a sudo that asks
 # for no password; otherwise says what to run and leaves with SETUP_MISSING.
