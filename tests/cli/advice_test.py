@@ -11,7 +11,7 @@ import unittest
 
 from input_fixture import InputCase, listed
 from launcher import main
-from small_cluster import document, meta, node, pod, run, said, thing, workload
+from small_cluster import document, meta, node, owned, pdb, pod, run, said, thing, workload
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 SHOP = ROOT / "configs/examples/shop"
@@ -32,8 +32,7 @@ def deployed(name, nodes, strategy=None, **spec):
 
 
 def budget(name, allowed):
-    return thing("policy/v1", "PodDisruptionBudget", name, spec={"maxUnavailable": allowed, "selector": {"matchLabels": {"app": name}}},
-                 status={"disruptionsAllowed": allowed})
+    return pdb(name, allowed, maxUnavailable=allowed)
 
 
 AUTOSCALER = meta(pod("autoscaler-0", "n0", cpu="0"), namespace="kube-system")
@@ -78,8 +77,7 @@ class EveryChange(InputCase):
         for items, flags in ((filled("300m"), "--fixed-nodes --semantics 1.35"), (filled("300m"), "--fixed-nodes -c today.yaml"),
                              (filled("800m"), ""), (filled("300m"), ""), ([*filled("800m"), AUTOSCALER, *KARPENTER], "--rollout-interval 0")):
             # cluster-autoscaler moves no pod whose ReplicaSet a live cluster lacks.
-            owners = [meta(workload(app, kind="ReplicaSet"), name=f"{app}-5c8d7", uid=app,
-                           ownerReferences=[{"apiVersion": "apps/v1", "kind": "Deployment", "name": app, "controller": True}])
+            owners = [owned(meta(workload(app, kind="ReplicaSet"), name=f"{app}-5c8d7", uid=app), "Deployment", app)
                       for app in (each["metadata"]["labels"]["app"] for each in items if each["kind"] == "Pod")]
             self.write("cluster.json", listed(items + owners))
             for provider in "self-managed", "k3s", "eks", "aks", "gke", "gke-autopilot", "openshift":

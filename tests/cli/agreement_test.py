@@ -6,7 +6,7 @@ import random
 import unittest
 
 from launcher import main
-from small_cluster import meta, node, pod, run, thing
+from small_cluster import bound_claim, meta, node, owned, pdb, persistent_volume, pod, run, thing
 
 CA = "cluster-autoscaler.kubernetes.io/"
 HOST = "kubernetes.io/hostname"
@@ -51,22 +51,18 @@ def tiny(app, on="a", notes=None, **spec):
 
 
 def budget(app, allowed, name="", generation=1, **spec):
-    status = {"disruptionsAllowed": allowed, "currentHealthy": 1 + allowed, "desiredHealthy": 2, "observedGeneration": 1}
-    made = thing("policy/v1", "PodDisruptionBudget", name or app, spec={"selector": {"matchLabels": {"app": app}}, **spec}, status=status)
-    return meta(made, generation=generation)
+    status = {"currentHealthy": 1 + allowed, "desiredHealthy": 2, "observedGeneration": 1}
+    return meta(pdb(app, allowed, status, **spec), name=name or app, generation=generation)
 
 
 def with_volume(app, key, value, ephemeral=False, **of_class):
     """A pod whose volume only nodes with that label reach."""
     claim = f"{app}-a-data"
     source = {"ephemeral": {"volumeClaimTemplate": {"spec": {}}}} if ephemeral else {"persistentVolumeClaim": {"claimName": claim}}
-    owners = [{"apiVersion": "v1", "kind": "Pod", "name": f"{app}-a", "controller": True}] if ephemeral else []
-    reach = {"required": {"nodeSelectorTerms": [{"matchExpressions": [{"key": key, "operator": "In", "values": value.split()}]}]}}
-    spec = {"volumeName": app, "storageClassName": app, "resources": {"requests": {"storage": "2Gi"}}}
+    made = bound_claim(claim, app, storageClassName=app, resources={"requests": {"storage": "2Gi"}})
     return [tiny(app, volumes=[{"name": "data", **source}]),
-            meta(thing("v1", "PersistentVolumeClaim", claim, spec=spec, status={"phase": "Bound"}),
-                 annotations={"pv.kubernetes.io/bind-completed": "yes"}, ownerReferences=owners),
-            thing("v1", "PersistentVolume", app, "", spec={"storageClassName": app, "nodeAffinity": reach}),
+            owned(made, "Pod", f"{app}-a", "v1") if ephemeral else made,
+            persistent_volume(app, {key: value.split()}, storageClassName=app),
             thing("storage.k8s.io/v1", "StorageClass", app, "", provisioner=f"{app}.test", volumeBindingMode="WaitForFirstConsumer", **of_class)]
 
 
@@ -180,8 +176,7 @@ class Agreement(unittest.TestCase):
             self.assertEqual((outcome["lowest"]["nodes"], outcome["highest"]["nodes"]), (left, left), value)
 
     def test_commands_give_a_workload_one_name(self):
-        owners = [{"apiVersion": "batch/v1", "kind": "Job", "name": "report-29000000", "controller": True}]
-        items = cluster(1) + [meta(tiny("report", notes={CA + "safe-to-evict": "false"}), ownerReferences=owners)]
+        items = cluster(1) + [owned(tiny("report", notes={CA + "safe-to-evict": "false"}), "Job", "report-29000000", "batch/v1")]
         for words in ["drain"], ["simulate", "--remove-nodes=a", "--orders=1"]:
             self.assertIn("team/cronjob/report", json.dumps(ask(items, *words)))
 

@@ -6,12 +6,12 @@ usage: bounds_test.py BIN_FOLDER
 
 Each answer may take so much CPU time and has to say what stands beside it.
 """
-import json
-import pathlib
 import resource
-import subprocess
 import sys
 import tempfile
+
+from launcher import launch
+from small_cluster import bare_node, bare_pod, listing, meta, owned, persistent_volume, thing, workload
 
 CPU_SECONDS = 60  # for the slowest build; a release build takes a second or two
 HOST = "kubernetes.io/hostname"
@@ -19,25 +19,17 @@ HOST = "kubernetes.io/hostname"
 
 def node(number, **labels):
     name = f"n{number}"
-    return {"apiVersion": "v1", "kind": "Node", "metadata": {"name": name, "labels": {HOST: name, **labels}},
-            "status": {"allocatable": {"cpu": "8", "memory": "32Gi", "pods": "110"}}}
+    return meta(bare_node(name, {"cpu": "8", "memory": "32Gi"}), labels={HOST: name, **labels})
 
 
 def pod(name, on=None, labels=None, owner=None, **spec):
-    metadata = {"name": name, "namespace": "default", "labels": labels or {}}
-    if owner:
-        metadata["ownerReferences"] = [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": owner, "controller": True, "uid": owner}]
-    containers = [{"name": "c", "resources": {"requests": {"cpu": "10m"}}}]
-    return {"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": {"containers": containers, "nodeName": on, **spec},
-            "status": {"phase": "Running" if on else "Pending"}}
+    made = meta(bare_pod(name, "default", "10m", nodeName=on, **spec), labels=labels or {}) | {"status": {"phase": "Running" if on else "Pending"}}
+    return owned(made, "ReplicaSet", owner, uid=owner) if owner else made
 
 
 def replica_set(name, owner):
-    made = pod(name, owner=owner)
-    made.update(apiVersion="apps/v1", kind="ReplicaSet", spec={
-        "selector": {"matchLabels": {"a": "b"}},
-        "template": {"metadata": {"labels": {"a": "b"}}, "spec": {"containers": [{"name": "c"}]}}})
-    return made
+    made = workload(name, kind="ReplicaSet", labels={"a": "b"}, containers=[{"name": "c"}])
+    return owned(meta(made, namespace="default"), "ReplicaSet", owner, uid=owner)
 
 
 def term(number):
@@ -76,12 +68,9 @@ def clusters():
     claims = [f"c{i}" for i in range(3000)]
     storage = {"accessModes": ["ReadWriteOnce"], "storageClassName": "s"}
     yield ("3,000 claims and as many volumes",
-           [*nodes[:300], {"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "metadata": {"name": "s"},
-                           "provisioner": "kubernetes.io/no-provisioner", "volumeBindingMode": "WaitForFirstConsumer"},
-            *[{"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": name, "namespace": "default"},
-               "spec": {**storage, "resources": {"requests": {"storage": "1Gi"}}}} for name in claims],
-            *[{"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": name},
-               "spec": {**storage, "capacity": {"storage": "2Gi"}}, "status": {"phase": "Available"}} for name in claims],
+           [*nodes[:300], thing("storage.k8s.io/v1", "StorageClass", "s", "", provisioner="kubernetes.io/no-provisioner", volumeBindingMode="WaitForFirstConsumer"),
+            *[thing("v1", "PersistentVolumeClaim", name, "default", spec={**storage, "resources": {"requests": {"storage": "1Gi"}}}) for name in claims],
+            *[persistent_volume(name, **storage, capacity={"storage": "2Gi"}) | {"status": {"phase": "Available"}} for name in claims],
             pod("asked", volumes=[{"name": name, "persistentVolumeClaim": {"claimName": name}} for name in claims])],
            "may go to n0 or to one of ")
     yield ("an owner for each pod",
@@ -100,15 +89,13 @@ def main():
     if len(sys.argv) != 2 or sys.argv[1] == "--help":
         print(__doc__)
         sys.exit(0 if sys.argv[1:] == ["--help"] else 2)
-    tightfit = pathlib.Path(sys.argv[1]).resolve() / "tightfit"
     failed = False
     for title, items, expected, *question in clusters():
         with tempfile.NamedTemporaryFile("w", suffix=".json") as file:
-            json.dump({"apiVersion": "v1", "kind": "List", "items": items}, file)
+            file.write(listing(items))
             file.flush()
             before = resource.getrusage(resource.RUSAGE_CHILDREN).ru_utime
-            done = subprocess.run([tightfit, *(question or ["explain", "asked"]), "-f", file.name], capture_output=True, text=True,
-                                  preexec_fn=limit, stdin=subprocess.DEVNULL, check=False)
+            done = launch(*(question or ["explain", "asked"]), "-f", file.name, preexec_fn=limit)
             seconds = resource.getrusage(resource.RUSAGE_CHILDREN).ru_utime - before
             said = " ".join(done.stdout.split())
             wrong = done.returncode != 0 or expected not in said

@@ -5,6 +5,7 @@ import json
 import pathlib
 import unittest
 
+import small_cluster as build
 from launcher import main
 from small_cluster import document, meta, node, pod, run, said, thing, workload
 
@@ -14,11 +15,11 @@ BASE = [node("a", {ZONE: "east"}), node("b", {ZONE: "west"}), pod("old-1", "a")]
 
 
 def quota(hard, used=None, **spec):
-    return thing("v1", "ResourceQuota", "share", spec={"hard": hard, **spec}, status={"used": used})
+    return build.quota_of("share", hard, {"used": used}, **spec)
 
 
 def bounds(kind="Container", **item):
-    return thing("v1", "LimitRange", "bounds", spec={"limits": [{"type": kind, **item}]})
+    return build.limit_range("bounds", kind, **item)
 
 
 def in_zone(zone):
@@ -114,9 +115,7 @@ class Causes(unittest.TestCase):
 
     @staticmethod
     def bound(name, labels=None, **spec):
-        claim = thing("v1", "PersistentVolumeClaim", name, spec={"volumeName": name}, status={"phase": "Bound"})
-        return (meta(claim, annotations={"pv.kubernetes.io/bind-completed": "yes"}),
-                meta(thing("v1", "PersistentVolume", name, spec=spec), labels=labels))
+        return build.bound_claim(name, name), meta(build.persistent_volume(name, **spec), labels=labels)
 
     def test_bound_volumes(self):
         self.check(f"claim log needs {ZONE}=west, but claim data needs {ZONE}=east", "Move the data",
@@ -161,8 +160,7 @@ class Causes(unittest.TestCase):
 
     def test_topology_key_on_no_node(self):
         args = {"defaultingType": "List", "defaultConstraints": [{"maxSkew": 1, "topologyKey": "kubernetes.io/zone", "whenUnsatisfiable": "ScheduleAnyway"}]}
-        config = json.dumps({"apiVersion": "kubescheduler.config.k8s.io/v1", "kind": "KubeSchedulerConfiguration",
-                             "profiles": [{"pluginConfig": [{"name": "PodTopologySpread", "args": args}]}]})
+        config = build.scheduler_config(profiles=[{"pluginConfig": [{"name": "PodTopologySpread", "args": args}]}])
         self.assertIn("No node has the label kubernetes.io/zone", said(BASE, "explain", "old-1", "-c", "config", config=config))
         self.assertIn(f'did you mean "{ZONE}"? [label-not-on-nodes]', said(BASE, "validate", "config", config=config))
         self.assertNotIn("label-not", said(BASE, "validate", "config", config=config.replace("kubernetes.io/zone", ZONE)))

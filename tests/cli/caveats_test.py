@@ -13,10 +13,11 @@ import tempfile
 import termios
 import unittest
 
+import small_cluster as build
 from launcher import launch, main
 from small_cluster import document, meta, node, pod, run, said, thing, workload
 
-BUDGET = thing("policy/v1", "PodDisruptionBudget", "other", spec={"selector": {"matchLabels": {"app": "other"}}})
+BUDGET = build.pdb("other")
 LOGS = [{"name": "logs", "hostPath": {"path": "/var/log"}}]
 CLAIM = [{"name": "data", "persistentVolumeClaim": {"claimName": "data"}}]
 
@@ -30,10 +31,6 @@ def cluster(version="v1.37.0"):
 
 def details(items, *words, **files):
     return {(each["kind"], each["changesVerdict"]) for each in document(items, *words, **files).get("caveatDetails", [])}
-
-
-def listed(items):
-    return json.dumps({"apiVersion": "v1", "kind": "List", "items": items})
 
 
 class Places(unittest.TestCase):
@@ -107,13 +104,13 @@ class Noise(unittest.TestCase):
     def test_events_operators_and_equal_copies(self):
         owner = {"apiVersion": "example.com/v1", "kind": "Shop", "name": "shop", "controller": True}
         items = [*cluster(), thing("v1", "Event", "e"), meta(workload("managed"), ownerReferences=[owner])]
-        done = run(items, "snapshot", "-f", "more", more=listed([items[0], pod("web-1", "a")]))
+        done = run(items, "snapshot", "-f", "more", more=build.listing([items[0], pod("web-1", "a")]))
         saved = json.loads(done.stdout)["items"]
         names = [each["metadata"]["name"] for each in saved]
         self.assertEqual((done.stderr, names.count("web-1"), names.count("a")), ("", 1, 1))
         self.assertEqual(run(saved, "nodes").stderr, "")
         for copy in pod("web-1", "b"), pod("web-1", "a", cpu="2"), node("a", unschedulable=True):
-            self.assertIn("is also at", run(items, "nodes", "-f", "more", more=listed([copy])).stderr)
+            self.assertIn("is also at", run(items, "nodes", "-f", "more", more=build.listing([copy])).stderr)
 
     def test_replicas_block_once(self):
         items = [*cluster(), *(pod(f"worker-{i}", "b", cpu="10m", volumes=LOGS) for i in range(10)), pod("zz", "b", owner="", cpu="0")]
@@ -131,9 +128,8 @@ class Noise(unittest.TestCase):
 
         member = pod("db-0", "b", "StatefulSet", volumes=[{"name": "data", "persistentVolumeClaim": {"claimName": "data-db-0"}}])
         member["metadata"]["ownerReferences"][0]["name"] = "db"
-        claim = thing("v1", "PersistentVolumeClaim", "data-db-0", spec={"volumeName": "disk"}, status={"phase": "Bound"})
-        items = [*cluster(), member, meta(stateful_set(1, "1"), uid="u"), meta(claim, annotations={"pv.kubernetes.io/bind-completed": "yes"}),
-                 thing("v1", "PersistentVolume", "disk", spec={"csi": {"driver": "disk.example.com", "volumeHandle": "v"}}),
+        items = [*cluster(), member, meta(stateful_set(1, "1"), uid="u"), build.bound_claim("data-db-0", "disk"),
+                 build.persistent_volume("disk", csi={"driver": "disk.example.com", "volumeHandle": "v"}),
                  thing("storage.k8s.io/v1", "CSINode", "b", spec={"drivers": []})]
         for replicas, expected in (1, []), (2, ["the volumes of 1 pod"]):
             answer = document(items, "simulate", "--pods", "new", new=json.dumps(stateful_set(replicas, "2")))
@@ -156,8 +152,8 @@ class Forecasts(unittest.TestCase):
 
 class Terminal(unittest.TestCase):
     def test_warnings_and_findings_wrap(self):
-        config = {"apiVersion": "kubescheduler.config.k8s.io/v1", "kind": "KubeSchedulerConfiguration", "percentageOfNodesToScore": 101}
-        for words, text in (["nodes", "-o", "name", "-f"], listed([node("a"), node("b")])), (["validate"], json.dumps(config)):
+        config = build.scheduler_config(percentageOfNodesToScore=101)
+        for words, text in (["nodes", "-o", "name", "-f"], build.listing([node("a"), node("b")])), (["validate"], config):
             with tempfile.TemporaryDirectory() as folder:
                 pathlib.Path(folder, "in").write_text(text)
                 command = ["--color", "never", *words, "in"]

@@ -15,7 +15,7 @@ import unittest
 from pathlib import Path
 
 import interface
-from launcher import launch, main, program
+from launcher import launch, main
 
 RELEASED = Path(__file__).resolve().parent / "data/released"
 STORED = RELEASED / "stored"
@@ -63,7 +63,7 @@ class Compatibility(unittest.TestCase):
     def test_released_names_remain(self):
         released = set((RELEASED / "names.txt").read_text().splitlines())
         self.assertIn("tightfit explain --all", released)
-        self.assertEqual(sorted(released - interface.interface(program().parent)), [])
+        self.assertEqual(sorted(released - interface.interface()), [])
 
     def test_stored_files_give_the_same_answers(self):
         lines = [(each, line) for each in sorted(RELEASED.glob("stored*"))

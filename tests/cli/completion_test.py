@@ -14,6 +14,8 @@ import sys
 import tempfile
 import time
 
+from launcher import launch
+
 TIMEOUT = 60  # s, for a busy machine; only failures take that long
 
 # A cluster with one pod.
@@ -121,7 +123,7 @@ def main():
         folder = pathlib.Path(scratch)
         (folder / "scheduler.yaml").touch()
         (folder / "pod.yaml").write_text(POD)
-        script = subprocess.run([binaries / "tightfit", "completion", name], capture_output=True, check=True)
+        script = launch("completion", name, text=False, check=True)
         (folder / "script").write_bytes(script.stdout)
         environment = {
             "PATH": f"{binaries}:{os.environ['PATH']}", "HOME": scratch, "TERM": "xterm", "LC_ALL": "C.UTF-8",

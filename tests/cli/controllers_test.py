@@ -7,24 +7,15 @@ import random
 import unittest
 
 from launcher import main
-from small_cluster import document, meta, node, pod, run, said, thing, workload
+from small_cluster import attached_volume, document, meta, node, owned, pod, quota_of, run, said, with_spec, workload
 
 HOST, ZONE = "kubernetes.io/hostname", "topology.kubernetes.io/zone"
 UNREACHABLE = "node.kubernetes.io/unreachable"
 DATA = [{"name": "data", "persistentVolumeClaim": {"claimName": "data"}}]
 
 
-def owned(made, kind, name):
-    return meta(made, ownerReferences=[{"apiVersion": "apps/v1", "kind": kind, "name": name, "controller": True}])
-
-
 def member(name, on="", **spec):
     return owned(pod(name, on, **spec), "StatefulSet", name.split("-")[0])
-
-
-def with_spec(made, **spec):
-    made["spec"].update(spec)
-    return made
 
 
 def stored(made):
@@ -42,15 +33,6 @@ def spread(app, **more):
 def apart(app):
     term = {"topologyKey": HOST, "labelSelector": {"matchLabels": {"app": app}}}
     return {"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [term]}}
-
-
-def volume(mode="ReadWriteOnce", **spec):
-    """The claim `data` with a volume that is attached to node a."""
-    claim = thing("v1", "PersistentVolumeClaim", "data", spec={"volumeName": "disk", "accessModes": [mode]}, status={"phase": "Bound"})
-    source = {"attacher": "block.test", "nodeName": "a", "source": {"persistentVolumeName": "disk"}}
-    return [meta(claim, annotations={"pv.kubernetes.io/bind-completed": "yes"}),
-            thing("v1", "PersistentVolume", "disk", "", spec={"accessModes": [mode], "csi": {"driver": "block.test", "volumeHandle": "1"}, **spec}),
-            thing("storage.k8s.io/v1", "VolumeAttachment", "disk", "", spec=source)]
 
 
 def update(items, manifest, *flags):
@@ -203,8 +185,8 @@ class NodeLoss(unittest.TestCase):
     def test_other_pods_that_wait_for_the_deletion(self):
         self.assertEqual(self.delayed(member("db-0", "a"), member("db-1", "b"), member("cache-0", "c"), pod("web-1", "a")),
                          [("team/statefulset/db", 1, "StatefulSet")])
-        self.assertEqual(self.delayed(pod("chat-1", "a", volumes=DATA), *volume()), [("team/deployment/chat", 1, "Volume")])
-        self.assertEqual(self.delayed(pod("chat-1", "a", volumes=DATA), *volume("ReadWriteMany")), [])
+        self.assertEqual(self.delayed(pod("chat-1", "a", volumes=DATA), *attached_volume()), [("team/deployment/chat", 1, "Volume")])
+        self.assertEqual(self.delayed(pod("chat-1", "a", volumes=DATA), *attached_volume("ReadWriteMany")), [])
         self.assertEqual(self.delayed(pod("dns-1", "a", tolerations=[{"operator": "Exists"}])), [("team/deployment/dns", 1, "Toleration")])
 
     def test_a_pending_pod_that_fits_does_not_run_before_the_loss(self):
@@ -217,7 +199,7 @@ class NodeLoss(unittest.TestCase):
 
     def test_the_node_that_no_group_has_is_named(self):
         in_b = {"required": {"nodeSelectorTerms": [{"matchExpressions": [{"key": ZONE, "operator": "In", "values": ["b"]}]}]}}
-        items = [node("a", {ZONE: "a"}), member("db-0", volumes=DATA), *volume(nodeAffinity=in_b)]
+        items = [node("a", {ZONE: "a"}), member("db-0", volumes=DATA), *attached_volume(nodeAffinity=in_b)]
         self.assertIn(f"No node of the known groups would help: team/statefulset/db needs one with {ZONE}=b (--node-group).",
                       said(items, "simulate", "--add-nodes=auto"))
         self.assertIn("The cheapest addition found is 1 node",
@@ -238,14 +220,14 @@ def listed(items):
 
 class SharedVolumes(unittest.TestCase):
     def cluster(self, mode="ReadWriteOnce", others="bc"):
-        return [*map(node, "a" + others), member("app-0", "a", volumes=DATA), member("backup-0", "a", volumes=DATA), *volume(mode)]
+        return [*map(node, "a" + others), member("app-0", "a", volumes=DATA), member("backup-0", "a", volumes=DATA), *attached_volume(mode)]
 
     def test_pods_that_share_one_must_not_part_in_a_drain(self):
         self.assertEqual(drained(self.cluster(), "a")["a"], (False, ["SharedVolume"]))
         self.assertEqual(drained(self.cluster(others="b"), "a")["a"], (True, []))
         self.assertEqual(drained(self.cluster("ReadWriteMany"), "a")["a"], (True, []))
         daemon = owned(pod("agent-a", "a", volumes=DATA), "DaemonSet", "agent")
-        self.assertEqual(drained([node("a"), node("b"), member("app-0", "a", volumes=DATA), daemon, *volume()], "a")["a"], (False, ["SharedVolume"]))
+        self.assertEqual(drained([node("a"), node("b"), member("app-0", "a", volumes=DATA), daemon, *attached_volume()], "a")["a"], (False, ["SharedVolume"]))
 
     def test_after_a_loss_only_one_of_them_starts(self):
         self.assertEqual(outcome(self.cluster(), "--remove-nodes=a")["lowest"]["podsLost"], 1)
@@ -278,7 +260,7 @@ class NextRollout(unittest.TestCase):
             self.assertEqual(listed(self.api(**spec)), ["d"], spec)
 
     def test_it_goes_if_the_rollout_stalls_today(self):
-        quota = thing("v1", "ResourceQuota", "team", spec={"hard": {"pods": "3"}}, status={"used": {"pods": "3"}})
+        quota = quota_of("team", {"pods": "3"}, {"used": {"pods": "3"}})
         self.assertEqual(listed([*self.api(), quota]), ["d"])
         self.assertEqual(listed([*self.api(""), node("d", has={"cpu": "500m"})]), ["d"])
 

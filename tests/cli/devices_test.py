@@ -9,7 +9,7 @@ import unittest
 from input_fixture import InputCase, listed
 from launcher import main
 from redaction_test import planted
-from small_cluster import document, meta, node, pod, run, said, thing, workload
+from small_cluster import document, meta, node, pod, resource_slice, run, said, thing, with_spec, workload
 
 API = "resource.k8s.io/v1"
 GPU, RESOURCE = "gpu.nvidia.com", "nvidia.com/gpu"
@@ -25,9 +25,7 @@ def gpu_class(**spec):
 
 
 def gpus(on, count, each=lambda i: {}, **spec):
-    return thing(API, "ResourceSlice", on, spec={
-        "driver": GPU, "nodeName": on, "pool": {"name": on, "generation": 1, "resourceSliceCount": 1},
-        "devices": [{"name": f"g{i}", **each(i)} for i in range(count)], **spec})
+    return with_spec(resource_slice(on, GPU, on, [{"name": f"g{i}", **each(i)} for i in range(count)]), **spec)
 
 
 def wants(count=1, constraints=(), **exactly):

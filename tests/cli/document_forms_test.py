@@ -9,8 +9,8 @@ import textwrap
 import unittest
 
 from launcher import launch, main
-from seeded_clusters import deployment, listing
-from small_cluster import node, thing
+from seeded_clusters import deployment
+from small_cluster import listing, node, scheduler_config, thing
 
 HEAD = "apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\n"
 ARGS = "pluginConfig:\n- name: NodeResourcesFit\n  args:\n    scoringStrategy:\n      type: LeastAllocated\n"
@@ -42,7 +42,7 @@ def embedded(config):
         yield f"{MAP}{header}\n{textwrap.indent(config, '    ')}"
         yield f"{MAP}{header}\n{textwrap.indent(config, '    ')}\n  other: text\n"
     yield f"{MAP}|-\n{textwrap.indent(config, '    ')}".rstrip()
-    yield f"{MAP}>\n    {json.dumps({'apiVersion': 'kubescheduler.config.k8s.io/v1', 'kind': 'KubeSchedulerConfiguration'})}\n  other: text\n"
+    yield f"{MAP}>\n    {scheduler_config()}\n  other: text\n"
     yield MAP + json.dumps(config.rstrip()) + "\n"
     yield listing([thing("v1", "ConfigMap", "scheduler", data={"config.yaml": config})])
 

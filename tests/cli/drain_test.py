@@ -29,13 +29,11 @@ def node(name, cpu=4, labels=None, meta=None, **spec):
 
 def pod(name, on, cpu=1, owner="apps/v1/ReplicaSet", meta=None, phase="Running", ready=True, **spec):
     app = name.split("-")[0]
-    meta = {"labels": {"app": app}, **(meta or {})}
+    made = build.meta(build.bare_pod(name, "default", str(cpu), nodeName=on, **spec), **{"labels": {"app": app}, **(meta or {})})
     if owner:
         version, kind = owner.rsplit("/", 1)
-        meta["ownerReferences"] = [{"apiVersion": version, "kind": kind, "name": app, "uid": app, "controller": True}]
-    spec |= {"nodeName": on, "containers": [{"name": "c", "resources": {"requests": {"cpu": str(cpu)}}}]}
-    return thing("v1", "Pod", name, meta, spec=spec,
-                 status={"phase": phase, "conditions": [{"type": "Ready", "status": str(ready)}]})
+        build.owned(made, kind, app, version, uid=app)
+    return made | {"status": {"phase": phase, "conditions": [{"type": "Ready", "status": str(ready)}]}}
 
 
 def stateful(name, on, cpu=1, **more):
@@ -52,17 +50,16 @@ def selector(app):
 
 
 def budget(allowed=0, healthy=0, name="web", meta=None, **spec):
-    return thing("policy/v1", "PodDisruptionBudget", name, meta, spec={"selector": selector("web"), **spec},
-                 status={"disruptionsAllowed": allowed, "currentHealthy": healthy, "desiredHealthy": 1, "observedGeneration": 1})
+    made = build.pdb("web", allowed, {"currentHealthy": healthy, "desiredHealthy": 1, "observedGeneration": 1}, **spec)
+    return build.meta(made, name=name, namespace="default", **(meta or {}))
 
 
 def pinned(on):
-    template = {"spec": {"nodeName": on, "containers": [{"name": "c"}]}}
-    return [pod("cam-1", on), thing("apps/v1", "ReplicaSet", "cam", spec={"selector": selector("cam"), "template": template})]
+    return [pod("cam-1", on), build.meta(build.workload("cam", kind="ReplicaSet", nodeName=on, containers=[{"name": "c"}]), namespace="default")]
 
 
 def run(items, *words, cwd=None):
-    return launch(*words, "-f", "-", "--assume-complete", cwd=cwd, input=json.dumps({"apiVersion": "v1", "kind": "List", "items": items}))
+    return launch(*words, "-f", "-", "--assume-complete", cwd=cwd, input=build.listing(items))
 
 
 def document(items, *words, cwd=None):
@@ -224,15 +221,12 @@ class Advice(unittest.TestCase):
         self.assertEqual(reasons(plan(items, "a")["a"]), ["NoNode"])
 
     def test_an_empty_node_with_data(self):
-        term = {"matchExpressions": [{"key": HOST, "operator": "In", "values": ["a"]}]}
-        volume = thing("v1", "PersistentVolume", "v", spec={
-            "claimRef": {"namespace": "default", "name": "data"}, "nodeAffinity": {"required": {"nodeSelectorTerms": [term]}}})
+        volume = build.persistent_volume("v", {HOST: ["a"]}, claimRef={"namespace": "default", "name": "data"})
         self.assertEqual(listed([node("a"), node("c"), volume, *kept("b", 4)]), ["c"])
 
     def test_an_overdrawn_quota(self):
         for hard, expected in ("2", []), ("1", ["NotRecreated"]):
-            quota = thing("v1", "ResourceQuota", "q", spec={"hard": {"pods": hard}},
-                          status={"hard": {"pods": hard}, "used": {"pods": "2"}})
+            quota = build.meta(build.quota_of("q", {"pods": hard}, {"hard": {"pods": hard}, "used": {"pods": "2"}}), namespace="default")
             self.assertEqual(reasons(plan([node("a"), pod("x", "a"), quota, *kept("b", 4)])["a"]), expected)
 
     def test_a_template_that_has_grown(self):

@@ -6,6 +6,7 @@ import pathlib
 import re
 import unittest
 
+import small_cluster as build
 from launcher import main
 from small_cluster import document, meta, node, pod, run, said, thing, workload
 
@@ -44,10 +45,7 @@ def rolling(surge, unavailable, field="strategy"):
 
 
 def zonal_claim(name, zone):
-    claim = thing("v1", "PersistentVolumeClaim", name, spec={"volumeName": name}, status={"phase": "Bound"})
-    terms = [{"matchExpressions": [{"key": ZONE, "operator": "In", "values": [zone]}]}]
-    return [meta(claim, annotations={"pv.kubernetes.io/bind-completed": "yes"}),
-            thing("v1", "PersistentVolume", name, spec={"nodeAffinity": {"required": {"nodeSelectorTerms": terms}}})]
+    return [build.bound_claim(name, name), build.persistent_volume(name, {ZONE: [zone]})]
 
 
 def database(hosts):
@@ -105,7 +103,7 @@ class Updates(unittest.TestCase):
         self.assertIn("stalls at 3 of 5", run(items, "simulate", "--pods", "new", "-o", "csv", new=new).stderr)
 
     def test_a_quota_has_no_room_for_the_surge(self):
-        items = [*nodes("a1"), *pods("web", "a1 a1"), thing("v1", "ResourceQuota", "q", spec={"hard": {"pods": "2"}})]
+        items = [*nodes("a1"), *pods("web", "a1 a1"), build.quota_of("q", {"pods": "2"})]
         self.assertIn("at least 3", self.check(items, manifest("web", 2), verdict="Stalls", settings="maxUnavailable: 1")["remedy"])
 
     def test_an_outcome_that_depends_on_chance_is_not_called_sure(self):
@@ -128,14 +126,14 @@ class Updates(unittest.TestCase):
 
     def test_unchanged_manifests_are_left_alone_beside_changed_ones(self):
         items = [*nodes("a1 a2"), *pods("web", "a1"), *pods("api", "a2")]
-        both = json.dumps({"apiVersion": "v1", "kind": "List", "items": [manifest("web", 1), manifest("api", 1, image="app:1")]})
+        both = build.listing([manifest("web", 1), manifest("api", 1, image="app:1")])
         self.assertEqual([each["workload"] for each in outcome(items, "--pods", "new", new=both)["updates"]], ["team/deployment/web"])
         self.assertIn("as if something else", said(items, "simulate", "--pods", "new", new=json.dumps(manifest("api", 1, image="app:1"))))
 
     def test_a_gate_also_holds_for_changes_that_do_not_show(self):
         running = [*pods("api", "a1"), *pods("web", "a1 a2", affinity=ALONE)]
         unchanged = manifest("web", 2, image="app:1", affinity=ALONE)
-        both = json.dumps({"apiVersion": "v1", "kind": "List", "items": [manifest("api", 1), unchanged]})
+        both = build.listing([manifest("api", 1), unchanged])
         scaled = json.dumps(manifest("web", 3, image="app:1", affinity=ALONE))
         for hosts, new, status in ("a1 a2", both, 3), ("a1 a2 a3", both, 0), ("a1 a2 a3", scaled, 3), ("a1 a2 a3 b1", scaled, 0):
             done = run([*nodes(hosts), *running], "simulate", "--pods", "new", "--fail-on", "rolloutsStalled > 0", new=new)
@@ -146,9 +144,9 @@ class Updates(unittest.TestCase):
             names = [f"idle{i}" for i in range(idle)]
             items = [*nodes("a1"), *pods("api", "a1", cpu="2"), *pods("worker", "a1", cpu="2")]
             items += [each for name in names for each in pods(name, "a1", cpu="0")]
-            new = json.dumps({"apiVersion": "v1", "kind": "List", "items": [
+            new = build.listing([
                 manifest("worker", 1, settings={"strategy": {"type": "Recreate"}}, image="app:1", cpu="2"),
-                manifest("api", 1, image="app:1", cpu="2"), *(manifest(name, 1, image="app:1", cpu="0") for name in names)]})
+                manifest("api", 1, image="app:1", cpu="2"), *(manifest(name, 1, image="app:1", cpu="0") for name in names)])
             self.assertRegex(said(items, "simulate", "--pods", "new", new=new), "^Not sure: .* one may free the room")
             done = run(items, "simulate", "--pods", "new", "--fail-on", "rolloutsStalled > 0", new=new)
             self.assertEqual(done.returncode, 3, done.stderr)
@@ -349,7 +347,7 @@ class Autoscaler(unittest.TestCase):
     def test_thresholds_limits_and_blockers_keep_nodes(self):
         self.assertEqual(span(self.week(self.THIN, "--autoscaler-flag", "scale-down-utilization-threshold=0.2"), "nodeHours"), (30, 30))
         self.assertEqual(span(self.week(self.THIN, "--autoscaler-flag", "nodes=2:5:m4"), "nodes"), (2, 2))
-        budget = thing("policy/v1", "PodDisruptionBudget", "b", spec={"selector": {"matchLabels": {"app": "web"}}}, status={"disruptionsAllowed": 0})
+        budget = meta(build.pdb("web", 0), name="b")
         for items in ([*self.THIN, budget], [*nodes("a1 a2 a3"), *pods("web", "a1 a2 a3", affinity=ALONE)],
                       [*nodes("a1 a2 a3"), *pods("web", "a1 a2 a3", volumes=[{"name": "v", "emptyDir": {}}])]):
             self.assertEqual(span(self.week(items), "evictions"), (0, 0))

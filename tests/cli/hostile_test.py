@@ -15,12 +15,12 @@ import json
 import os
 import pathlib
 import re
-import subprocess
 import sys
 import tempfile
 import xml.etree.ElementTree
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
+from launcher import ROOT, launch
+
 EXAMPLES = ROOT / "configs/examples"
 
 # Objects with control characters in their names are skipped, so the second text has none.
@@ -141,10 +141,8 @@ def put(document, slot, text):
     return document
 
 
-def run(folder, command, cwd, stdin=b""):
-    process = subprocess.run(
-        [folder / "tightfit", *command], input=stdin, cwd=cwd, capture_output=True, timeout=120, check=False,
-        env={**os.environ, "LC_ALL": "C.UTF-8", "TERM": "xterm"})
+def run(command, cwd, stdin=b""):
+    process = launch(*command, input=stdin, cwd=cwd, text=False, timeout=120, env={**os.environ, "LC_ALL": "C.UTF-8", "TERM": "xterm"})
     return process.returncode, process.stdout, process.stderr
 
 
@@ -179,7 +177,7 @@ def flaws(output, status, stdout, stderr):
                     yield f"a formula: {ascii(cell)}"
 
 
-def check(folder, label, files, commands):
+def check(label, files, commands):
     """Writes the files, each a document or bytes, into a folder and runs the commands there."""
     wrong = []
     with tempfile.TemporaryDirectory() as scratch:
@@ -188,7 +186,7 @@ def check(folder, label, files, commands):
             (pathlib.Path(scratch) / name).write_bytes(data)
         for output, command in commands:
             try:
-                found = list(flaws(output, *run(folder, command, scratch)))
+                found = list(flaws(output, *run(command, scratch)))
             except Exception as error:  # pylint: disable=broad-except
                 found = [repr(error)]
             wrong += [f"{label}: {' '.join(map(ascii, command))}: {flaw}" for flaw in found]
@@ -268,10 +266,9 @@ def main():
     if len(sys.argv) != 2 or sys.argv[1] == "--help":
         print(__doc__)
         sys.exit(0 if sys.argv[1:] == ["--help"] else 2)
-    folder = pathlib.Path(sys.argv[1]).resolve()
     cases = list(plan())
     with concurrent.futures.ThreadPoolExecutor(2) as pool:
-        results = list(pool.map(lambda case: check(folder, *case), cases))
+        results = list(pool.map(lambda case: check(*case), cases))
     wrong = [line for result in results for line in result]
     print(f"{len(cases)} places, {sum(len(commands) for _, _, commands in cases)} commands run, {len(wrong)} flaws")
     print("\n".join(wrong[:40]))

@@ -4,7 +4,7 @@
 import unittest
 
 from launcher import main
-from small_cluster import NOW, document, meta, node, pod, run, said, thing, workload
+from small_cluster import NOW, document, hpa, meta, node, pod, pod_metrics, run, said, thing, with_spec, workload
 
 OLD = "2026-12-01T06:00:00Z"
 QUEUE = {"type": "External", "external": {"metric": {"name": "queue"}, "target": {"type": "AverageValue", "averageValue": "10"}}}
@@ -16,16 +16,14 @@ def resource(name="cpu", percent=80):
 
 def autoscaler(*metrics, name="web", failure=None, **spec):
     """`failure` is the reason and the message of the condition ScalingActive."""
-    target = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "web"}
-    made = thing("autoscaling/v2", "HorizontalPodAutoscaler", name, spec={"scaleTargetRef": target, "maxReplicas": 10, "metrics": metrics or [resource()], **spec})
+    made = with_spec(hpa(name, maxReplicas=10, metrics=metrics or [resource()]), **spec)
     if failure:
         made["status"] = {"conditions": [{"type": "ScalingActive", "status": "False", "reason": failure[0], "message": failure[1], "lastTransitionTime": OLD}]}
     return made
 
 
 def sample(name, cpu, memory="100Mi", **others):
-    containers = [{"name": key, "usage": {"cpu": value, "memory": memory}} for key, value in {"main": cpu, **others}.items()]
-    return thing("metrics.k8s.io/v1beta1", "PodMetrics", name, timestamp=NOW, window="15s", containers=containers)
+    return pod_metrics(name, "15s", **{key: {"cpu": value, "memory": memory} for key, value in {"main": cpu, **others}.items()})
 
 
 def queue(*values):

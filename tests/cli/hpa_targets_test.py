@@ -20,8 +20,7 @@ def thing(version, kind, name, metadata=None, **rest):
 
 
 def deployment(replicas, name="web", app="web"):
-    return thing("apps/v1", "Deployment", name, spec={"replicas": replicas, "selector": {"matchLabels": {"app": app}},
-                                                      "template": {"metadata": {"labels": {"app": app}}, "spec": CONTAINERS}})
+    return build.meta(build.workload(name, replicas, labels={"app": app}, **CONTAINERS), namespace="shop")
 
 
 def stored(item, *owner):
@@ -35,21 +34,21 @@ def replica_set(name, replicas, owner="web", kind="Deployment"):
 
 
 def usage(name, cpu):
-    return thing("metrics.k8s.io/v1beta1", "PodMetrics", name, timestamp=NOW, window="30s", containers=[{"name": "main", "usage": {"cpu": cpu}}])
+    return build.meta(build.pod_metrics(name, "30s", NOW, main={"cpu": cpu}), namespace="shop")
 
 
 def pod(owner):
-    reference = {"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": owner + "-5d", "uid": owner, "controller": True}
-    return thing("v1", "Pod", owner + "-1", {"labels": {"app": "web", "pod-template-hash": "5d"}, "ownerReferences": [reference]},
-                 spec=CONTAINERS, status={"phase": "Running", "startTime": "2026-12-01T06:00:00Z", "conditions": [{"type": "Ready", "status": "True"}]})
+    made = build.meta(build.bare_pod(owner + "-1", "shop", **CONTAINERS), labels={"app": "web", "pod-template-hash": "5d"})
+    made["status"] = {"phase": "Running", "startTime": "2026-12-01T06:00:00Z", "conditions": [{"type": "Ready", "status": "True"}]}
+    return build.owned(made, "ReplicaSet", owner + "-5d", uid=owner)
 
 
 def autoscaler(name="web", version="apps/v1", source=None, metric=None, kind="Deployment", target="web"):
-    spec = {"scaleTargetRef": {"apiVersion": version, "kind": kind, "name": target}, "maxReplicas": 9}
+    spec = {"maxReplicas": 9}
     if source:
         spec["metrics"] = [{"type": source, source.lower(): {"metric": {"name": metric},
                                                              "target": {"type": "AverageValue", "averageValue": "10"}}}]
-    return thing("autoscaling/v2", "HorizontalPodAutoscaler", name, spec=spec)
+    return build.meta(build.hpa(name, target, kind, version, **spec), namespace="shop")
 
 
 def scaled(annotation=None, value="true", trigger="kafka", last="07:00:00", **spec):

@@ -6,25 +6,17 @@ import pathlib
 import subprocess
 import tempfile
 import unittest
-from typing import Any
 
 from launcher import launch
-
-Object = dict[str, Any]
+from small_cluster import Object, bare_node, bare_pod, owned
 
 
 def node(name: str, kubelet: str = "") -> Object:
-    return {"apiVersion": "v1", "kind": "Node", "metadata": {"name": name},
-            "status": {"allocatable": {"cpu": "4", "memory": "8Gi", "pods": "110"},
-                       "nodeInfo": {"kubeletVersion": kubelet}}}
+    return bare_node(name, {"memory": "8Gi"}, nodeInfo={"kubeletVersion": kubelet})
 
 
 def pod(name: str, on: str = "", namespace: str = "shop", image: str = "web", cpu: str = "1") -> Object:
-    owner = {"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "web", "uid": "u", "controller": True}
-    container = {"name": "main", "image": image, "resources": {"requests": {"cpu": cpu}}}
-    return {"apiVersion": "v1", "kind": "Pod",
-            "metadata": {"name": name, "namespace": namespace, "ownerReferences": [owner]},
-            "spec": {"nodeName": on, "containers": [container]}}
+    return owned(bare_pod(name, namespace, cpu, {"name": "main", "image": image}, nodeName=on), "ReplicaSet", "web", uid="u")
 
 
 def listed(items: list[Object], kind: str = "List", metadata: Object | None = None) -> str:

@@ -8,32 +8,31 @@ and the names in the C headers. A release adds them to data/released/names.txt.
 
 import json
 import re
-import subprocess
 import sys
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-ROOT = Path(__file__).resolve().parents[2]
+from launcher import ROOT, launch
 
 
-def flags(program: Path, words: tuple[str, ...] = ()) -> Iterator[str]:
+def flags(words: tuple[str, ...] = ()) -> Iterator[str]:
     def complete(*more: str) -> list[str]:
-        text = subprocess.check_output([program, "__complete", *words, *more], text=True, stdin=subprocess.DEVNULL)
+        text = launch("__complete", *words, *more, check=True).stdout
         return [line.split("\t")[0] for line in text.splitlines() if not line.startswith(":")]
 
-    text = subprocess.check_output([program, *words, "--help"], text=True)
+    text = launch(*words, "--help", check=True).stdout
     command = " ".join(("tightfit", *words))
     for pair in re.findall(r"^  (?:(-\w), |    )(--[\w-]+)", text, re.MULTILINE):
         yield from (f"{command} {flag}" for flag in pair if flag)
         if pair[1] == "--output":
             yield from (f"{command} -o {name}" for name in complete("-o", ""))
     if words != ("hpa",):  # the help shows only the present name of a flag, the manual page also older ones
-        page = subprocess.check_output([program, "__man", *filter(None, [" ".join(words)])], text=True)
+        page = launch("__man", *filter(None, [" ".join(words)]), check=True).stdout
         yield from (f"{command} {flag}" for flag in re.findall(r"The older name (--[\w-]+)", page.replace("\\-", "-")))
     if words in ((), ("hpa",)):
         for name in complete(""):
-            yield from flags(program, (*words, name))
+            yield from flags((*words, name))
 
 
 def members(schema: dict[str, Any], node: Any, path: str) -> Iterator[str]:
@@ -64,11 +63,11 @@ def declared(root: Path) -> Iterator[str]:
         yield from (f"{header.name} {name}" for name in re.findall(r"\b(?:tightfit|TIGHTFIT)_\w+", code))
 
 
-def interface(binaries: Path, root: Path = ROOT) -> set[str]:
-    return {*flags(binaries.resolve() / "tightfit"), *declared(root)}
+def interface(root: Path = ROOT) -> set[str]:
+    return {*flags(), *declared(root)}
 
 
 if __name__ == "__main__":
     if len(sys.argv) not in (2, 3):
         sys.exit(__doc__)
-    print("\n".join(sorted(interface(*map(Path, sys.argv[1:])))))
+    print("\n".join(sorted(interface(*map(Path, sys.argv[2:])))))

@@ -10,7 +10,7 @@ import unittest
 
 import recordings
 from launcher import launch, main
-from small_cluster import document, meta, node, pod, run, said, thing, workload
+from small_cluster import document, meta, node, pdb, pod, run, said, thing, workload
 
 ZONE = "topology.kubernetes.io/zone"
 TYPE = "node.kubernetes.io/instance-type"
@@ -20,8 +20,7 @@ CORES = {"m.large": 2, "m.xlarge": 4, "m.2xlarge": 8, "m.4xlarge": 16}
 PRICES = "".join(f"{name},{cores * 0.05:.2f}\n" for name, cores in CORES.items())
 APART = {"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [
     {"labelSelector": {"matchLabels": {"app": "web"}}, "topologyKey": "kubernetes.io/hostname"}]}}
-UNUSED_BUDGET = thing("policy/v1", "PodDisruptionBudget", "other", spec={"selector": {"matchLabels": {"app": "other"}}},
-                      status={"disruptionsAllowed": 1})
+UNUSED_BUDGET = pdb("other", 1)
 
 
 def among(key, *values):

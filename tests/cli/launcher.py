@@ -14,12 +14,16 @@ def program() -> pathlib.Path:
     return pathlib.Path(sys.argv[1], "tightfit").resolve()
 
 
-def launch(*words: str | pathlib.Path, **options: Any) -> "subprocess.CompletedProcess[Any]":
+def launch(*words: str | pathlib.Path, tightfit: str | pathlib.Path = "", **options: Any) -> "subprocess.CompletedProcess[Any]":
     """Takes the options of subprocess.run. By default the program runs in ROOT, reads nothing, and its output is returned as text."""
     defaults: dict[str, Any] = {"cwd": ROOT, "stdout": subprocess.PIPE, "stderr": subprocess.PIPE, "text": True}
     if options.get("input") is None:
         defaults["stdin"] = subprocess.DEVNULL
-    return subprocess.run([program(), *words], check=options.pop("check", False), **(defaults | options))
+    return subprocess.run([tightfit or program(), *words], check=options.pop("check", False), **(defaults | options))
+
+
+def start(*words: str, **options: Any) -> "subprocess.Popen[bytes]":
+    return subprocess.Popen([program(), *words], stdin=subprocess.PIPE, stdout=subprocess.PIPE, **options)
 
 
 def bash(script: str, cwd: str | pathlib.Path, stand_ins: str | pathlib.Path) -> "subprocess.CompletedProcess[str]":

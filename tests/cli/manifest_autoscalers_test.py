@@ -8,12 +8,11 @@ import tempfile
 
 from launcher import launch, main
 from manifests_test import CLUSTER, GATE, Case, changed, text, unnamed
-from small_cluster import document, meta, pod, run, thing, workload
+from small_cluster import document, hpa, listing, meta, pod, run, thing, workload
 
 
 def autoscaler(least, most, name="web"):
-    target = {"apiVersion": "apps/v1", "kind": "Deployment", "name": name}
-    return thing("autoscaling/v2", "HorizontalPodAutoscaler", name, spec={"scaleTargetRef": target, "minReplicas": least, "maxReplicas": most})
+    return hpa(name, name, minReplicas=least, maxReplicas=most)
 
 
 def scaled(name="web", replicas=None):
@@ -31,7 +30,7 @@ def ask_live(words, **lists):
     with tempfile.TemporaryDirectory() as name:
         folder = pathlib.Path(name)
         for file, items in lists.items():
-            (folder / file).write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": items}))
+            (folder / file).write_text(listing(items))
         (folder / "kubectl").write_text('#!/bin/sh\ncase "$*" in *nodes,*) cat all;; *horizontalpod*) cat hpa;; *rollouts*) cat argo;; *) exit 1;; esac\n')
         (folder / "kubectl").chmod(0o755)
         return launch(*words, cwd=folder, env={"PATH": name + os.pathsep + os.defpath})

@@ -9,7 +9,7 @@ import string
 import unittest
 
 from launcher import main
-from small_cluster import meta, node, pod, run, said, thing, workload
+from small_cluster import limit_range, meta, node, pdb, pod, quota_of, run, said, thing, workload
 
 CHART = pathlib.Path(__file__).resolve().parent / "data/rendered-chart.yaml"
 GATE = ("--fail-on", "podsWaiting > 0", "--assume-complete", "--orders", "1")
@@ -95,8 +95,8 @@ class HelmAndKustomize(Case):
         self.apply([unnamed(workload("cart"))], "-n", "staging", *GATE[:3])
 
     def test_no_gate_passes_on_the_guessed_namespace_of_limits(self):
-        quota = unnamed(thing("v1", "ResourceQuota", "small", spec={"hard": {"requests.cpu": "1"}}))
-        limits = unnamed(thing("v1", "LimitRange", "small", spec={"limits": [{"type": "Container", "max": {"cpu": "100m"}}]}))
+        quota = unnamed(quota_of("small", {"requests.cpu": "1"}))
+        limits = unnamed(limit_range("small", max={"cpu": "100m"}))
         for each in quota, limits:
             self.assertIn(f"a {each['kind']} names no namespace", self.apply([workload("cart", 2), each], *GATE[:3], status=3))
             self.apply([workload("cart", 2), each], "-n", "team", *GATE[:3], status=1)
@@ -128,7 +128,7 @@ class HelmAndKustomize(Case):
             self.assertEqual(("stalls" in answer, "--add-nodes auto" in answer), (True, helps), answer)
 
     def test_drain_takes_the_namespace_of_a_budget(self):
-        budget = text(unnamed(thing("policy/v1", "PodDisruptionBudget", "web", spec={"minAvailable": 2, "selector": {"matchLabels": {"app": "web"}}})))
+        budget = text(unnamed(pdb("web", minAvailable=2)))
         for words, expected in (["-n", "team"], "team/web"), ([], "but its pods run in team; pass -n team"), (["-n", "taem"], "pass -n team"):
             done = run(CLUSTER, "drain", "a", "-f", "budget", "--assume-complete", *words, budget=budget)
             self.assertEqual(done.returncode, 1, done)
@@ -145,7 +145,7 @@ class HelmAndKustomize(Case):
             (three, {"minAvailable": "67%"}, False), (three, {"maxUnavailable": "1%"}, True), (three, {"maxUnavailable": 0}, False), (three, {}, False),
             (short, {"maxUnavailable": 1}, False), (short, {"maxUnavailable": 2}, True), (unready, {"minAvailable": 2}, False),
         ):
-            budget = thing("policy/v1", "PodDisruptionBudget", "web", spec={**bound, "selector": {"matchLabels": {"app": "web"}}}, status={"disruptionsAllowed": 0})
+            budget = pdb("web", 0, **bound)
             done = run(items, "drain", "a", "-f", "budget", "--assume-complete", budget=text(budget))
             self.assertEqual(done.returncode, 0 if allows else 1, (bound, done))
 
@@ -255,7 +255,7 @@ class Mistakes(Case):
         for item, words in (
             (devices, "did you mean nodeName?"),
             (thing("resource.k8s.io/v1", "ResourceClaim", "c", spec={"devices": {"requests": [request]}}), "requests[0].exactly"),
-            (thing("v1", "ResourceQuota", "q", spec={"hard": {"request.cpu": "1"}}), "did you mean requests.cpu?"),
+            (quota_of("q", {"request.cpu": "1"}), "did you mean requests.cpu?"),
             (thing("v1", "ResourceQouta", "q"), "did you mean ResourceQuota?"),
             (thing("karpenter.sh/v1", "NodePool", "p", spec={"disruption": {"consolidationPolicy": "WhenEmpy"}}), "did you mean WhenEmpty?"),
             *((thing("karpenter.sh/v1", "NodePool", "p", spec={"disruption": {"consolidateAfter": each}}), "must be Never, or a duration") for each in ("never", "30", "5min", "1d")),
@@ -367,8 +367,8 @@ class OneLetter(unittest.TestCase):
                        tolerations=[{"key": "k", "operator": "Exists", "effect": "NoSchedule"}], preemptionPolicy="Never",
                        topologySpreadConstraints=[{"maxSkew": 1, "topologyKey": "z", "whenUnsatisfiable": "ScheduleAnyway", "nodeTaintsPolicy": "Honor"}])
         new["spec"]["strategy"] = {"type": "RollingUpdate", "rollingUpdate": {"maxSurge": 1, "maxUnavailable": 1}}
-        quota = thing("v1", "ResourceQuota", "q", spec={"hard": {"requests.cpu": "3"}, "scopes": ["NotBestEffort"]})
-        bounds = thing("v1", "LimitRange", "l", spec={"limits": [{"type": "Container", "default": {"cpu": "2"}}]})
+        quota = quota_of("q", {"requests.cpu": "3"}, scopes=["NotBestEffort"])
+        bounds = limit_range("l", default={"cpu": "2"})
         self.check([new, quota, bounds], "simulate", "--pods", "new", "--orders", "1")
 
     def test_objects_behind_a_dump(self):

@@ -14,6 +14,8 @@ import subprocess
 import sys
 import tempfile
 
+from launcher import launch
+
 HERE = pathlib.Path(__file__).resolve().parent
 EXAMPLES = HERE.parents[1] / "configs/examples"
 SKIPPED = 77
@@ -31,26 +33,25 @@ COMMANDS = [
 ]
 
 
-def run(folder, library, command, at=0, all_after=False):
+def run(library, command, at=0, all_after=False):
     environment = {**os.environ, "LD_PRELOAD": str(library), "LC_ALL": "C.UTF-8"}
     if at > 0:
         environment["FAIL_AT"] = str(at)
     if all_after:
         environment["FAIL_ALL"] = "1"
-    process = subprocess.run(
-        [folder / "tightfit", *command.split()], cwd=EXAMPLES, env=environment, capture_output=True,
-        stdin=(EXAMPLES / "resource-bin-packing.yaml").open("rb"), timeout=120, check=False)
+    process = launch(*command.split(), cwd=EXAMPLES, env=environment, text=False,
+                     stdin=(EXAMPLES / "resource-bin-packing.yaml").open("rb"), timeout=120)
     return process.returncode, process.stdout, process.stderr
 
 
-def allocations(folder, library, command, fine):
+def allocations(library, command, fine):
     """About how many allocations a run makes; after them nothing fails."""
     low, high = 0, 1
-    while run(folder, library, command, high, True) != fine:
+    while run(library, command, high, True) != fine:
         low, high = high, high * 2
     while high - low > max(1, high // 20):
         middle = (low + high) // 2
-        if run(folder, library, command, middle, True) == fine:
+        if run(library, command, middle, True) == fine:
             high = middle
         else:
             low = middle
@@ -61,21 +62,20 @@ def main():
     if len(sys.argv) != 2 or sys.argv[1] == "--help":
         print(__doc__)
         sys.exit(0 if sys.argv[1:] == ["--help"] else 2)
-    folder = pathlib.Path(sys.argv[1]).resolve()
     wrong, runs = [], 0
     with tempfile.TemporaryDirectory() as scratch, concurrent.futures.ThreadPoolExecutor(2) as pool:
         library = pathlib.Path(scratch) / "failing_malloc.so"
         subprocess.run(["cc", "-O1", "-shared", "-fPIC", "-o", library, HERE / "failing_malloc.c"], check=True)
-        if run(folder, library, "version")[0] != 0:
+        if run(library, "version")[0] != 0:
             print("not with this build: a sanitizer has an allocator of its own")
             sys.exit(SKIPPED)
         for command in COMMANDS:
-            fine = run(folder, library, command)
-            many = allocations(folder, library, command, fine)
+            fine = run(library, command)
+            many = allocations(library, command, fine)
             # The first ones, in which libraries initialise, and a sample of the rest.
             places = sorted({*range(1, 20), *range(20, many, max(1, many // 60))})
             cases = [(at, all_after) for at in places for all_after in (False, True)]
-            for case, got in zip(cases, pool.map(lambda case, c=command: run(folder, library, c, *case), cases)):
+            for case, got in zip(cases, pool.map(lambda case, c=command: run(library, c, *case), cases)):
                 status, stdout, stderr = got
                 runs += 1
                 said = [line for line in stderr.splitlines() if line not in fine[2].splitlines()]

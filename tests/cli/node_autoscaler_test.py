@@ -5,7 +5,7 @@ import json
 import unittest
 
 from launcher import main
-from small_cluster import document, meta, node, pod, run, said, thing, workload
+from small_cluster import document, meta, node, pdb, pod, resource_slice, run, said, thing, workload
 
 CA = "cluster-autoscaler.kubernetes.io/"
 SAFE = CA + "safe-to-evict"
@@ -22,8 +22,7 @@ def web(notes=None, name="web-1", on="a", **fields):
 
 
 def budget(allowed, name="web", namespace="team", **spec):
-    return thing("policy/v1", "PodDisruptionBudget", name, namespace,
-                 spec={"selector": {"matchLabels": {"app": "web"}}, **spec}, status={"disruptionsAllowed": allowed})
+    return meta(pdb("web", allowed, **spec), name=name, namespace=namespace)
 
 
 def autoscaler(version, *args):
@@ -82,9 +81,7 @@ class ClusterAutoscaler137At33c3f97(Rules):
 
     def test_only_the_fullest_pool_of_devices_counts_from_1_35(self):
         def devices(driver, count):
-            return thing("resource.k8s.io/v1", "ResourceSlice", driver, spec={
-                "driver": driver, "nodeName": "a", "pool": {"name": "a", "generation": 1, "resourceSliceCount": 1},
-                "devices": [{"name": f"d{number}"} for number in range(count)]})
+            return resource_slice(driver, driver, "a", [{"name": f"d{number}"} for number in range(count)])
 
         results = [{"request": "gpu", "driver": "gpu.example", "pool": "a", "device": f"d{number}"} for number in range(3)]
         claim = thing("resource.k8s.io/v1", "ResourceClaim", "gpus", status={"allocation": {"devices": {"results": results}}},

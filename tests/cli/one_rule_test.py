@@ -6,13 +6,13 @@ import unittest
 
 from launcher import main
 from seeded_clusters import GPU, GROUP, OLD, ZONE, chart, deployment, node_pool, pool_node, system_pod
-from small_cluster import document, meta, node, pod, run, said, thing, workload
+from small_cluster import document, meta, node, pod, run, said, scheduler_config, thing, workload
 
 PERIOD = ("simulate", "--runs=1", "--rollout-interval=0", "--assume-complete")
 
 
 def config(*profiles):
-    return json.dumps({"apiVersion": "kubescheduler.config.k8s.io/v1", "kind": "KubeSchedulerConfiguration", "profiles": profiles})
+    return scheduler_config(profiles=profiles)
 
 
 def packing(*resources, **more):

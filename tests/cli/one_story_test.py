@@ -9,8 +9,8 @@ import tempfile
 import unittest
 
 from launcher import launch, main
-from seeded_clusters import GPU, KUBECTL, ZONE, listing, seeded_cluster
-from small_cluster import workload
+from seeded_clusters import GPU, KUBECTL, ZONE, seeded_cluster
+from small_cluster import listing, workload
 
 # These rules keep a node whatever happens to the other nodes.
 LASTING = {"NotAutoscaled", "NotInitialized", "NotEnoughPdb", "NodeGroupMinSizeReached"}

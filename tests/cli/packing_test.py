@@ -2,11 +2,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """The policies pack pods with owners, keep their replicas apart, and need no editing for any kind of GPU."""
 import collections
-import json
 import unittest
 
 from launcher import ROOT, main
-from small_cluster import document, node, pod, run, said, thing, workload
+from small_cluster import document, node, pod, resource_slice, run, said, scheduler_config, thing, workload
 
 POLICIES = "pack-gpus", "pack-gpus-spread-cpu", "best-fit"
 GPU, MIG, AMD, ZONE = "nvidia.com/gpu", "nvidia.com/mig-1g.10gb", "amd.com/gpu", "topology.kubernetes.io/zone"
@@ -36,8 +35,7 @@ def stock(resources, disabled=(), **plugins):
     plugins["NodeResourcesFit"] = {"scoringStrategy": {"type": "MostAllocated", "resources": [{"name": name, "weight": 8} for name in resources]}}
     profile = {"plugins": {"score": {"disabled": [{"name": name} for name in disabled]}},
                "pluginConfig": [{"name": name, "args": args} for name, args in plugins.items()]}
-    return json.dumps({"apiVersion": "kubescheduler.config.k8s.io/v1", "kind": "KubeSchedulerConfiguration", "percentageOfNodesToScore": 100,
-                       "clientConnection": {"kubeconfig": "scheduler.conf"}, "profiles": [profile]}, indent=1)
+    return scheduler_config(percentageOfNodesToScore=100, clientConnection={"kubeconfig": "scheduler.conf"}, profiles=[profile], indent=1)
 
 
 class Policies(unittest.TestCase):
@@ -54,9 +52,7 @@ class Policies(unittest.TestCase):
             claim = {"spec": {"devices": {"requests": [{"name": "gpu", "exactly": {"deviceClassName": driver}}]}}}
             items = [thing(api, "DeviceClass", driver, spec={}), thing(api, "ResourceClaimTemplate", "gpu", spec=claim)]
             for i, devices in enumerate((8, 4, 8, 4, 8)):
-                items += [node(f"n{i}"), thing(api, "ResourceSlice", f"n{i}", spec={
-                    "driver": driver, "nodeName": f"n{i}", "pool": {"name": f"n{i}", "generation": 1, "resourceSliceCount": 1},
-                    "devices": [{"name": f"gpu-{k}"} for k in range(devices)]})]
+                items += [node(f"n{i}"), resource_slice(f"n{i}", driver, f"n{i}", [{"name": f"gpu-{k}"} for k in range(devices)])]
             items += replicas("a", 8, cpu="100m", resourceClaims=[{"name": "gpu", "resourceClaimTemplateName": "gpu"}])
             for policy in POLICIES:
                 self.assertEqual(placed(items, policy)["a"], {"n1": 4, "n3": 4}, (driver, policy))

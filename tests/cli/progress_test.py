@@ -4,27 +4,19 @@
 
 usage: progress_test.py BIN_FOLDER
 """
-import json
 import os
-import pathlib
 import pty
-import subprocess
-import sys
 import time
 
-NODES = {"apiVersion": "v1", "kind": "List", "items": [
-    {"apiVersion": "v1", "kind": "Node", "metadata": {"name": "a"},
-     "status": {"allocatable": {"cpu": "4", "memory": "8Gi", "pods": "10"}}},
-    {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "web"},
-     "spec": {"containers": [{"name": "app", "resources": {"requests": {"cpu": "1"}}}]}}]}
-TEXT = json.dumps(NODES).encode()
+import launcher
+from small_cluster import bare_node, bare_pod, listing
+
+TEXT = listing([bare_node("a", {"memory": "8Gi", "pods": "10"}), bare_pod("web", "default")]).encode()
 CLEARED = b"\r\x1b[K"
 
 
-def start(program, stderr, **environment):
-    command = [program, "score", "--pod", "web", "-o", "name", "-f", "-"]
-    return subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=stderr,
-                            env={**os.environ, "TERM": "xterm", **environment})
+def start(stderr, **environment):
+    return launcher.start("score", "--pod", "web", "-o", "name", "-f", "-", stderr=stderr, env={**os.environ, "TERM": "xterm", **environment})
 
 
 def finish(process):
@@ -36,9 +28,9 @@ def finish(process):
     assert answer == b"node/a\n", answer
 
 
-def on_terminal(program):
+def on_terminal():
     terminal, end = pty.openpty()
-    process = start(program, end)
+    process = start(end)
     process.stdin.write(TEXT[:100])
     process.stdin.flush()
     shown = b""
@@ -58,11 +50,11 @@ def on_terminal(program):
     assert shown.count(b"\n") == 0, shown
 
 
-def elsewhere(program):
+def elsewhere():
     """There is no progress in a pipe or on a terminal that cannot clear a line."""
     for dumb in (False, True):
         terminal, end = pty.openpty() if dumb else os.pipe()
-        process = start(program, end, **({"TERM": "dumb"} if dumb else {}))
+        process = start(end, **({"TERM": "dumb"} if dumb else {}))
         process.stdin.write(TEXT[:100])
         process.stdin.flush()
         time.sleep(2)  # long enough for progress to appear
@@ -77,26 +69,25 @@ def elsewhere(program):
         os.close(terminal)
 
 
-def verdict(program):
+def verdict():
     """On a terminal a valid file gives a line, too; programs get only problems."""
     head = b"apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\n"
     head += b"clientConnection: {kubeconfig: /etc/kubernetes/scheduler.conf}\n"
     for more, expected in ((b"", b"No problem found.\r\n"), (b"parallelism: 0\n", b"\r\n1 error.\r\n")):
         terminal, end = pty.openpty()
-        subprocess.run([program, "validate", "-"], input=head + more, stdout=end, check=False)
+        launcher.launch("validate", "-", input=head + more, stdout=end, text=False)
         shown = os.read(terminal, 1000)
         assert shown.endswith(expected), shown
         os.close(end)
         os.close(terminal)
-        piped = subprocess.run([program, "validate", "-"], input=head + more, capture_output=True, check=False).stdout
+        piped = launcher.launch("validate", "-", input=head + more, text=False).stdout
         assert piped.count(b"\n") == (1 if more else 0), piped
 
 
 def main():
-    program = str(pathlib.Path(sys.argv[1], "tightfit"))
-    on_terminal(program)
-    elsewhere(program)
-    verdict(program)
+    on_terminal()
+    elsewhere()
+    verdict()
 
 
 if __name__ == "__main__":

@@ -2,9 +2,10 @@
 """Asks tightfit what the real cluster-autoscaler was asked in data/cluster-autoscaler."""
 import json
 import pathlib
-import subprocess
 import tarfile
 from typing import Any
+
+from launcher import launch
 
 ARCHIVE = pathlib.Path(__file__).resolve().parent / "data/cluster-autoscaler/recordings.tar.xz"
 # The other flags of a recording are timers.
@@ -24,8 +25,8 @@ def ask(program: str, folder: pathlib.Path, recording: Any, *words: str) -> Any:
     """The answer as JSON about the folder's cluster, with the flags of the recording."""
     flags = [f"{name}={value}" for name, value in recording["flags"].items() if name.startswith(KNOWN_FLAGS)]
     flags += [f"nodes={least}:1000:{group}" for group, least in recording.get("minSizes", {}).items()]
-    command = [program, *words, "-f", str(folder / "cluster.json"), "-o", "json", *(f"--autoscaler-flag={flag}" for flag in flags)]
-    return json.loads(subprocess.run(command, capture_output=True, check=True).stdout)
+    command = [*words, "-f", str(folder / "cluster.json"), "-o", "json", *(f"--autoscaler-flag={flag}" for flag in flags)]
+    return json.loads(launch(*command, tightfit=program, cwd=None, check=True).stdout)
 
 
 def forecast(program: str, folder: pathlib.Path, run: Any, *words: str) -> tuple[int, int, int]:

@@ -5,7 +5,7 @@ import json
 import unittest
 
 from launcher import main
-from small_cluster import document, meta, node, pod, run, said, thing, workload
+from small_cluster import document, meta, node, pod, run, said, thing, with_spec, workload
 
 GATE = ("--fail-on", "rolloutsStalled > 0", "--fail-on", "podsWaiting > now", "--orders", "3")
 WAITING = ("--fail-on", "podsWaiting > 0")
@@ -14,11 +14,6 @@ CLUSTER = [node("a"), node("b"), pod("web-1", "a", serviceAccountName="default")
 
 def text(manifests):
     return manifests if isinstance(manifests, str) else "\n".join(map(json.dumps, manifests))
-
-
-def with_spec(item, **fields):
-    item["spec"].update(fields)
-    return item
 
 
 def job(cpu="1", **fields):

@@ -8,6 +8,7 @@ import copy
 import json
 import unittest
 
+import small_cluster as build
 from devices_test import API, GPU, RESOURCE, cel, cluster, gpu_class, gpus, template, wants
 from launcher import launch, main
 from small_cluster import NOW, document, meta, node, pod, run, said, thing, workload
@@ -101,26 +102,26 @@ class Requests(Releases):
 class Admission(Releases):
     def test_pod_level_resources_excuse_only_what_they_state(self):
         for entry, created in ("limits.memory", False), ("limits.cpu", False), ("requests.cpu", True):
-            quota = thing("v1", "ResourceQuota", "share", spec={"hard": {entry: "10Gi"}})
+            quota = build.quota_of("share", {entry: "10Gi"})
             new = workload("new", containers=[container("main")], resources={"requests": {"cpu": "1"}})
             self.check([node("a"), quota, new], fits, True, created)
 
     def test_limit_range_adds_up_partial_limits(self):
         for most, created in ("1", True), ("999m", False):
-            bounds = thing("v1", "LimitRange", "bounds", spec={"limits": [{"type": "Pod", "max": {"cpu": most}}]})
+            bounds = build.limit_range("bounds", "Pod", max={"cpu": most})
             containers = [container("main", {"cpu": "500m"}, {"cpu": "1"}), container("log", {"cpu": "100m"})]
             self.check([node("a"), bounds, workload("new", containers=containers)], fits, created, created)
 
     def test_ratio_at_its_bound(self):
         # In floating point 2007 / 1000 * 1000 is more than 2007.
         item = {"type": "Container", "maxLimitRequestRatio": {"cpu": "2007m"}}
-        bounds = thing("v1", "LimitRange", "bounds", spec={"limits": [item]})
+        bounds = build.limit_range("bounds", **item)
         for limit, before, after in ("2006m", True, True), ("2007m", False, True), ("2008m", False, False):
             self.check([node("a"), bounds, workload("new", limits={"cpu": limit})], fits, before, after)
 
     def test_quota_counts_the_cpu_of_devices(self):
         pinned = with_status(pod("pinned-1", "a", cpu="100m"), extraNodeAllocatableResources=[extra("", "1")])
-        quota = thing("v1", "ResourceQuota", "share", spec={"hard": {"requests.cpu": "2"}})
+        quota = build.quota_of("share", {"requests.cpu": "2"})
         self.check([node("a"), pinned, quota, workload("new")], fits, True, False)
 
 
@@ -133,7 +134,7 @@ class Decisions(Releases):
 
         unlabelled = {"matchExpressions": [{"key": "tier", "operator": "DoesNotExist"}]}
         for selector, labels, before, after in ({}, {"app": "db"}, 1, 5), (unlabelled, {}, 1, 5), (unlabelled, {"app": "db"}, 5, 5), (None, {}, 1, 1):
-            budget = thing("policy/v1", "PodDisruptionBudget", "all", "db", spec={"selector": selector}, status={"disruptionsAllowed": 0})
+            budget = meta(build.pdb("all", 0, selector=selector), namespace="db")
             guarded = meta(pod("guarded-1", "a", cpu="4", priority=1), namespace="db", labels=labels)
             items = [node("a"), node("b"), budget, guarded, pod("plain-1", "b", cpu="4", priority=5), pod("urgent-1", cpu="4", priority=9)]
             self.check(items, victim_priority, [before], [after])
@@ -251,7 +252,7 @@ class StatefulSets(unittest.TestCase):
         self.assertIn("stalls at 2 of 2 pods: it waits for pod db-0", self.update(38, strategy, unready=[0]))
 
     def test_surplus_pods_free_their_quota_first(self):
-        quota = thing("v1", "ResourceQuota", "share", spec={"hard": {"pods": "3"}})
+        quota = build.quota_of("share", {"pods": "3"})
         for minor, outcome in (37, "stalls"), (38, "finishes"):
             self.assertIn(outcome, self.update(minor, {}, missing=[1], more=[quota], replicas=3))
 
@@ -261,8 +262,7 @@ class Configuration(unittest.TestCase):
         for point, plugin, before, after in [
                 ("preFilter", "TaintToleration", True, False), ("preFilter", "NodeUnschedulable", True, False), ("preFilter", "NodeName", True, True),
                 ("permit", "DeferredPodScheduling", True, False), ("bind", "DeferredPodScheduling", False, True)]:
-            text = json.dumps({"apiVersion": "kubescheduler.config.k8s.io/v1", "kind": "KubeSchedulerConfiguration",
-                               "profiles": [{"plugins": {point: {"enabled": [{"name": plugin}]}}}]})
+            text = build.scheduler_config(profiles=[{"plugins": {point: {"enabled": [{"name": plugin}]}}}])
             for minor, valid in (37, before), (38, after):
                 done = launch("validate", "--target", f"upstream-1.{minor}", "-", input=text)
                 self.assertEqual(done.returncode, 0 if valid else 4, (point, plugin, minor, done.stdout))
@@ -273,9 +273,8 @@ class Autoscaler(unittest.TestCase):
         """What an autoscaler with a target of 100 % wants for one pod whose container main uses 4 cpu."""
         target = {"name": "cpu", "target": {"type": "Utilization", "averageUtilization": 100}}
         metric = {"type": "ContainerResource", "containerResource": {**target, "container": name}} if name else {"type": "Resource", "resource": target}
-        scaler = thing("autoscaling/v2", "HorizontalPodAutoscaler", "web", spec={
-            "scaleTargetRef": {"apiVersion": "apps/v1", "kind": "Deployment", "name": "web"}, "maxReplicas": 9, "metrics": [metric]})
-        usage = thing("metrics.k8s.io/v1beta1", "PodMetrics", "web-1", timestamp=NOW, window="15s", containers=[{"name": "main", "usage": {"cpu": "4"}}])
+        scaler = build.hpa(maxReplicas=9, metrics=[metric])
+        usage = build.pod_metrics("web-1", "15s", main={"cpu": "4"})
         items = [scaler, workload("web"), running, meta(usage, labels={"app": "web"})]
         done = run(items, "hpa", "explain", "--semantics", f"k8s-1.{minor}", "-o", "json")
         return "fails" if "FailedGet" in done.stdout + done.stderr else json.loads(done.stdout)["autoscalers"][0]["to"]

@@ -4,6 +4,7 @@
 import json
 import unittest
 
+import small_cluster as build
 from launcher import launch, main
 from small_cluster import document, meta, node, pod, run, said, thing, workload
 
@@ -15,18 +16,15 @@ APART = {"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [
 
 
 def budget(healthy, desired, expected, **spec):
-    status = {"disruptionsAllowed": max(0, healthy - desired), "currentHealthy": healthy, "desiredHealthy": desired, "expectedPods": expected}
-    return thing("policy/v1", "PodDisruptionBudget", "web", spec={"selector": {"matchLabels": {"app": "web"}}, **spec}, status=status)
+    return build.pdb("web", max(0, healthy - desired), {"currentHealthy": healthy, "desiredHealthy": desired, "expectedPods": expected}, **spec)
 
 
 def scaler(name="web", most=5):
-    target = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "web"}
-    return thing("autoscaling/v2", "HorizontalPodAutoscaler", name, spec={"scaleTargetRef": target, "maxReplicas": most})
+    return build.hpa(name, maxReplicas=most)
 
 
 def profiles(*names, **rest):
-    return json.dumps({"apiVersion": "kubescheduler.config.k8s.io/v1", "kind": "KubeSchedulerConfiguration",
-                       "profiles": [{"schedulerName": name} for name in names], **rest})
+    return build.scheduler_config(profiles=[{"schedulerName": name} for name in names], **rest)
 
 
 def blocker(items, rule, *flags):
@@ -126,10 +124,7 @@ class Budgets(unittest.TestCase):
 class OwnWorkload(unittest.TestCase):
     @staticmethod
     def local_volume(name, on):
-        terms = [{"matchExpressions": [{"key": "kubernetes.io/hostname", "operator": "In", "values": [on]}]}]
-        claim = thing("v1", "PersistentVolumeClaim", name, spec={"volumeName": name}, status={"phase": "Bound"})
-        volume = thing("v1", "PersistentVolume", name, spec={"nodeAffinity": {"required": {"nodeSelectorTerms": terms}}})
-        return [meta(claim, annotations={"pv.kubernetes.io/bind-completed": "yes"}), volume]
+        return [build.bound_claim(name, name), build.persistent_volume(name, {"kubernetes.io/hostname": [on]})]
 
     def test_a_stateful_set_keeps_a_pod_of_its_old_template(self):
         old = pod("db-0", owner="StatefulSet", cpu="500")

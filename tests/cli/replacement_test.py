@@ -7,6 +7,7 @@ import pathlib
 import tempfile
 import unittest
 
+import small_cluster as build
 from launcher import launch, main
 from small_cluster import NOW, meta, node, pod, run, said, thing, workload
 
@@ -43,7 +44,7 @@ def update(items, manifest):
 
 
 def defaults(**amounts):
-    return thing("v1", "LimitRange", "defaults", spec={"limits": [{"type": "Container", **amounts}]})
+    return build.limit_range("defaults", **amounts)
 
 
 def priority_class(name):
@@ -56,10 +57,9 @@ def namespace(level, version=None, **fields):
 
 
 def replica_set(app, status=None, **spec):
-    owner = [{"apiVersion": "apps/v1", "kind": "Deployment", "name": app, "controller": True}]
     made = workload(f"{app}-5c8d7", kind="ReplicaSet", **spec)
     made["spec"]["template"]["metadata"]["labels"]["pod-template-hash"] = "5c8d7"
-    return meta({**made, "status": status or {}}, uid="1", ownerReferences=owner)
+    return build.owned(meta({**made, "status": status or {}}, uid="1"), "Deployment", app)
 
 
 def explained(items, manifest, *more):
@@ -93,7 +93,7 @@ class Admission(Replacing):
     def test_a_pod_frees_only_the_quota_that_it_uses(self):
         items = pod("old-1", "a", containers=BARE), pod("db-1", "b", limits={"cpu": "2"}), defaults(default={"cpu": "1"})
         for hard, reasons in ("2", ["NotRecreated"]), ("3", []):
-            self.check(reasons, *items, thing("v1", "ResourceQuota", "team", spec={"hard": {"limits.cpu": hard}}, status={"used": {"limits.cpu": "2"}}))
+            self.check(reasons, *items, build.quota_of("team", {"limits.cpu": hard}, {"used": {"limits.cpu": "2"}}))
 
     def test_a_node_selector_must_not_contradict_the_runtime_class(self):
         items = [node("a", {"pool": "web"}), node("b", {"pool": "sandbox"}),
@@ -132,7 +132,7 @@ class Admission(Replacing):
         self.assertIn("namespace team is being deleted", explained([namespace("privileged", deletionTimestamp=NOW)], workload("web")))
 
     def test_a_pod_level_request_raises_the_limit_that_a_quota_counts(self):
-        quota = thing("v1", "ResourceQuota", "team", spec={"hard": {"limits.cpu": "1500m"}})
+        quota = build.quota_of("team", {"limits.cpu": "1500m"})
         new = json.dumps(workload("web", limits={"cpu": "1"}, resources={"requests": {"cpu": "2"}}))
         for release, refused in ("k8s-1.36", False), ("k8s-1.37", True):
             text = said([node("a"), quota], "explain", "deployment/web", "-f", "new", "--semantics", release, new=new)
@@ -141,11 +141,11 @@ class Admission(Replacing):
     def test_a_custom_kind_named_quota_hides_no_quota(self):
         """kubectl takes `quota` for that kind, so this one lists ResourceQuotas only by their full name."""
         items = [node("a"), pod("web-1", "a")]
-        quota = thing("v1", "ResourceQuota", "team", spec={"hard": {"pods": "1"}}, status={"used": {"pods": "1"}})
+        quota = build.quota_of("team", {"pods": "1"}, {"used": {"pods": "1"}})
         with tempfile.TemporaryDirectory() as name:
             folder = pathlib.Path(name)
             for file, listed in ("all", [*items, quota]), ("some", items), ("new", [workload("web", cpu="2")]):
-                (folder / file).write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": listed}))
+                (folder / file).write_text(build.listing(listed))
             (folder / "kubectl").write_text('#!/bin/sh\ncase "$*" in *nodes,*,resourcequotas,*) cat all;; *nodes,*) cat some;; *) exit 1;; esac\n')
             (folder / "kubectl").chmod(0o755)
             done = launch("simulate", "--pods", "new", "--fail-on", "rolloutsStalled > 0",
@@ -214,13 +214,8 @@ class Caveats(unittest.TestCase):
 class Start(unittest.TestCase):
     def outcome(self, mode="ReadWriteOnce", attached=True, others="bc", **spec):
         volumes = [{"name": "data", "persistentVolumeClaim": {"claimName": "data"}}]
-        claim = thing("v1", "PersistentVolumeClaim", "data", spec={"volumeName": "disk", "accessModes": [mode]}, status={"phase": "Bound"})
-        items = [*map(node, "a" + others), pod("chat-1", "a", volumes=volumes),
-                 meta(claim, annotations={"pv.kubernetes.io/bind-completed": "yes"}),
-                 thing("v1", "PersistentVolume", "disk", "", spec={"accessModes": [mode], "csi": {"driver": "block.test", "volumeHandle": "1"}})]
-        if attached:
-            source = {"attacher": "block.test", "nodeName": "a", "source": {"persistentVolumeName": "disk"}}
-            items.append(thing("storage.k8s.io/v1", "VolumeAttachment", "disk", "", spec=source))
+        claim, volume, attachment = build.attached_volume(mode)
+        items = [*map(node, "a" + others), pod("chat-1", "a", volumes=volumes), claim, volume, *([attachment] if attached else [])]
         manifest = workload("chat", cpu="2", volumes=volumes)
         manifest["spec"].update(spec)
         return update(items, manifest)

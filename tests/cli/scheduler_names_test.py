@@ -5,18 +5,18 @@ import json
 import unittest
 
 from launcher import main
-from small_cluster import document, node, pod, run, said, thing, workload
+from small_cluster import document, node, pdb, pod, run, said, scheduler_config, workload
 
 GKE = "gke.io/optimize-utilization-scheduler"
 ASSUMED = "is assumed to filter and score by kube-scheduler's defaults"
-BUDGET = thing("policy/v1", "PodDisruptionBudget", "none", spec={"selector": {"matchLabels": {"app": "none"}}})
+BUDGET = pdb("none")
 
 
 def packing(name):
     fit = {"name": "NodeResourcesFit", "args": {"scoringStrategy": {"type": "MostAllocated"}}}
     score = {"disabled": [{"name": "*"}], "enabled": [{"name": "NodeResourcesFit"}]}
     profile = {"schedulerName": name, "pluginConfig": [fit], "plugins": {"score": score}}
-    return json.dumps({"apiVersion": "kubescheduler.config.k8s.io/v1", "kind": "KubeSchedulerConfiguration", "profiles": [profile]})
+    return scheduler_config(profiles=[profile])
 
 
 def cluster(*schedulers):

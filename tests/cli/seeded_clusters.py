@@ -1,13 +1,11 @@
 # SPDX-License-Identifier: Apache-2.0
 """Clusters with GPUs, zones, node autoscalers and our chart, whose pods have owners."""
-import copy
-import json
 import random
 from collections.abc import Sequence
 from typing import Any
 
 from launcher import ROOT
-from small_cluster import NOW, Object, meta, node, pod, thing, workload
+from small_cluster import NOW, Object, meta, node, owned, pdb, pod, thing, workload
 
 ZONE = "topology.kubernetes.io/zone"
 GROUP = "eks.amazonaws.com/nodegroup"
@@ -26,19 +24,13 @@ esac
 """
 
 
-def listing(items: list[Object]) -> str:
-    return json.dumps({"apiVersion": "v1", "kind": "List", "items": items})
-
-
 def deployment(name: str, nodes: Sequence[str], scheduler: str = "default-scheduler", **spec: Any) -> list[Object]:
     """A Deployment, its ReplicaSet, and a pod for each node; "" is a Pending pod. Only the pods name the scheduler."""
     top = meta(workload(name, len(nodes), **spec), creationTimestamp=OLD)
-    owner = {"apiVersion": "apps/v1", "kind": "Deployment", "name": name, "controller": True}
     labels = {"app": name, "pod-template-hash": "5c8d7"}
-    replicas = meta(copy.deepcopy(top) | {"kind": "ReplicaSet"}, name=f"{name}-5c8d7", ownerReferences=[owner])
-    replicas["spec"]["selector"]["matchLabels"] = replicas["spec"]["template"]["metadata"]["labels"] = labels
+    replicas = meta(workload(f"{name}-5c8d7", len(nodes), "ReplicaSet", labels, **spec), creationTimestamp=OLD)
     pods = [pod(f"{name}-5c8d7-{i}", on, since=OLD, schedulerName=scheduler, **spec) for i, on in enumerate(nodes)]
-    return [top, replicas, *(meta(each, labels=labels) for each in pods)]
+    return [top, owned(replicas, "Deployment", name), *(meta(each, labels=labels) for each in pods)]
 
 
 def system_pod(name: str, on: str, *command: str) -> Object:
@@ -99,9 +91,7 @@ def seeded_cluster(seed: int) -> list[Object]:
                 free[hosts[-1]][0] -= cpu
         items += deployment(f"w{i}", hosts, scheduler, cpu=f"{cpu}m", **({"more": {GPU: 1}, "limits": {GPU: 1}} if gpus else {}))
         allowed = int(rng.random() > 0.15)
-        items.append(meta(thing("policy/v1", "PodDisruptionBudget", f"w{i}", spec={"selector": {"matchLabels": {"app": f"w{i}"}}},
-                                status={"disruptionsAllowed": allowed, "currentHealthy": len(hosts), "desiredHealthy": len(hosts) - allowed}),
-                          creationTimestamp=NOW))
+        items.append(meta(pdb(f"w{i}", allowed, {"currentHealthy": len(hosts), "desiredHealthy": len(hosts) - allowed}), creationTimestamp=NOW))
     if rng.random() < 0.3:
         items += deployment("train", [""], scheduler, cpu="100m", more={GPU: 2}, limits={GPU: 2})
     return items

@@ -5,7 +5,7 @@ import json
 import unittest
 
 from launcher import main
-from small_cluster import NOW, meta, node, pod, run, thing, workload
+from small_cluster import NOW, bound_claim, hpa, meta, node, persistent_volume, pod, run, thing, workload
 
 HOST, ZONE = "kubernetes.io/hostname", "topology.kubernetes.io/zone"
 WAITING, STALLED = ("--fail-on", "podsWaiting > 0"), ("--fail-on", "rolloutsStalled > 0")
@@ -34,11 +34,8 @@ def claim(mode="ReadWriteOnce", of="disk"):
 
 def bound(name="data", **required):
     spec = {"accessModes": ["ReadWriteOnce"], "storageClassName": "disk"}
-    made = thing("v1", "PersistentVolumeClaim", name, spec={**spec, "volumeName": "old"}, status={"phase": "Bound"})
-    terms = [{"matchExpressions": [{"key": key, "operator": "In", "values": [value]} for key, value in required.items()]}]
-    reach = {"nodeAffinity": {"required": {"nodeSelectorTerms": terms}}} if required else {}
-    return [meta(made, annotations={"pv.kubernetes.io/bind-completed": "yes"}),
-            thing("v1", "PersistentVolume", "old", "", spec={**spec, "csi": {"driver": "disk.test", "volumeHandle": "1"}, **reach})]
+    reach = {key: [value] for key, value in required.items()}
+    return [bound_claim(name, "old", **spec), persistent_volume("old", reach, **spec, csi={"driver": "disk.test", "volumeHandle": "1"})]
 
 
 class Case(unittest.TestCase):
@@ -199,8 +196,7 @@ class Hooks(Case):
             self.assertNotIn("taken for an install", self.apply(ONE_NODE, [hook, workload("app")], *WAITING, status=1))
 
     def test_an_autoscaler_of_the_cluster_makes_no_upgrade(self):
-        target = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "web"}
-        scaler = meta(thing("autoscaling/v2", "HorizontalPodAutoscaler", "web", spec={"scaleTargetRef": target, "minReplicas": 2, "maxReplicas": 3}), uid="u")
+        scaler = meta(hpa(minReplicas=2, maxReplicas=3), uid="u")
         self.apply([*ONE_NODE, scaler], [self.hook("pre-install", "9"), workload("app")], *WAITING, status=1)
 
     def test_a_successful_sync_skips_some(self):

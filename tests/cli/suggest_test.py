@@ -13,7 +13,7 @@ import unittest
 
 from input_fixture import InputCase, listed
 from launcher import main, program
-from small_cluster import document, node, pod, run, said, thing
+from small_cluster import document, hpa, limit_range, node, pod, pod_metrics, resource_slice, run, said, thing
 
 EXAMPLES = pathlib.Path(__file__).resolve().parents[2] / "configs/examples"
 SSD = json.loads((EXAMPLES / "compare/cluster.json").read_text())["items"]
@@ -44,12 +44,10 @@ def dra_cluster(name, resource=None):
     spec = {"selectors": [{"cel": {"expression": f"device.driver == '{name}'"}}]}
     if resource:
         spec["extendedResourceName"] = resource
-    devices = {"driver": name, "nodeName": "gpu", "pool": {"name": "gpu", "generation": 1, "resourceSliceCount": 1},
-               "devices": [{"name": f"g{i}"} for i in range(6)]}
     claim = pod("train-0", "gpu", owner="Job", resourceClaims=[{"name": "one", "resourceClaimTemplateName": "one"}])
     claim["status"]["phase"] = "Succeeded"
     return [node("gpu"), node("cpu"), pod("web-1", "cpu"), pod("api-1", "gpu"), claim, thing("resource.k8s.io/v1", "DeviceClass", name, "", spec=spec),
-            thing("resource.k8s.io/v1", "ResourceSlice", "slice", "", spec=devices)]
+            resource_slice("slice", name, "gpu", [{"name": f"g{i}"} for i in range(6)])]
 
 
 class Suggest(unittest.TestCase):
@@ -148,14 +146,12 @@ def advice(answer):
 
 
 def usage(name, cpu, memory="900Mi"):
-    return thing("metrics.k8s.io/v1beta1", "PodMetrics", name, timestamp="2026-12-01T12:00:00Z", window="30s",
-                 containers=[{"name": "main", "usage": {"cpu": cpu, "memory": memory}}])
+    return pod_metrics(name, "30s", main={"cpu": cpu, "memory": memory})
 
 
 def autoscaler(name, percent):
     metric = {"type": "Resource", "resource": {"name": "cpu", "target": {"type": "Utilization", "averageUtilization": percent}}}
-    return thing("autoscaling/v2", "HorizontalPodAutoscaler", name,
-                 spec={"scaleTargetRef": {"apiVersion": "apps/v1", "kind": "Deployment", "name": name}, "maxReplicas": 9, "metrics": [metric]})
+    return hpa(name, name, maxReplicas=9, metrics=[metric])
 
 
 def option(answer, name):
@@ -245,7 +241,7 @@ class Options(unittest.TestCase):
     def test_it_says_first_what_bends_the_figures(self):
         self.assertIn("adds nodes for 2 Pending pods", document([*FULL, pod("z-0", cpu="3"), pod("z-1", cpu="3")], "suggest")["baseline"]["detail"])
         self.assertRegex(said(HALF_FULL, "suggest", "--autoscaler-flag=scale-down-enabled=false"), "^Not sure: cluster-autoscaler removes no node")
-        limits = thing("v1", "LimitRange", "small", spec={"limits": [{"type": "Container", "default": {"cpu": "200m"}}]})
+        limits = limit_range("small", default={"cpu": "200m"})
         refused = [*HALF_FULL[:8], *HALF_FULL[8::3], limits]
         self.assertEqual(option(document(refused, "suggest"), "cluster-autoscaler")["standing"], "Harmful")
         self.assertRegex(said(refused, "suggest", "--autoscaler=cluster-autoscaler"), "^Not sure: .*the room of pods that stop running")

@@ -10,13 +10,12 @@ about; kube-scheduler's own defaults are fine.
 """
 import concurrent.futures
 import json
-import pathlib
 import re
-import subprocess
 import sys
 import xml.etree.ElementTree
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
+from launcher import ROOT, launch
+
 DATA = ROOT / "tests/cli/data/validate"
 FINE, FINDINGS, INVALID = 0, 1, 4
 
@@ -64,20 +63,17 @@ def cases():
         yield name, flags.split(), text, expected
 
 
-def validate(folder, text, *flags):
+def validate(text, *flags):
     """Exit status and problems from the JSON output."""
-    process = subprocess.run(
-        [folder / "tightfit", "validate", "-", "-o", "json", *flags], input=text.encode(),
-        capture_output=True, timeout=60, check=False,
-    )
+    process = launch("validate", "-", "-o", "json", *flags, input=text.encode(), text=False, timeout=60)
     if process.stderr:
         raise SystemExit(f"stderr: {process.stderr.decode()}")
     return process.returncode, json.loads(process.stdout)["files"][0]["problems"]
 
 
-def check_fault(folder, case):
+def check_fault(case):
     name, flags, text, expected = case
-    status, problems = validate(folder, text, *flags)
+    status, problems = validate(text, *flags)
     got = {(p["line"], p["column"], p["rule"]) for p in problems}
     wrong = [f"{name}: not found: {p}" for p in sorted(expected - got)]
     wrong += [f"{name}: found besides: {p}" for p in sorted(got - expected) if p[2] not in DEPLOYMENT]
@@ -87,8 +83,8 @@ def check_fault(folder, case):
     return wrong
 
 
-def check_verdict(folder, row):
-    status, problems = validate(folder, row["doc"])
+def check_verdict(row):
+    status, problems = validate(row["doc"])
     errors = sum(p["level"] == "error" for p in problems)
     stage = row["want"]["stage"]
     if (stage == "ok") == (status == FINE) and (errors > 0) == (status == INVALID):
@@ -96,15 +92,12 @@ def check_verdict(folder, row):
     return [f"{row['name']}: exit status {status}, kube-scheduler: {stage}"]
 
 
-def check_sarif(folder, case):
+def check_sarif(case):
     """SARIF matches its schema and the table, and its columns count characters."""
     import jsonschema
 
     name, flags, text, expected = case
-    process = subprocess.run(
-        [folder / "tightfit", "validate", "-", "-o", "sarif", *flags], input=text.encode(),
-        capture_output=True, timeout=60, check=False,
-    )
+    process = launch("validate", "-", "-o", "sarif", *flags, input=text.encode(), text=False, timeout=60)
     document = json.loads(process.stdout)
     schema = json.loads((DATA / "sarif-2.1.0.schema.json").read_text())
     wrong = [f"{name}: {e.message}" for e in jsonschema.Draft4Validator(schema).iter_errors(document)]
@@ -120,16 +113,12 @@ def check_sarif(folder, case):
     return wrong + [f"{name}: SARIF differs: {p}" for p in sorted(expected ^ got) if p[2] not in DEPLOYMENT]
 
 
-def check_ci_forms(folder, case):
+def check_ci_forms(case):
     """JUnit's XML and GitHub's annotations match the table."""
     name, flags, text, expected = case
 
     def form(output):
-        command = [folder / "tightfit", "validate", "-", "-o", output, *flags]
-        process = subprocess.run(
-            command, input=text.encode(), capture_output=True, timeout=60, check=False
-        )
-        return process.stdout.decode()
+        return launch("validate", "-", "-o", output, *flags, input=text.encode(), text=False, timeout=60).stdout.decode()
 
     wrong = []
     suite = xml.etree.ElementTree.fromstring(form("junit")).find("testsuite")
@@ -146,11 +135,11 @@ def check_ci_forms(folder, case):
     return wrong
 
 
-def check_quiet(folder, path):
+def check_quiet(path):
     flags = ["--strict"]
     if path.stem.startswith("defaults-"):
         flags += ["--target", path.stem.replace("defaults", "upstream")]
-    status, problems = validate(folder, path.read_text(), *flags)
+    status, problems = validate(path.read_text(), *flags)
     problems = [p for p in problems if p["rule"] != "no-kubeconfig"]  # right for a Deployment
     if path.stem.endswith("-0.2"):  # Default spreading does outvote the former policies.
         problems = [p for p in problems if p["rule"] != "packing-outvoted"]
@@ -177,7 +166,6 @@ def main():
     if len(sys.argv) != 2 or sys.argv[1] == "--help":
         print(__doc__)
         sys.exit(0 if sys.argv[1:] == ["--help"] else 2)
-    folder = pathlib.Path(sys.argv[1]).resolve()
     golden = (ROOT / "tests/golden/data/args_validation.jsonl").read_text().splitlines()
     tables = {
         "faulty files": (check_fault, list(cases()), 120),
@@ -190,7 +178,7 @@ def main():
     wrong = []
     with concurrent.futures.ThreadPoolExecutor(2) as pool:
         for name, (check, rows, least) in tables.items():
-            results = list(pool.map(lambda row, check=check: check(folder, row), rows))
+            results = list(pool.map(check, rows))
             print(f"{len(rows)} {name}")
             if len(rows) < least:
                 wrong.append(f"only {len(rows)} {name}")
