@@ -6,9 +6,6 @@ if(TIGHTFIT_SANITIZE)
   # Only the library is checked for undefined behaviour: checking the tests would double their build
   # time.
   add_link_options(-fsanitize=${TIGHTFIT_SANITIZE})
-  if(TIGHTFIT_SANITIZE MATCHES "address" AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-    add_link_options(-static-libasan)  # a fifth faster than the shared one
-  endif()
   string(REPLACE "address,undefined" "address" TIGHTFIT_SANITIZE "${TIGHTFIT_SANITIZE}")
   # A false warning of GCC about std::regex's own code with sanitizers.
   add_compile_options($<$<COMPILE_LANG_AND_ID:CXX,GNU>:-Wno-maybe-uninitialized>)

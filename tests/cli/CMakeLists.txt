@@ -29,8 +29,9 @@ foreach(script ${SCRIPTS})
   add_test(NAME cli.${name} COMMAND ${Python3_EXECUTABLE} ${script} ${PROJECT_BINARY_DIR}/bin)
   set_tests_properties(cli.${name} PROPERTIES TIMEOUT 900)
 endforeach()
-set_tests_properties(cli.memory PROPERTIES SKIP_RETURN_CODE 77)  # under sanitizers
 if(TIGHTFIT_SANITIZE)
-  # They make many forecasts, and this build is not optimized.
+  # It replaces malloc, and a sanitizer has an allocator of its own.
+  set_tests_properties(cli.memory PROPERTIES DISABLED ON)
+  # They make many forecasts, which the sanitizers slow down many times.
   set_tests_properties(cli.suggest cli.karpenter cli.one_story PROPERTIES TIMEOUT 3600)
 endif()

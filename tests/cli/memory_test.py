@@ -18,7 +18,6 @@ from launcher import launch
 
 HERE = pathlib.Path(__file__).resolve().parent
 EXAMPLES = HERE.parents[1] / "configs/examples"
-SKIPPED = 77
 COMMANDS = [
     "version",
     "score -f cluster.json -o yaml",
@@ -66,9 +65,6 @@ def main():
     with tempfile.TemporaryDirectory() as scratch, concurrent.futures.ThreadPoolExecutor(2) as pool:
         library = pathlib.Path(scratch) / "failing_malloc.so"
         subprocess.run(["cc", "-O1", "-shared", "-fPIC", "-o", library, HERE / "failing_malloc.c"], check=True)
-        if run(library, "version")[0] != 0:
-            print("not with this build: a sanitizer has an allocator of its own")
-            sys.exit(SKIPPED)
         for command in COMMANDS:
             fine = run(library, command)
             many = allocations(library, command, fine)
