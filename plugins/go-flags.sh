@@ -1,5 +1,6 @@
 # shellcheck shell=bash
 # SPDX-License-Identifier: Apache-2.0
+# shellcheck disable=SC2089,SC2090 # Go itself reads the quotes in GOFLAGS.
 # Sourced by the scripts that compile Go. Go's cache serves a package only to builds with the same flags, so these
 # scripts compile Kubernetes once between them. The caller's own flags come last, and win.
 #
