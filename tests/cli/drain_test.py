@@ -247,6 +247,15 @@ class Advice(unittest.TestCase):
         items = [node("a"), pod("x", "", 3, phase="Pending"), *kept("b", 2), *kept("c", 2)]
         self.assertEqual(listed(items), [])
 
+    def test_a_node_stays_for_each_pending_pod_that_lacks_room(self):
+        def staying(items):
+            return sum("PendingPod" in reasons(each) for each in plan(items).values())
+        half_full = [each for name in "abcd" for each in (node(name), pod(f"web-{name}", name, 1.5))]
+        self.assertEqual(staying([*half_full, *(pod(name, "", 3, phase="Pending") for name in ("x", "y"))]), 2)
+        # One node lacks cpu, and the other lacks memory.
+        unequal = [node("a"), node("b"), pod("web-1", "a", 2), build.pod("db-1", "b", cpu="100m", more={"memory": "10Gi"})]
+        self.assertEqual(staying([*unequal, build.pod("x-1", cpu="3", more={"memory": "10Gi"})]), 1)
+
     def test_the_search_beats_the_best_ratio(self):
         items = [node("a", 2, {"price": "3"}), node("b", 4, {"price": "5"}), pod("x", "a", 2), pod("y", "b", 4),
                  *kept("c", 5, labels={"price": "1"})]

@@ -301,18 +301,26 @@ void DrainReplay::hold_nodes_for(const SnapshotPod& pod, std::int64_t replicas) 
   const FreeRoom room = find_free_room(
       cluster_, configuration_.profiles[*profile_of(configuration_, pod)], waiting_pod(pod));
   const schedule::Resources& asked = pod.filter_request;
-  const std::string& resource = room.stranded.empty() ? room.resource : room.stranded;
+  auto lacking = room.lacking;
   for (const FreeRoom::OnNode& each : room.nodes) {
-    const schedule::Resources& has = scene_.node(each.id).allocatable;
+    if (room.requested <= each.allocatable) lacking.emplace_back(each.id, room.resource);
+  }
+  for (const auto& [id, resource] : lacking) {
+    const schedule::Resources& has = scene_.node(id).allocatable;
     const auto exceeds = [&](const auto& scalar) {
       return scalar.amount > amount_of(has, scalar.name);
     };
     if (asked.milli_cpu > has.milli_cpu || asked.memory > has.memory ||
-        room.requested > each.allocatable || std::ranges::any_of(asked.scalars, exceeds)) {
+        asked.ephemeral_storage > has.ephemeral_storage ||
+        std::ranges::any_of(asked.scalars, exceeds)) {
       continue;
     }
-    if (asked.scalars.empty() && --replicas < 0) return;
-    holds_[each.id].push_back({&pod, HoldReason::kPendingPod, resource});
+    if (asked.scalars.empty()) {
+      if (std::ranges::count(holds_[id], HoldReason::kPendingPod, &Hold::reason) > 0) continue;
+      if (--replicas < 0) return;
+    }
+    holds_[id].push_back(
+        {&pod, HoldReason::kPendingPod, room.stranded.empty() ? resource : room.stranded});
   }
 }
 
