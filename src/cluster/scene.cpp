@@ -100,6 +100,11 @@ Scene::Scene(const Snapshot& snapshot, const SceneOptions& options)
     const SnapshotPod& pod = cluster_.pod(id);
     const schedule::NodeId node = cluster.pods()[id].node;
     if (node == schedule::kNoNode) continue;
+    if (pod.terminating) {
+      SnapshotPod& copy = undeleted_.emplace(&pod, pod).first->second;
+      copy.terminating = false;
+      copy.deletion_time = 0;
+    }
     if (replaced.contains(&pod)) {
       cluster.remove_pod(id);
       continue;
@@ -154,6 +159,11 @@ void Scene::add_members(const SnapshotPod& set) {
     add({&member, &member}, 1);
   }
   add({&set, &set}, set.replicas - place);
+}
+
+const SnapshotPod& Scene::undeleted(const SnapshotPod& pod) const {
+  const auto copy = undeleted_.find(&pod);
+  return copy != undeleted_.end() ? copy->second : pod;
 }
 
 void Scene::add_running(const SnapshotPod& pod, schedule::NodeId node, bool stays) {

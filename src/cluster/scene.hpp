@@ -6,6 +6,7 @@
 #include <deque>
 #include <optional>
 #include <string>
+#include <unordered_map>
 #include <unordered_set>
 #include <vector>
 
@@ -100,6 +101,9 @@ class Scene {
   const PodMix& mix() const { return mix_; }
   // Pods that run on nodes that are not in the snapshot.
   std::size_t lost_pods() const { return cluster_.lost_pods(); }
+  // Returns the model for new pods that are like this one: the pod itself, or a copy if the pod is
+  // being deleted. Budgets and annotations protect a new pod, but not one that is being deleted.
+  const SnapshotPod& undeleted(const SnapshotPod& pod) const;
 
  private:
   void add_running(const SnapshotPod& pod, schedule::NodeId node, bool stays);
@@ -111,6 +115,7 @@ class Scene {
   PodMix mix_;
   std::deque<schedule::Pod> asked_;
   std::deque<SnapshotPod> members_;  // templates of StatefulSets, with the claims of one ordinal
+  std::unordered_map<const SnapshotPod*, SnapshotPod> undeleted_;
   std::vector<ScenePod> pods_;
   std::size_t asked_count_ = 0;
   std::vector<std::int64_t> tenants_;

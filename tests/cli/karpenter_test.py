@@ -181,6 +181,12 @@ class OverTime(unittest.TestCase):
             pinned = [meta(each, annotations={"karpenter.sh/do-not-disrupt": value}) for each in web(4, cpu="500m")]
             self.assertEqual(after([*machines(4), *pinned, pool()], duration="18h")["nodes"], nodes, value)
 
+    def test_the_successors_of_a_terminating_pod_keep_their_nodes(self):
+        pods = [meta(each, annotations={"karpenter.sh/do-not-disrupt": "true"}) for each in web(3, cpu="3")]
+        meta(pods[0], deletionTimestamp=EARLY)
+        outcome = ask([*machines(3), *pods, pool()], "simulate", "--duration=12h", "--rollout-interval=2h")["outcome"]["median"]
+        self.assertEqual((outcome["evictions"], outcome["podsWaiting"]), (0, 0))
+
     def test_a_pending_pod_gets_the_cheapest_type_that_holds_it(self):
         full = [machine("n0", "m.large"), machine("n1", "m.large"), machine("n2", "m.2xlarge"), machine("n3", "m.4xlarge"),
                 *[pod(f"db-{i}", f"n{i}", cpu=cpu) for i, cpu in enumerate(["2", "2", "8", "16"])], pod("index-1", cpu="6")]

@@ -199,7 +199,7 @@ PodIndex ClusterState::create_pod(WorkloadIndex workload, std::uint32_t revision
                                   std::int64_t ordinal) {
   LiveWorkload& owner = workloads_[workload];
   LivePod pod;
-  pod.source = &source_of(owner, revision, ordinal);
+  pod.source = &scene_->undeleted(source_of(owner, revision, ordinal));
   pod.spec = &spec_of(workload, revision, ordinal);
   pod.workload = workload;
   pod.revision = revision;
