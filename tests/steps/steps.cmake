@@ -55,10 +55,10 @@ step(emulation all "arm64 and older x86-64, under qemu" AFTER build BUILDS relea
 step(policies all "the tables of docs/results.md, measured again" NEEDS build)
 step(pages all "HTML and SVG in a browser" NEEDS build)
 step(container all "the steps of the container image" AFTER vet)
-step(release all "a release, installed in a clean Debian")
 step(debian13 all "install.sh, core, cpp and the demo on Debian 13" AFTER vet)
 step(conda all "conda-forge's newest GCC and libraries")
 step(demo all "plugins/demo.sh" AFTER build vet BUILDS release)
 # These replace the tested build by the one that is shipped, so they come last.
 step(install all "install.sh, find_package and pkg-config" AFTER ${earlier} BUILDS release shared)
 step(instructions all "counted instructions of the hottest functions" AFTER ${earlier} BUILDS release)
+step(release all "a release, installed in a clean Debian" AFTER ${earlier} BUILDS release)
