@@ -4,8 +4,10 @@
 
 usage: drain_test.py BIN_FOLDER
 """
+import itertools
 import json
 import pathlib
+import random
 import tempfile
 import unittest
 
@@ -255,6 +257,26 @@ class Advice(unittest.TestCase):
         # One node lacks cpu, and the other lacks memory.
         unequal = [node("a"), node("b"), pod("web-1", "a", 2), build.pod("db-1", "b", cpu="100m", more={"memory": "10Gi"})]
         self.assertEqual(staying([*unequal, build.pod("x-1", cpu="3", more={"memory": "10Gi"})]), 1)
+
+    def test_as_many_pending_pods_as_possible_keep_a_node(self):
+        half_full = [each for name in "abcde" for each in (node(name, labels={ZONE: name}), pod(f"web-{name}", name, 1.5))]
+
+        def waiting(name, zones):
+            terms = [{"matchExpressions": [{"key": ZONE, "operator": "In", "values": list(zones)}]}]
+            required = {"requiredDuringSchedulingIgnoredDuringExecution": {"nodeSelectorTerms": terms}}
+            return pod(name, "", 3, phase="Pending", affinity={"nodeAffinity": required})
+
+        def most_served(wishes, nodes):
+            return max(len(set(choice) & set(nodes)) for choice in itertools.product(*wishes))
+
+        chance = random.Random(1)
+        drawn = [[chance.sample("abcde", chance.randint(1, 3)) for _ in range(4)] for _ in range(8)]
+        # With the second pattern, all pods belong to one workload.
+        for wishes, pattern in itertools.product([["ab", "a"], ["ab", "bc", "a"], ["a", "a", "e"], *drawn], ["x{}", "x-{}"]):
+            with self.subTest(wishes=wishes, pattern=pattern):
+                nodes = plan([*half_full, *(waiting(pattern.format(i), zones) for i, zones in enumerate(wishes))])
+                staying = [name for name, each in nodes.items() if "PendingPod" in reasons(each)]
+                self.assertEqual([len(staying), most_served(wishes, staying)], [most_served(wishes, "abcde")] * 2)
 
     def test_the_search_beats_the_best_ratio(self):
         items = [node("a", 2, {"price": "3"}), node("b", 4, {"price": "5"}), pod("x", "a", 2), pod("y", "b", 4),

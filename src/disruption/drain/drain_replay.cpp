@@ -7,6 +7,7 @@
 #include <string>
 #include <utility>
 
+#include "disruption/drain/pending_holds.hpp"
 #include "schedule/cycle/decide.hpp"
 
 namespace tightfit {
@@ -281,47 +282,16 @@ void DrainReplay::add_pending() {
     pending.push_back(pod.source);
   }
   run.place();
-  std::map<WorkloadName, std::pair<const SnapshotPod*, std::int64_t>> stuck;
+  std::vector<const SnapshotPod*> stuck;
   for (std::size_t i = 0; i < pending.size(); ++i) {
     if (run.node(i) == kNoNode) {
-      ++unschedulable_;
-      ++stuck.try_emplace(workload_name(*pending[i]), pending[i], 0).first->second.second;
+      stuck.push_back(pending[i]);
     } else if (!belongs_to_node(*pending[i])) {
       add_leaving(*pending[i], run.id(i), {PodFate::kRecreated, nullptr, {}});
     }
   }
-  for (const auto& [name, pods] : stuck) hold_nodes_for(*pods.first, pods.second);
-}
-
-// A pod that lacks only room gets it when other pods end or move. The pods of a drained node would
-// take the devices that it waits for, so all nodes with these stay. Otherwise one node for each
-// replica stays, because one large pod must not hold a whole cluster.
-void DrainReplay::hold_nodes_for(const SnapshotPod& pod, std::int64_t replicas) {
-  if (belongs_to_node(pod)) return;
-  const FreeRoom room = find_free_room(
-      cluster_, configuration_.profiles[*profile_of(configuration_, pod)], waiting_pod(pod));
-  const schedule::Resources& asked = pod.filter_request;
-  auto lacking = room.lacking;
-  for (const FreeRoom::OnNode& each : room.nodes) {
-    if (room.requested <= each.allocatable) lacking.emplace_back(each.id, room.resource);
-  }
-  for (const auto& [id, resource] : lacking) {
-    const schedule::Resources& has = scene_.node(id).allocatable;
-    const auto exceeds = [&](const auto& scalar) {
-      return scalar.amount > amount_of(has, scalar.name);
-    };
-    if (asked.milli_cpu > has.milli_cpu || asked.memory > has.memory ||
-        asked.ephemeral_storage > has.ephemeral_storage ||
-        std::ranges::any_of(asked.scalars, exceeds)) {
-      continue;
-    }
-    if (asked.scalars.empty()) {
-      if (std::ranges::count(holds_[id], HoldReason::kPendingPod, &Hold::reason) > 0) continue;
-      if (--replicas < 0) return;
-    }
-    holds_[id].push_back(
-        {&pod, HoldReason::kPendingPod, room.stranded.empty() ? resource : room.stranded});
-  }
+  unschedulable_ = stuck.size();
+  hold_nodes_for_pending(scene_, configuration_, cluster_, stuck, holds_);
 }
 
 // Pods can share a ReadWriteOnce volume only while they are on one node.

@@ -65,7 +65,6 @@ class DrainReplay {
   class Run;
 
   void add_pending();
-  void hold_nodes_for(const SnapshotPod& pod, std::int64_t replicas);
   void add_leaving(const SnapshotPod& pod, schedule::PodId id, const Eviction& eviction);
   void find_shared_claims();
   void measure_pods();
