@@ -11,6 +11,8 @@ if [[ "${1:-}" == --help ]]; then
   exit 0
 fi
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
+# shellcheck source=tests/support/setup.sh
+source tests/support/setup.sh
 cmake --preset release >/dev/null
-cmake --build --preset release --target tightfit_cli --parallel "${TIGHTFIT_JOBS:-$(nproc)}" >&2
+cmake --build --preset release --target tightfit_cli --parallel "$(setup_jobs)" >&2
 bench/answer.py build/release/bin/tightfit bench/gates.json "$@"

@@ -6,11 +6,13 @@
 set -euo pipefail
 
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
+# shellcheck source=tests/support/setup.sh
+source tests/support/setup.sh
 # shellcheck source=plugins/go-flags.sh
 source plugins/go-flags.sh
 bench/gates.py hpa
 cmake --preset release >/dev/null
-cmake --build --preset release --target tightfit_hpa tightfit_cli --parallel "${TIGHTFIT_JOBS:-$(nproc)}" >&2
+cmake --build --preset release --target tightfit_hpa tightfit_cli --parallel "$(setup_jobs)" >&2
 digest="$(plugins/internal/loader/ldflags.sh)"
 program="$(mktemp -d)"
 trap 'rm -rf "$program"' EXIT

@@ -16,5 +16,5 @@ source tests/support/progress.sh
 source tests/support/setup.sh
 setup_packages build/logs/setup.log "${SETUP_BUILD[@]}" "${SETUP_BENCH[@]}"
 cmake --preset bench >/dev/null
-cmake --build --preset bench --target reading_bench --parallel "${TIGHTFIT_JOBS:-$(nproc)}" >&2
+cmake --build --preset bench --target reading_bench --parallel "$(setup_jobs)" >&2
 bench/reading.py build/bench/bench/reading_bench bench/gates.json "$@"

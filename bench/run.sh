@@ -14,7 +14,7 @@ source tests/support/progress.sh
 source tests/support/setup.sh
 setup_packages build/logs/setup.log "${SETUP_BUILD[@]}" "${SETUP_BENCH[@]}"
 cmake --preset bench >/dev/null
-cmake --build --preset bench --target kernel_bench table_bench header_bench placement_bench --parallel "$(nproc)" >&2
+cmake --build --preset bench --target kernel_bench table_bench header_bench placement_bench --parallel "$(setup_jobs)" >&2
 
 results="$(mktemp -d)"
 trap 'rm -rf "$results"' EXIT

@@ -7,11 +7,13 @@
 set -euo pipefail
 
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
+# shellcheck source=tests/support/setup.sh
+source tests/support/setup.sh
 # shellcheck source=plugins/go-flags.sh
 source plugins/go-flags.sh
 bench/gates.py simulate
 cmake --preset release >/dev/null
-cmake --build --preset release --target tightfit_cli --parallel "${TIGHTFIT_JOBS:-$(nproc)}" >&2
+cmake --build --preset release --target tightfit_cli --parallel "$(setup_jobs)" >&2
 program="$(mktemp -d)"
 trap 'rm -rf "$program"' EXIT
 go build -o "$program/simulatebench" ./plugins/test/simulatebench

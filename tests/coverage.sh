@@ -24,7 +24,7 @@ for folder in "${folders[@]}"; do
 done
 build="$root/build/coverage"
 logs="$root/build/logs"
-jobs="${TIGHTFIT_JOBS:-$(nproc)}"
+jobs="$(setup_jobs)"
 trap progress_stop EXIT
 trap 'exit 130' INT TERM HUP
 

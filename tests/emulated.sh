@@ -31,7 +31,7 @@ TEXT
     ;;
 esac
 
-jobs="${TIGHTFIT_JOBS:-$(nproc)}"
+jobs="$(setup_jobs)"
 logs="$root/build/logs/emulated"
 trap progress_stop EXIT
 trap 'exit 130' INT TERM HUP

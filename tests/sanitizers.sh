@@ -21,7 +21,7 @@ for preset in "${presets[@]}"; do
     exit 2
   fi
 done
-jobs="${TIGHTFIT_JOBS:-$(nproc)}"
+jobs="$(setup_jobs)"
 trap progress_stop EXIT
 trap 'exit 130' INT TERM HUP
 

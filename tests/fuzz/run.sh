@@ -2,6 +2,9 @@
 # SPDX-License-Identifier: Apache-2.0
 set -euo pipefail
 
+# shellcheck source=tests/support/setup.sh
+source "$(dirname "${BASH_SOURCE[0]}")/../support/setup.sh"
+
 usage() {
   cat <<'TEXT'
 usage: tests/fuzz/run.sh SECONDS [--until-quiet] [TARGET...]
@@ -94,7 +97,7 @@ fuzz() {
 
 echo "building ${targets[*]}"
 cmake --preset fuzz >/dev/null
-cmake --build --preset fuzz -j"${TIGHTFIT_JOBS:-$(nproc)}" --target "${targets[@]/%/_fuzz}" >/dev/null
+cmake --build --preset fuzz -j"$(setup_jobs)" --target "${targets[@]/%/_fuzz}" >/dev/null
 
 findings="build/fuzz/findings"
 mkdir -p "$findings"

@@ -6,9 +6,11 @@
 set -euo pipefail
 
 repo="$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)"
+# shellcheck source=tests/support/setup.sh
+source "$repo/tests/support/setup.sh"
 scratch="$(mktemp -d)"
 trap 'rm -rf "$scratch"' EXIT
-jobs="${TIGHTFIT_JOBS:-$(nproc)}"
+jobs="$(setup_jobs)"
 
 fail() {
   echo "install_test: $*" >&2
