@@ -21,7 +21,7 @@ copy_suite() {
   done
   copy_package suite/server cmd/kube-scheduler/app/testing
   mkdir suite/{hook,e2epod}
-  cp "$here/testdata/hook.go" suite/hook/
+  cp "$here"/testdata/{hook,nodes_first}.go suite/hook/
   cp "$here/testdata/e2epod.go" suite/e2epod/
   cp "$here/testdata/main_test.go" suite/
   # The tests of the package dra itself start no scheduler. resourceclaim.go needs the whole end-to-end framework.
@@ -36,6 +36,8 @@ connect_suite() {
     s#\"k8s.io/kubernetes/test/e2e/framework/pod#\"$suite/e2epod#
     s#(WithFrameworkOutOfTreeRegistry)\(([^()]*)\)#\1(hook.With(\2))#" {} +
   edit util/util.go '^\s*opts\.\.\.,' 'hook.Options(opts)...,'
+  edit util/util.go '(tc: testCtx, transport:) transport' \
+    '\1 hook.NodesFirst(transport, func() { c := testCtx; hook.AwaitNodes(c.SchedulerCtx, c.ClientSet, c.InformerFactory, c.Scheduler) })'
   edit server/testserver.go 'app.Setup\(ctx, opts' '&, hook.Register'
   edit server/testserver.go '":0"' '"127.0.0.1:0"'
   edit framework/etcd.go 'startEtcd\(klog.Background\(\), false\)' 'hook.StartEtcd()'
