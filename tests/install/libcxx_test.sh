@@ -15,5 +15,6 @@ cmake -S . -B build/libcxx -DCMAKE_C_COMPILER=clang-19 -DCMAKE_CXX_COMPILER=clan
   -DCMAKE_CXX_FLAGS=-stdlib=libc++ -DCMAKE_BUILD_TYPE=Debug -DCMAKE_CXX_FLAGS_DEBUG=-O0 \
   -DCMAKE_UNITY_BUILD=OFF -DCMAKE_DISABLE_PRECOMPILE_HEADERS=ON \
   -DTIGHTFIT_CLI=ON -DTIGHTFIT_HPA=ON -DTIGHTFIT_SIMDJSON="$root/build/libcxx/simdjson.cpp"
-cmake --build build/libcxx --parallel "$(setup_jobs)"
+# With -k, one build shows all errors.
+MAKEFLAGS=-k cmake --build build/libcxx --parallel "$(setup_jobs)"
 python3 tests/cli/run_cases.py build/libcxx/bin tests/cli/cases/*.case

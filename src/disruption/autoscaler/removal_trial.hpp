@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "cluster/configuration.hpp"
 #include "disruption/autoscaler/karpenter_scheduling.hpp"
 #include "disruption/autoscaler/scale_down.hpp"
 
