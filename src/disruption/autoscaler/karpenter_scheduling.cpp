@@ -41,7 +41,8 @@ bool allows_zone(const schedule::Pod& pod, const std::string& zone) {
   const std::string_view selected = value_at(pod.node_selector, kZoneLabel);
   const auto allows = [&](const schedule::NodeSelectorTerm& term) {
     return std::ranges::all_of(term.match_expressions, [&](const auto& each) {
-      return each.key != kZoneLabel || is_met_by(each, {{each.key, zone}});
+      if (each.key != kZoneLabel) return true;
+      return is_met_by(each, {{each.key, zone}});
     });
   };
   return (selected.empty() || selected == zone) &&
