@@ -278,6 +278,40 @@ class Advice(unittest.TestCase):
                 staying = [name for name, each in nodes.items() if "PendingPod" in reasons(each)]
                 self.assertEqual([len(staying), most_served(wishes, staying)], [most_served(wishes, "abcde")] * 2)
 
+    def test_a_pending_pod_keeps_the_nodes_that_it_would_fit(self):
+        def held(*items):
+            return {name: hold["detail"] for name, each in plan(list(items)).items() for hold in each["holds"]
+                    if hold["reason"] == "PendingPod"}
+
+        def apart(app, key):
+            terms = [{"topologyKey": key, "labelSelector": selector(app)}]
+            return {"affinity": {"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": terms}}}
+
+        def waiting(name="x-1", cpu=3, **spec):
+            return pod(name, "", cpu, phase="Pending", **spec)
+
+        # A DaemonSet's pod never makes room.
+        self.assertEqual(held(node("a"), pod("agent-a", "a", 0.2, "apps/v1/DaemonSet"), node("b", 8), pod("web-1", "b", 5),
+                              waiting(cpu=3.9)), {"b": "cpu"})
+        # A free GPU on one node does not hide the busy one of another.
+        gpu = {"nvidia.com/gpu": "1"}
+        self.assertEqual(held(*(build.node(name, None, {"cpu": "4", **gpu}) for name in "ab"), pod("web-1", "a", 2),
+                              build.pod("train-1", "b", cpu="1", more=gpu), build.pod("x-1", cpu="3", more=gpu)),
+                         dict.fromkeys("ab", "nvidia.com/gpu"))
+        zones = [each for name in ("a1", "a2", "b1", "b2", "c1", "c2") for each in (
+            build.node(name, {ZONE: name[0]}, {"cpu": "4", "hugepages-2Mi": "1Gi"}), pod(f"web-{name}", name, 1.5))]
+        for more in {"nvidia.com/gpu": "0"}, {"hugepages-2Mi": "2Mi"}:
+            self.assertEqual(held(*zones, build.pod("x-1", cpu="3", more=more)), {"a1": "cpu"})
+        skew = {"maxSkew": 1, "topologyKey": ZONE, "whenUnsatisfiable": "DoNotSchedule", "labelSelector": selector("x")}
+        for rule in apart("x", ZONE), {"topologySpreadConstraints": [skew]}:
+            self.assertEqual(sorted(held(*zones, *(waiting(f"x-{i}", **rule) for i in range(3)))), ["a1", "b1", "c1"])
+        self.assertEqual(held(node("a"), pod("web-1", "a"), waiting(**apart("web", HOST))), {"a": "topology domain"})
+        self.assertEqual(held(node("a"), pod("x-2", "a"), waiting(**apart("x", HOST))), {})
+        rivals = [pod("web-1", "a"), waiting()]
+        for each in rivals:
+            each["spec"]["containers"][0]["ports"] = [{"containerPort": 80, "hostPort": 80}]
+        self.assertEqual(held(node("a"), *rivals), {"a": "host port"})
+
     def test_the_search_beats_the_best_ratio(self):
         items = [node("a", 2, {"price": "3"}), node("b", 4, {"price": "5"}), pod("x", "a", 2), pod("y", "b", 4),
                  *kept("c", 5, labels={"price": "1"})]

@@ -291,7 +291,7 @@ void DrainReplay::add_pending() {
     }
   }
   unschedulable_ = stuck.size();
-  hold_nodes_for_pending(scene_, configuration_, cluster_, stuck, holds_);
+  hold_nodes_for_pending(scene_, configuration_, cluster_, pods_, stuck, holds_);
 }
 
 // Pods can share a ReadWriteOnce volume only while they are on one node.

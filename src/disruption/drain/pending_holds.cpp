@@ -5,12 +5,18 @@
 #include <cstddef>
 #include <iterator>
 #include <map>
+#include <set>
 #include <string>
+#include <string_view>
 #include <utility>
 
+#include "api/fit_filter.hpp"
+#include "base/names.hpp"
 #include "cluster/predicates.hpp"
-#include "cluster/snapshot_cluster.hpp"
+#include "disruption/drain/node_matching.hpp"
+#include "explain/pod_answer.hpp"
 #include "kube/objects/workload_name.hpp"
+#include "schedule/cycle/decide.hpp"
 
 namespace tightfit {
 namespace {
@@ -35,123 +41,181 @@ std::vector<PendingReplicas> group_pending(const std::vector<const SnapshotPod*>
   return all;
 }
 
-// The nodes on which the pod would fit if they were empty, each with the resource that it lacks.
-std::vector<std::pair<schedule::NodeId, std::string>> large_enough(const Scene& scene,
-                                                                   const SnapshotPod& pod,
-                                                                   FreeRoom room) {
-  auto nodes = std::move(room.lacking);
-  for (const FreeRoom::OnNode& each : room.nodes) {
-    if (room.requested <= each.allocatable) nodes.emplace_back(each.id, room.resource);
+// The labels by which the node of one replica can restrict the next replica. Each replica gets its
+// own node anyway, so the hostname is left out.
+std::set<std::string_view> separating_keys(const schedule::Pod& pod) {
+  std::set<std::string_view> keys;
+  for (const auto& term : pod.pod_anti_affinity.required) keys.insert(term.topology_key);
+  for (const auto& constraint : pod.spread_constraints) {
+    if (constraint.do_not_schedule) keys.insert(constraint.topology_key);
   }
-  const schedule::Resources& asked = pod.filter_request;
-  std::erase_if(nodes, [&](const auto& node) {
-    const schedule::Resources& has = scene.node(node.first).allocatable;
-    return asked.milli_cpu > has.milli_cpu || asked.memory > has.memory ||
-           asked.ephemeral_storage > has.ephemeral_storage ||
-           std::ranges::any_of(asked.scalars, [&](const auto& scalar) {
-             return scalar.amount > amount_of(has, scalar.name);
-           });
-  });
-  if (!room.stranded.empty()) {
-    for (auto& node : nodes) node.second = room.stranded;
-  }
-  return nodes;
+  keys.erase(kHostnameLabel);
+  return keys;
 }
 
-// A maximum matching of pods and nodes. A group gives up a node if it can have another one.
-class NodeMatching {
+// Says where a Pending pod would fit without the pods that a drain moves.
+class EmptiedNodes {
  public:
-  NodeMatching(std::size_t groups, std::size_t nodes)
-      : choices_(groups), visited_(groups), owners_(nodes, kNobody) {}
-
-  // `choices` has the preferred node first.
-  void add(std::size_t group, std::size_t pods, NodeList choices) {
-    choices_[group] = std::move(choices);
-    while (pods > 0 && give_node(group)) --pods;
+  EmptiedNodes(const Configuration& configuration, schedule::Cluster& cluster,
+               const PodsByNode& leaving)
+      : configuration_(configuration), cluster_(cluster), emptied_(cluster), leaving_(leaving) {
+    for (const auto& pods : leaving) {
+      for (const PodOnNode& each : pods) emptied_.remove_pod(each.id);
+    }
   }
-  bool has(std::size_t group, schedule::NodeId node) const { return owners_[node] == group; }
-  bool has_any(std::size_t group) const { return std::ranges::count(owners_, group) > 0; }
 
- private:
-  static constexpr auto kNobody = static_cast<std::size_t>(-1);
-  // The group would give `node` to the group of the step `taker`.
-  struct Step {
-    std::size_t group = 0;
-    schedule::NodeId node = schedule::kNoNode;
-    std::size_t taker = 0;
-  };
-
-  bool give_node(std::size_t group) {
-    std::vector<Step> steps{{group}};
-    visited_[group] = true;
-    for (std::size_t i = 0; i < steps.size(); ++i) {
-      for (const schedule::NodeId node : choices_[steps[i].group]) {
-        const std::size_t owner = owners_[node];
-        if (owner == kNobody) {
-          pass_on(steps, i, node);
-          return true;
-        }
-        if (!visited_[owner]) steps.push_back({owner, node, i});
-        visited_[owner] = true;
+  // The node that lacks the least comes first.
+  NodeList nodes_for(const SnapshotPod& pod) {
+    const schedule::Trial trial(cluster_);  // hiding a pod changes the order of its node's pods
+    const schedule::Cycle cycle = schedule::make_cycle(cluster_, profile(pod), pod);
+    schedule::NodeFilters filters(cycle);
+    if (filters.refused_pod()) return {};
+    const schedule::FitRequest today(cycle);
+    const schedule::FitRequest later(schedule::make_cycle(emptied_, profile(pod), pod));
+    std::vector<std::pair<double, schedule::NodeId>> ranked;
+    for (const schedule::NodeId node : filters.only().value_or(cluster_.order())) {
+      if (later.shortages(emptied_, node).empty() && accepts(filters, pod, node)) {
+        ranked.emplace_back(lacking_share(today.shortages(cluster_, node)), node);
       }
     }
-    // These groups can never reach a free node, so they stay visited.
-    for (const Step& step : steps) choices_[step.group] = NodeList();
-    return false;
+    std::ranges::sort(ranked);
+    NodeList nodes;
+    nodes.reserve(ranked.size());
+    for (const auto& [share, node] : ranked) nodes.push_back(node);
+    return nodes;
   }
 
-  void pass_on(const std::vector<Step>& steps, std::size_t last, schedule::NodeId free) {
-    owners_[free] = steps[last].group;
-    for (std::size_t i = last; i != 0; i = steps[i].taker) {
-      owners_[steps[i].node] = steps[steps[i].taker].group;
+  // The first extended resource that the pod needs, or "".
+  std::string extended_resource(const SnapshotPod& pod) const {
+    for (const auto& [name, amount] : pod.filter_request.scalars) {
+      if (is_extended_resource_name(name) && schedule::is_checked(profile(pod).fit, name, amount)) {
+        return name;
+      }
     }
-    for (const Step& step : steps) visited_[step.group] = false;
+    return "";
   }
 
-  std::vector<NodeList> choices_;    // by group
-  std::vector<bool> visited_;        // by group
-  std::vector<std::size_t> owners_;  // by node
+  // What the pod waits for on one of its nodes.
+  std::string need(const SnapshotPod& pod, schedule::NodeId node) {
+    const schedule::Cycle cycle = schedule::make_cycle(cluster_, profile(pod), pod);
+    const auto shortages = schedule::FitRequest(cycle).shortages(cluster_, node);
+    if (!shortages.empty()) return shortages.front().name;
+    const auto refusal = schedule::NodeFilters(cycle).refuse(node);
+    if (refusal && refusal->plugin == schedule::Plugin::kNodePorts) return "host port";
+    return refusal && is_about_volumes(refusal->plugin) ? "volumes" : "topology domain";
+  }
+
+ private:
+  static bool is_about_volumes(schedule::Plugin plugin) {
+    return plugin == schedule::Plugin::kVolumeRestrictions ||
+           plugin == schedule::Plugin::kNodeVolumeLimits;
+  }
+
+  const schedule::Profile& profile(const SnapshotPod& pod) const {
+    return configuration_.profiles[*profile_of(configuration_, pod)];
+  }
+
+  bool accepts(schedule::NodeFilters& filters, const SnapshotPod& pod, schedule::NodeId node) {
+    if (filters.accepts_but_for_room(node)) return true;
+    std::vector<schedule::PodId> hidden;
+    for (const auto& [other, id] : leaving_[node]) {
+      // A workload gains nothing if one replica takes the place of another.
+      if (!filters.heeds(cluster_.pods()[id]) ||
+          workload_name(*other->source) == workload_name(pod)) {
+        continue;
+      }
+      filters.count_pod(id, -1);
+      cluster_.hide_pod(id);
+      hidden.push_back(id);
+    }
+    const bool accepted = !hidden.empty() && filters.accepts_but_for_room(node);
+    for (const schedule::PodId id : hidden) {
+      cluster_.show_pod(id, node);
+      filters.count_pod(id, 1);
+    }
+    return accepted;
+  }
+
+  const Configuration& configuration_;
+  schedule::Cluster& cluster_;
+  schedule::Cluster emptied_;
+  const PodsByNode& leaving_;
 };
+
+// Returns for each node the pod that gets it, or null. Nodes with a pod in `taken` are left out.
+std::vector<const SnapshotPod*> match_pending(const Scene& scene, schedule::Cluster& cluster,
+                                              EmptiedNodes& emptied,
+                                              const std::vector<PendingReplicas>& groups,
+                                              const std::vector<const SnapshotPod*>& taken) {
+  const schedule::Trial trial(cluster);
+  NodeMatching matching(taken.size());
+  std::vector<PendingReplicas> added;  // by the group of `matching`
+  const auto choices_of = [&](const SnapshotPod& pod) {
+    NodeList nodes = emptied.nodes_for(pod);
+    std::erase_if(nodes, [&](schedule::NodeId node) { return taken[node] != nullptr; });
+    std::ranges::stable_partition(nodes, [&](schedule::NodeId node) {
+      return matching.owner(node) == NodeMatching::kNobody;
+    });
+    return nodes;
+  };
+  for (const PendingReplicas& group : groups) {
+    const auto keys = separating_keys(*group.front());
+    if (keys.empty()) {
+      added.push_back(group);
+      matching.add(group.size(), choices_of(*group.front()));
+      continue;
+    }
+    // Each replica settles in one topology domain, where the filters of the next replica see it.
+    for (const SnapshotPod* pod : group) {
+      NodeList nodes = choices_of(*pod);
+      if (nodes.empty()) break;
+      const schedule::NodeId first = nodes.front();
+      for (const std::string_view key : keys) {
+        std::erase_if(nodes, [&](schedule::NodeId node) {
+          return value_at(scene.node(node).labels, key) != value_at(scene.node(first).labels, key);
+        });
+      }
+      added.push_back({pod});
+      if (!matching.add(1, std::move(nodes))) break;
+      cluster.add_pod(*pod, first);
+    }
+  }
+  std::vector<const SnapshotPod*> pods(taken.size());
+  std::vector<std::size_t> served(added.size());
+  for (schedule::NodeId node = 0; node < pods.size(); ++node) {
+    const std::size_t group = matching.owner(node);
+    if (group != NodeMatching::kNobody) pods[node] = added[group][served[group]++];
+  }
+  return pods;
+}
 
 }  // namespace
 
 void hold_nodes_for_pending(const Scene& scene, const Configuration& configuration,
-                            schedule::Cluster& cluster, const std::vector<const SnapshotPod*>& pods,
+                            schedule::Cluster& cluster, const PodsByNode& leaving,
+                            const std::vector<const SnapshotPod*>& pods,
                             std::vector<std::vector<Hold>>& holds) {
-  const auto nodes_for = [&](const SnapshotPod& pod) {
-    const schedule::Profile& profile = configuration.profiles[*profile_of(configuration, pod)];
-    return large_enough(scene, pod, find_free_room(cluster, profile, waiting_pod(pod)));
-  };
+  if (pods.empty()) return;
+  EmptiedNodes emptied(configuration, cluster, leaving);
   std::vector<PendingReplicas> plain;
-  std::vector<const SnapshotPod*> holder(holds.size());  // the last pod with extended resources
+  std::vector<const SnapshotPod*> taken(holds.size());  // the last pod with an extended resource
   for (PendingReplicas& group : group_pending(pods)) {
     const SnapshotPod& pod = *group.front();
-    if (pod.filter_request.scalars.empty()) {
+    const std::string resource = emptied.extended_resource(pod);
+    if (resource.empty()) {
       plain.push_back(std::move(group));
       continue;
     }
-    for (auto& [node, resource] : nodes_for(pod)) {
-      if (holder[node] != nullptr && workload_name(*holder[node]) == workload_name(pod)) continue;
-      holder[node] = &pod;
-      holds[node].push_back({&pod, HoldReason::kPendingPod, std::move(resource)});
+    for (const schedule::NodeId node : emptied.nodes_for(pod)) {
+      if (taken[node] != nullptr && workload_name(*taken[node]) == workload_name(pod)) continue;
+      taken[node] = &pod;
+      holds[node].push_back({&pod, HoldReason::kPendingPod, resource});
     }
   }
-
-  NodeMatching matching(plain.size(), holds.size());
-  for (std::size_t group = 0; group < plain.size(); ++group) {
-    NodeList choices;
-    for (const auto& [node, resource] : nodes_for(*plain[group].front())) {
-      if (holder[node] == nullptr) choices.push_back(node);
-    }
-    matching.add(group, plain[group].size(), std::move(choices));
-  }
-  // Filtering again spares the memory of a resource name for each group and node.
-  for (std::size_t group = 0; group < plain.size(); ++group) {
-    if (!matching.has_any(group)) continue;
-    const SnapshotPod& pod = *plain[group].front();
-    for (auto& [node, resource] : nodes_for(pod)) {
-      if (!matching.has(group, node)) continue;
-      holds[node].push_back({&pod, HoldReason::kPendingPod, std::move(resource)});
+  const auto matched = match_pending(scene, cluster, emptied, plain, taken);
+  for (schedule::NodeId node = 0; node < holds.size(); ++node) {
+    if (const SnapshotPod* const pod = matched[node]) {
+      holds[node].push_back({pod, HoldReason::kPendingPod, emptied.need(*pod, node)});
     }
   }
 }
