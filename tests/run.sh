@@ -104,7 +104,7 @@ for step in "${steps[@]}"; do
   esac
   case "$step" in
     core | build | cpp | limits | subproject | asan | tsan | analyzer | policies | clang | shared | instructions | pages) ;;
-    asan-core | warnings | conda) ;;
+    warnings | conda) ;;
     *) needs_go=1 ;;
   esac
 done

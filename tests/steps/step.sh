@@ -36,8 +36,9 @@ cli_tests() {
 }
 
 upstream_tests() {
-  local suite
-  for suite in upstream upstreamotherpods upstreamhpa; do "plugins/test/$suite/run.sh" "$@"; done
+  local suite status=0
+  for suite in upstream upstreamotherpods upstreamhpa; do "plugins/test/$suite/run.sh" "$@" || status=1; done
+  return "$status"
 }
 
 # These start hundreds of processes or read huge files, which takes too long under sanitizers.
@@ -98,6 +99,7 @@ run() {
       tests='^(unit_(base|capi|config|core|kernels|schedule|table)|golden_scorer|header|property|kernel)\.'
       tests+='|^abi\.(allocation_failure|consumer|golden|policy_from|rules|semantics|threads)_test'
       cpp_tests asan -R "$tests|^fuzz_replay\.(capi|kernels|loader|manifests)\$"
+      plugins/test/sanitized.sh
       ;;
     asan)
       build asan
