@@ -24,6 +24,8 @@ from debian_root import ROOT, inside, run
 KEPT = Path(os.environ.get("TIGHTFIT_FOREIGN", ROOT / "build/foreign")).resolve()
 # With -k, one build shows all errors.
 BUILDING = {"MAKEFLAGS": "-k", "TIGHTFIT_JOBS": os.environ.get("TIGHTFIT_JOBS", str(os.cpu_count()))}
+# A build with a warning is not kept, because the next run would compile nothing and pass.
+NO_WARNING = "tests/steps/warnings.sh || { rm -rf build/release; exit 1; }"
 # Without a lower bound the solver prefers an old spdlog, which does not constrain the version of fmt.
 CONDA_PACKAGES = ("gcc", "gxx", "cmake", "make", "yaml", "nlohmann_json", "simdjson", "zlib", "fmt", "cli11",
                   "spdlog>=1.15")
@@ -61,7 +63,8 @@ def debian13():
     shutil.copy(os.environ.get("SSL_CERT_FILE", "/etc/ssl/certs/ca-certificates.crt"), image / "host.crt")
     environment = {**BUILDING, **go, "SSL_CERT_FILE": "/host.crt"}
     # All commands run, so that one pass shows all faults.
-    return [command for command in ("bash install.sh", "bash tests/run.sh core cpp warnings", "bash plugins/demo.sh")
+    commands = ("bash install.sh", "bash tests/run.sh core cpp", NO_WARNING, "bash plugins/demo.sh")
+    return [command for command in commands
             if inside(image, command, binds=caches, workdir="/tightfit", environment=environment,
                       check=False).returncode != 0]
 
@@ -76,7 +79,7 @@ def conda():
     copy_sources(copy)
     environment = {**os.environ, **BUILDING, "PATH": f"{prefix}/bin:{os.environ['PATH']}",
                    "CC": f"{prefix}/bin/gcc", "CXX": f"{prefix}/bin/g++", "CMAKE_PREFIX_PATH": str(prefix)}
-    commands = ("g++ --version", "bash install.sh --prefix build/installed", "tests/steps/warnings.sh",
+    commands = ("g++ --version", "bash install.sh --prefix build/installed", NO_WARNING,
                 "python3 tests/cli/run_cases.py build/installed/bin tests/cli/cases/*.case")
     return [command for command in commands
             if run("bash", "-c", command, cwd=copy, env=environment, check=False).returncode != 0]

@@ -13,5 +13,5 @@ if [[ "${#logs[@]}" -eq 0 ]]; then
   echo "error: there is no log of a build; run the step build first" >&2
   exit 1
 fi
-if grep -HE ': warning: .*\[-W[^ ]+\]$' "${logs[@]}"; then exit 1; fi
+if grep -HE ': warning: .*\[-W[^ ]+\]$|\.[ch](pp)?:[0-9:]+ warning: ' "${logs[@]}"; then exit 1; fi
 echo "no compiler warning in ${logs[*]}"
