@@ -25,7 +25,7 @@ REPEATS = {"table-set": 20000}
 def build():
     for command in (["cmake", "--preset", "release"],
                     ["cmake", "--build", "--preset", "release", "--target", "instructions",
-                     "--parallel", str(os.cpu_count())]):
+                     "--parallel", os.environ.get("TIGHTFIT_JOBS") or str(os.cpu_count())]):
         done = subprocess.run(command, cwd=ROOT, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
                               text=True, check=False)
         if done.returncode != 0:

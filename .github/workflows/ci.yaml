@@ -64,6 +64,8 @@ jobs:
           init-shell: none
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: bash tests/run.sh --all
+        # This ends before the job does, so that the logs are uploaded.
+        timeout-minutes: 350
       - if: failure()
         uses: actions/upload-artifact@v4
         with:
