@@ -18,6 +18,7 @@
 #include "report/explain_words.hpp"
 #include "report/pending_report.hpp"
 #include "report/scale_down_report.hpp"
+#include "simulate/loop/group_limits.hpp"
 
 namespace tightfit::cli {
 namespace {

@@ -8,6 +8,7 @@
 #include "cli/command.hpp"
 #include "cli/hpa_inputs.hpp"
 #include "cli/log.hpp"
+#include "cli/text_file.hpp"
 #include "hpa/record_replay.hpp"
 #include "kube/source/byte_source.hpp"
 #include "report/hpa_report.hpp"

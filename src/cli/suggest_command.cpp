@@ -7,6 +7,7 @@
 #include "cli/simulate_options.hpp"
 #include "cli/suggest_options.hpp"
 #include "cli/suggestion_folder.hpp"
+#include "cli/text_file.hpp"
 #include "hpa/input/usage_reader.hpp"
 #include "report/explain_words.hpp"
 #include "report/forecast/autoscaler_words.hpp"
