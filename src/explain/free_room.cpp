@@ -92,9 +92,6 @@ FreeRoom find_free_room(schedule::Cluster& cluster, const schedule::Profile& pro
   if (pod.devices == 0) room.stranded = keep_nodes_with_devices(profile, pod, nodes);
   room.resource = lacking_everywhere(nodes);
   for (const auto& [id, shortages] : nodes) {
-    if (room.resource.empty() && !shortages.empty()) {
-      room.lacking.emplace_back(id, shortages.front().name);
-    }
     const schedule::Shortage* const shortage = shortage_of(shortages, room.resource);
     if (shortage == nullptr) continue;
     room.requested = shortage->requested;

@@ -5,7 +5,6 @@
 #include <cstddef>
 #include <cstdint>
 #include <string>
-#include <utility>
 #include <vector>
 
 #include "api/profile.hpp"
@@ -27,8 +26,6 @@ struct FreeRoom {
   std::vector<OnNode> nodes;  // the suitable ones that have the resource, the most free first
   // If set, `nodes` are only those with enough of this extended resource, which is stranded there.
   std::string stranded;
-  // Only without `resource`: the suitable nodes, each with the first resource that it lacks.
-  std::vector<std::pair<schedule::NodeId, std::string>> lacking;
 
   std::int64_t total() const;  // free on `nodes`
 };

@@ -195,11 +195,12 @@ void hold_nodes_for_pending(const Scene& scene, const Configuration& configurati
                             schedule::Cluster& cluster, const PodsByNode& leaving,
                             const std::vector<const SnapshotPod*>& pods,
                             std::vector<std::vector<Hold>>& holds) {
-  if (pods.empty()) return;
+  std::vector<PendingReplicas> groups = group_pending(pods);
+  if (groups.empty()) return;
   EmptiedNodes emptied(configuration, cluster, leaving);
   std::vector<PendingReplicas> plain;
   std::vector<const SnapshotPod*> taken(holds.size());  // the last pod with an extended resource
-  for (PendingReplicas& group : group_pending(pods)) {
+  for (PendingReplicas& group : groups) {
     const SnapshotPod& pod = *group.front();
     const std::string resource = emptied.extended_resource(pod);
     if (resource.empty()) {
