@@ -19,6 +19,7 @@ option(TIGHTFIT_BENCH "Build the benchmarks" OFF)
 option(TIGHTFIT_WERROR "Treat warnings as errors" OFF)
 option(TIGHTFIT_CHECKED "Turn on the assertions of the standard library, and with GCC 12 also -Werror" OFF)
 set(TIGHTFIT_SIMDJSON "" CACHE FILEPATH "simdjson.cpp; links the command line statically, and needs no libsimdjson")
+option(TIGHTFIT_STATIC_RUNTIME "With TIGHTFIT_SIMDJSON, link the C and C++ runtimes statically too" ON)
 set(TIGHTFIT_TEST_OPTIONS "" CACHE STRING "Compiler options for the sources of tests alone")
 set(TIGHTFIT_SANITIZE "" CACHE STRING "Value for -fsanitize=")
 

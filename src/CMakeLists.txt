@@ -177,7 +177,7 @@ if(NOT BUILD_SHARED_LIBS AND TIGHTFIT_CLI)
   endforeach()
   target_link_options(tightfit_cli PRIVATE
     "$<$<AND:$<CONFIG:Release>,$<CXX_COMPILER_ID:GNU>>:${FAST_OBJECTS}>")
-  if(TIGHTFIT_SIMDJSON AND NOT APPLE)
+  if(TIGHTFIT_SIMDJSON AND TIGHTFIT_STATIC_RUNTIME AND NOT APPLE)
     target_link_options(tightfit_cli PRIVATE -static-pie -s)
   endif()
   set_target_properties(tightfit_cli PROPERTIES OUTPUT_NAME tightfit
