@@ -81,6 +81,7 @@ struct Sides {
   std::vector<std::uint8_t> scores = std::vector<std::uint8_t>(kRows);
 };
 
+// NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): the library owns what it registers.
 template <typename Call>
 void add(const std::string& name, const Call& call) {
   benchmark::RegisterBenchmark(name.c_str(), [call](benchmark::State& state) {
@@ -112,3 +113,4 @@ int main(int argc, char** argv) {
   benchmark::Shutdown();
   return 0;
 }
+// NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)

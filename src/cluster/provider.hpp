@@ -33,6 +33,7 @@ enum class SchedulerAccess : std::uint8_t {
   kNone,
 };
 
+// NOLINTNEXTLINE(clang-analyzer-optin.performance.Padding): the order is that of its small table.
 struct ProviderRules {
   Provider provider;
   std::string_view name;   // for --target and in JSON

@@ -195,6 +195,7 @@ void doubt_devices(const ScaleDownFacts& facts, const SnapshotNode& node, const 
     found.doubts.emplace_back(
         "a node with ResourceSlices is measured by its devices, which the input lacks");
   }
+  if (devices == nullptr) return;
   for (const std::uint32_t place : slices_of(devices, node.name)) {
     for (auto id = devices->slices[place].begin; id < devices->slices[place].end; ++id) {
       if (devices->devices[id].form != schedule::DeviceForm::kPartition) continue;

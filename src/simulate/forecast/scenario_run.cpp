@@ -65,12 +65,12 @@ class ValueSetter {
       pods += count;
       sum += Int128{wait} * count;
     }
+    if (pods == 0) return;
+    set(MeasureId::kMeanJobWaitSeconds, (sum + pods / 2) / pods);
     Int128 below = 0;
     for (const auto& [wait, count] : waits) {
       below += count;
-      if (below * 100 < pods * 95) continue;
-      set(MeasureId::kMeanJobWaitSeconds, (sum + pods / 2) / pods);
-      return set(MeasureId::kP95JobWaitSeconds, wait);
+      if (below * 100 >= pods * 95) return set(MeasureId::kP95JobWaitSeconds, wait);
     }
   }
   std::vector<std::int64_t> take() { return std::move(values_); }

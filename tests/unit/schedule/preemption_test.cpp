@@ -161,9 +161,10 @@ TEST(VictimSearch, TheSchedulerChoosesTheBestOfAllWhileNodesChange) {
 
       const Cycle cycle = make_cycle(cluster, profile, asking);
       NodeFilters filters(cycle);
-      NodeScan* const scan = scheduler.filters_for(asking);
-      for (const NodeId node : scan != nullptr ? cluster.order() : std::vector<NodeId>()) {
-        ASSERT_EQ(scan->accepts(node), !filters.refuse(node));
+      if (NodeScan* const scan = scheduler.filters_for(asking)) {
+        for (const NodeId node : cluster.order()) {
+          ASSERT_EQ(scan->accepts(node), !filters.refuse(node));
+        }
       }
 
       Account account;
