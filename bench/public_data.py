@@ -18,8 +18,7 @@ def folder() -> pathlib.Path | None:
 def skips(what: str) -> bool:
     """Returns whether there is no data. In that case it prints a line that the summary of tests/run.sh repeats."""
     if folder() is None:
-        # The first line break ends the progress dots of unittest.
-        print(f"\nskipped: {what}, because TIGHTFIT_DATA is not set; {HELP}", file=sys.stderr)
+        print(f"skipped: {what}, because TIGHTFIT_DATA is not set; {HELP}", file=sys.stderr)
     return folder() is None
 
 

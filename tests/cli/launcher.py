@@ -34,4 +34,8 @@ def bash(script: str, cwd: str | pathlib.Path, stand_ins: str | pathlib.Path) ->
 
 
 def main() -> None:
-    unittest.main(argv=sys.argv[:1] + sys.argv[2:])
+    result = unittest.main(argv=sys.argv[:1] + sys.argv[2:], exit=False).result
+    # The summary of tests/run.sh repeats these lines.
+    for reason in sorted({reason for _, reason in result.skipped}):
+        print(f"skipped: tests of {pathlib.Path(sys.argv[0]).name}: {reason}")
+    sys.exit(0 if result.wasSuccessful() and (result.testsRun or result.skipped) else 1)

@@ -43,7 +43,7 @@ class Deployments(unittest.TestCase):
             self.assertRegex(PAGE, "inference, 18 nodes in 3 zones .* " + " / ".join(cells))
 
 
-@unittest.skipIf(public_data.skips("policies_test.py"), public_data.HELP)
+@unittest.skipIf(public_data.folder() is None, f"TIGHTFIT_DATA is not set; {public_data.HELP}")
 class PublicTraces(unittest.TestCase):
     def test_simulate_places_a_sample_of_openb(self):
         tables = {"nodes.csv": sample("node_list_gpu_node", 6), "pods.csv": sample("pod_list_default", 16)}

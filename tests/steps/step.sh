@@ -14,7 +14,13 @@ build() {
 }
 
 # cpp_tests PRESET [CTEST_ARGUMENT...]
-cpp_tests() { ctest --preset "$1" --parallel "$TIGHTFIT_JOBS" "${@:2}"; }
+cpp_tests() {
+  local status=0
+  ctest --preset "$1" --parallel "$TIGHTFIT_JOBS" "${@:2}" || status="$?"
+  # CTest hides the output of a script that passes, although the script may have skipped tests.
+  sed -n '/^skipped: /p' "build/${1/#test/release}/Testing/Temporary/LastTest.log"
+  return "$status"
+}
 
 # Never from Go's cache, which does not notice changes of files outside the module. Vet has its own step.
 go_tests() {

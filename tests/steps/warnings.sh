@@ -14,4 +14,9 @@ if [[ "${#logs[@]}" -eq 0 ]]; then
   exit 1
 fi
 if grep -HE ': warning: .*\[-W[^ ]+\]$|\.[ch](pp)?:[0-9:]+ warning: ' "${logs[@]}"; then exit 1; fi
-echo "no compiler warning in ${logs[*]}"
+compiled="$(awk '/Building (C|CXX) object/ { count++ } END { print count + 0 }' "${logs[@]}")"
+if ((compiled == 0)); then
+  echo "skipped: the last builds compiled nothing; remove build/release first"
+else
+  echo "no compiler warning from $compiled compilations in ${logs[*]}"
+fi
