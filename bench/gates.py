@@ -1,28 +1,39 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""usage: gates.py BENCHMARK
-
-Prints a benchmark's goals from gates.json, and the bounds beyond which it fails.
-"""
+"""Prints a benchmark's goals from gates.json, and the bounds beyond which it fails."""
+import argparse
 import json
 import pathlib
 import sys
 from typing import Any
 
 FILE = pathlib.Path(__file__).resolve().with_name("gates.json")
+PAIR = {"goal", "bound"}
+
+
+def read_side(file: str | pathlib.Path, side: str) -> Any:
+    """Reads the file with the "goal" or the "bound" in place of each pair. Exits if the file is wrong."""
+    def choose(entry: dict[str, Any]) -> Any:
+        if entry.keys() & PAIR and entry.keys() != PAIR:
+            raise ValueError(f'{json.dumps(entry)} needs exactly the members "goal" and "bound"')
+        return entry.get(side, entry)
+
+    try:
+        return json.loads(pathlib.Path(file).read_text(encoding="utf-8"), object_hook=choose)
+    except (OSError, ValueError) as error:
+        sys.exit(f"error: {file}: {error}")
 
 
 def read_gates(name: str, file: str | pathlib.Path = FILE) -> Any:
     """Prints the goals and the bounds of a benchmark, and returns the bounds."""
-    text = pathlib.Path(file).read_text(encoding="utf-8")
-    goals = json.loads(text, object_hook=lambda each: each.get("goal", each))[name]
-    bounds = json.loads(text, object_hook=lambda each: each.get("bound", each))[name]
+    goals = read_side(file, "goal")[name]
+    bounds = read_side(file, "bound")[name]
     print(f"Goals ({name}): {json.dumps(goals)}")
     print(f"Bounds for regressions: {'the same' if bounds == goals else json.dumps(bounds)}\n", flush=True)
     return bounds
 
 
 if __name__ == "__main__":
-    if len(sys.argv) != 2 or sys.argv[1] not in json.loads(FILE.read_text()):
-        sys.exit(__doc__)
-    read_gates(sys.argv[1])
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("benchmark", metavar="BENCHMARK", choices=list(read_side(FILE, "goal")), help="%(choices)s")
+    read_gates(parser.parse_args().benchmark)

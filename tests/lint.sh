@@ -71,6 +71,9 @@ done < <(
   files mod | sed -nE 's|^plugins/kubernetes-(.*)\.mod$|\1|p'
 )
 
+# No benchmark runs before a merge, so a mistake in this file would show only later. Any name reads the whole file.
+bench/gates.py drain >/dev/null || report "bench/gates.json cannot be read"
+
 if command -v gofmt >/dev/null; then
   unformatted="$(gofmt -l "${go[@]}")"
   [[ -z "$unformatted" ]] || report "run gofmt -w on: $unformatted"
