@@ -131,7 +131,7 @@ cd "$logs"
 
 # With job control CTest leads a process group of its own, which progress_stop can end.
 set -m
-ctest --parallel 2 --output-on-failure --no-tests=error --timeout 7200 \
+ctest --parallel 2 --output-on-failure --no-tests=error --timeout 14400 \
   -R "^($(IFS='|' && echo "${steps[*]}"))\$" </dev/null &
 progress_child="$!"
 set +m

@@ -54,6 +54,7 @@ trap 'rm -rf "$bin"' EXIT
 
 # test_minor MINOR: tests everything with one minor.
 test_minor() (
+  set -e
   # Kubernetes compiles in a fifth less time if nothing is inlined.
   export GOFLAGS="$GOFLAGS -buildvcs=false -vet=off '-gcflags=k8s.io/...=-dwarf=false -l'"
   settings="$(./kubernetes-env.sh "$1")"
@@ -84,7 +85,14 @@ test_minor() (
   fi
 )
 
+# The call is no condition, because bash would then ignore -e in everything that it runs.
+set +e
+status=0
 for minor in "${minors[@]}"; do
   test_minor "$minor"
-  echo "Kubernetes $minor: passed"
+  case "$?" in
+    0) echo "--- PASS: Kubernetes $minor" ;;
+    *) echo "--- FAIL: Kubernetes $minor" && status=1 ;;
+  esac
 done
+exit "$status"
