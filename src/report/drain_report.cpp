@@ -543,7 +543,7 @@ DrainWarnings drain_warnings(const Scene& scene, const DrainPlan& plan,
     warnings.effects.push_back(
         "the cluster already has " +
         counted(static_cast<std::int64_t>(plan.unschedulable_pods), "Pending pod") +
-        " for which no node fits");
+        " for which no node fits, and evicted pods can make the wait longer");
   }
   if (drains)
     add_list(warnings.doubts,

@@ -278,6 +278,47 @@ class Advice(unittest.TestCase):
                 staying = [name for name, each in nodes.items() if "PendingPod" in reasons(each)]
                 self.assertEqual([len(staying), most_served(wishes, staying)], [most_served(wishes, "abcde")] * 2)
 
+    def test_a_pending_pod_keeps_what_its_topology_rules_need(self):
+        gpu = {"nvidia.com/gpu": "1"}
+
+        def held(*items):
+            return " ".join(sorted(name for name, each in plan(list(items)).items() if "PendingPod" in reasons(each)))
+
+        def nodes(names, cpu=4, more=None):
+            return [build.node(name, {ZONE: name[0]}, {"cpu": str(cpu), **(more or {})}) for name in names.split()]
+
+        def busy(names, more=None):
+            return [*nodes(names, more=more), *(pod(f"web-{name}", name, 1.5) for name in names.split())]
+
+        def large(name, on="", more=None, **spec):
+            made = pod(name, on, 3, phase="Running" if on else "Pending", **spec)
+            made["spec"]["containers"][0]["resources"]["requests"] |= more or {}
+            return made
+
+        def near(app, key=ZONE, **term):
+            terms = [{"topologyKey": key, "labelSelector": selector(app), **term}]
+            return {"affinity": {"podAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": terms}}}
+
+        spread = {"topologySpreadConstraints": [
+            {"maxSkew": 1, "topologyKey": ZONE, "whenUnsatisfiable": "DoNotSchedule", "labelSelector": selector("x")}]}
+        for more in None, gpu:
+            with self.subTest(more):
+                # The skew forbids the idle a2 only until a replica runs in zone b.
+                self.assertLessEqual({"a2", "b1", "b2"}, set(held(
+                    *nodes("a1 a2", more=more), *busy("b1 b2", more), large("x-0", "a1", more, **spread),
+                    *(large(f"x-{i}", "", more, **spread) for i in (1, 2, 3))).split()))
+                databases = [*busy("a1", more), *nodes("a2 a3 b1", 2), *(pod(f"db-{on}", on) for on in ("a2", "a3", "b1"))]
+                self.assertEqual(held(*databases, large("x-1", "", more, **near("db"))), "a1 a2")
+                self.assertEqual(held(*databases, pod("db-a1", "a1"), large("x-1", "", more, **near("db"))), "a1")
+                self.assertEqual(held(*databases, large("x-1", "", more, **near("db", namespaces=["other"]))), "")
+                self.assertEqual(held(*busy("a1"), *busy("a2 a3", more), large("leader-1"),
+                                      *(large(f"x-{i}", "", more, **near("leader")) for i in (1, 2))), "a1 a2 a3")
+        self.assertEqual(held(*busy("a1 b1 b2 b3"), *(large(f"x-{i}", **near("x")) for i in (1, 2))), "a1 b1 b2")
+        self.assertEqual(held(*busy("a1 a2 a3"), large("leader-1"), pod("x-1", "", phase="Pending", **near("leader", HOST))), "a1")
+        for name in "w-1", "y-1":
+            self.assertEqual(held(*busy("a1 b1"), large("x-1", **spread), large(name, nodeSelector={ZONE: "a"})), "a1 b1")
+        self.assertIn("evicted pods can make the wait longer", run([*busy("a1 a2"), large("x-1")], "drain", "-o", "name").stderr)
+
     def test_a_pending_pod_keeps_the_nodes_that_it_would_fit(self):
         def held(*items):
             return {name: hold["detail"] for name, each in plan(list(items)).items() for hold in each["holds"]

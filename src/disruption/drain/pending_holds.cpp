@@ -3,20 +3,21 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <cstdint>
 #include <iterator>
+#include <limits>
 #include <map>
 #include <set>
 #include <string>
 #include <string_view>
 #include <utility>
 
-#include "api/fit_filter.hpp"
 #include "base/names.hpp"
 #include "cluster/predicates.hpp"
+#include "disruption/drain/emptied_nodes.hpp"
 #include "disruption/drain/node_matching.hpp"
-#include "explain/pod_answer.hpp"
+#include "disruption/drain/required_pods.hpp"
 #include "kube/objects/workload_name.hpp"
-#include "schedule/cycle/decide.hpp"
 
 namespace tightfit {
 namespace {
@@ -53,99 +54,68 @@ std::set<std::string_view> separating_keys(const schedule::Pod& pod) {
   return keys;
 }
 
-// Says where a Pending pod would fit without the pods that a drain moves.
-class EmptiedNodes {
- public:
-  EmptiedNodes(const Configuration& configuration, schedule::Cluster& cluster,
-               const PodsByNode& leaving)
-      : configuration_(configuration), cluster_(cluster), emptied_(cluster), leaving_(leaving) {
-    for (const auto& pods : leaving) {
-      for (const PodOnNode& each : pods) emptied_.remove_pod(each.id);
-    }
-  }
+// The pod as it may be placed after other Pending pods, which change the skew and may satisfy its
+// affinity.
+SnapshotPod after_others(SnapshotPod pod, bool follows_pending) {
+  for (auto& each : pod.spread_constraints)
+    each.max_skew = std::numeric_limits<std::int32_t>::max();
+  if (follows_pending) pod.pod_affinity.required.clear();
+  return pod;
+}
 
-  // The node that lacks the least comes first.
-  NodeList nodes_for(const SnapshotPod& pod) {
-    const schedule::Trial trial(cluster_);  // hiding a pod changes the order of its node's pods
-    const schedule::Cycle cycle = schedule::make_cycle(cluster_, profile(pod), pod);
-    schedule::NodeFilters filters(cycle);
-    if (filters.refused_pod()) return {};
-    const schedule::FitRequest today(cycle);
-    const schedule::FitRequest later(schedule::make_cycle(emptied_, profile(pod), pod));
-    std::vector<std::pair<double, schedule::NodeId>> ranked;
-    for (const schedule::NodeId node : filters.only().value_or(cluster_.order())) {
-      if (later.shortages(emptied_, node).empty() && accepts(filters, pod, node)) {
-        ranked.emplace_back(lacking_share(today.shortages(cluster_, node)), node);
+// Whether only Pending pods satisfy the pod's affinity, so that its topology domain is still open.
+bool follows_pending(EmptiedNodes& emptied, const SnapshotPod& pod,
+                     const std::vector<PendingReplicas>& groups) {
+  if (pod.pod_affinity.required.empty()) return false;
+  const RequiredPods required = emptied.required_pods(pod);
+  return required.nodes().empty() && std::ranges::any_of(groups, [&](const PendingReplicas& group) {
+           return required.includes(*group.front());
+         });
+}
+
+// The nodes by the topology domains of the pod's affinity. A node without such a label is left out.
+std::map<std::vector<std::string>, NodeList> by_affinity_domain(const Scene& scene,
+                                                                const schedule::Pod& pod,
+                                                                const NodeList& nodes) {
+  std::map<std::vector<std::string>, NodeList> domains;
+  for (const schedule::NodeId node : nodes) {
+    std::vector<std::string> values;
+    for (const auto& term : pod.pod_affinity.required) {
+      for (const schedule::Label& label : scene.node(node).labels) {
+        if (label.key == term.topology_key) values.push_back(label.value);
       }
     }
-    std::ranges::sort(ranked);
-    NodeList nodes;
-    nodes.reserve(ranked.size());
-    for (const auto& [share, node] : ranked) nodes.push_back(node);
-    return nodes;
+    if (values.size() == pod.pod_affinity.required.size()) domains[values].push_back(node);
   }
+  return domains;
+}
 
-  // The first extended resource that the pod needs, or "".
-  std::string extended_resource(const SnapshotPod& pod) const {
-    for (const auto& [name, amount] : pod.filter_request.scalars) {
-      if (is_extended_resource_name(name) && schedule::is_checked(profile(pod).fit, name, amount)) {
-        return name;
+// A kept node is of no use if the drain moves all required pods out of its topology domain.
+void hold_required_pods(const Scene& scene, EmptiedNodes& emptied, const SnapshotPod& pod,
+                        const NodeList& kept, std::vector<std::vector<Hold>>& holds) {
+  NodeList hosts = emptied.required_pods(pod).nodes();
+  std::ranges::stable_partition(hosts, [&](schedule::NodeId node) { return !holds[node].empty(); });
+  for (const auto& term : pod.pod_affinity.required) {
+    const auto domain = [&](schedule::NodeId node) {
+      return std::string(value_at(scene.node(node).labels, term.topology_key));
+    };
+    std::set<std::string> open;
+    for (const schedule::NodeId node : kept) open.insert(domain(node));
+    for (const schedule::NodeId host : hosts) {
+      if (open.erase(domain(host)) > 0 &&
+          std::ranges::count(holds[host], HoldReason::kPendingPod, &Hold::reason) == 0) {
+        holds[host].push_back({&pod, HoldReason::kPendingPod, "pods (pod affinity)"});
       }
     }
-    return "";
   }
-
-  // What the pod waits for on one of its nodes.
-  std::string need(const SnapshotPod& pod, schedule::NodeId node) {
-    const schedule::Cycle cycle = schedule::make_cycle(cluster_, profile(pod), pod);
-    const auto shortages = schedule::FitRequest(cycle).shortages(cluster_, node);
-    if (!shortages.empty()) return shortages.front().name;
-    const auto refusal = schedule::NodeFilters(cycle).refuse(node);
-    if (refusal && refusal->plugin == schedule::Plugin::kNodePorts) return "host port";
-    return refusal && is_about_volumes(refusal->plugin) ? "volumes" : "topology domain";
-  }
-
- private:
-  static bool is_about_volumes(schedule::Plugin plugin) {
-    return plugin == schedule::Plugin::kVolumeRestrictions ||
-           plugin == schedule::Plugin::kNodeVolumeLimits;
-  }
-
-  const schedule::Profile& profile(const SnapshotPod& pod) const {
-    return configuration_.profiles[*profile_of(configuration_, pod)];
-  }
-
-  bool accepts(schedule::NodeFilters& filters, const SnapshotPod& pod, schedule::NodeId node) {
-    if (filters.accepts_but_for_room(node)) return true;
-    std::vector<schedule::PodId> hidden;
-    for (const auto& [other, id] : leaving_[node]) {
-      // A workload gains nothing if one replica takes the place of another.
-      if (!filters.heeds(cluster_.pods()[id]) ||
-          workload_name(*other->source) == workload_name(pod)) {
-        continue;
-      }
-      filters.count_pod(id, -1);
-      cluster_.hide_pod(id);
-      hidden.push_back(id);
-    }
-    const bool accepted = !hidden.empty() && filters.accepts_but_for_room(node);
-    for (const schedule::PodId id : hidden) {
-      cluster_.show_pod(id, node);
-      filters.count_pod(id, 1);
-    }
-    return accepted;
-  }
-
-  const Configuration& configuration_;
-  schedule::Cluster& cluster_;
-  schedule::Cluster emptied_;
-  const PodsByNode& leaving_;
-};
+}
 
 // Returns for each node the pod that gets it, or null. Nodes with a pod in `taken` are left out.
+// Each group of `followers` gets its nodes in every domain, because any of them may be chosen.
 std::vector<const SnapshotPod*> match_pending(const Scene& scene, schedule::Cluster& cluster,
                                               EmptiedNodes& emptied,
-                                              const std::vector<PendingReplicas>& groups,
+                                              std::vector<PendingReplicas> groups,
+                                              const std::vector<PendingReplicas>& followers,
                                               const std::vector<const SnapshotPod*>& taken) {
   const schedule::Trial trial(cluster);
   NodeMatching matching(taken.size());
@@ -158,6 +128,9 @@ std::vector<const SnapshotPod*> match_pending(const Scene& scene, schedule::Clus
     });
     return nodes;
   };
+  // The choice of a domain is final, so it comes after the choices that the matching can revise.
+  std::ranges::stable_partition(
+      groups, [](const PendingReplicas& group) { return separating_keys(*group.front()).empty(); });
   for (const PendingReplicas& group : groups) {
     const auto keys = separating_keys(*group.front());
     if (keys.empty()) {
@@ -180,6 +153,13 @@ std::vector<const SnapshotPod*> match_pending(const Scene& scene, schedule::Clus
       cluster.add_pod(*pod, first);
     }
   }
+  for (const PendingReplicas& group : followers) {
+    const NodeList choices = choices_of(after_others(*group.front(), /*follows_pending=*/true));
+    for (auto& [domain, nodes] : by_affinity_domain(scene, *group.front(), choices)) {
+      added.push_back(group);
+      matching.add(group.size(), std::move(nodes));
+    }
+  }
   std::vector<const SnapshotPod*> pods(taken.size());
   std::vector<std::size_t> served(added.size());
   for (schedule::NodeId node = 0; node < pods.size(); ++node) {
@@ -195,30 +175,39 @@ void hold_nodes_for_pending(const Scene& scene, const Configuration& configurati
                             schedule::Cluster& cluster, const PodsByNode& leaving,
                             const std::vector<const SnapshotPod*>& pods,
                             std::vector<std::vector<Hold>>& holds) {
-  std::vector<PendingReplicas> groups = group_pending(pods);
+  const std::vector<PendingReplicas> groups = group_pending(pods);
   if (groups.empty()) return;
   EmptiedNodes emptied(configuration, cluster, leaving);
   std::vector<PendingReplicas> plain;
+  std::vector<PendingReplicas> followers;
+  std::vector<std::pair<const SnapshotPod*, NodeList>> kept;
   std::vector<const SnapshotPod*> taken(holds.size());  // the last pod with an extended resource
-  for (PendingReplicas& group : groups) {
+  for (const PendingReplicas& group : groups) {
     const SnapshotPod& pod = *group.front();
+    const bool follows = follows_pending(emptied, pod, groups);
     const std::string resource = emptied.extended_resource(pod);
     if (resource.empty()) {
-      plain.push_back(std::move(group));
+      // A pod that must share the node of another pod needs no further node.
+      const bool shares_node = std::ranges::count(pod.pod_affinity.required, kHostnameLabel,
+                                                  &schedule::PodAffinityTerm::topology_key) > 0;
+      (follows && !shares_node ? followers : plain).push_back(group);
       continue;
     }
-    for (const schedule::NodeId node : emptied.nodes_for(pod)) {
+    kept.emplace_back(&pod, emptied.nodes_for(after_others(pod, follows)));
+    for (const schedule::NodeId node : kept.back().second) {
       if (taken[node] != nullptr && workload_name(*taken[node]) == workload_name(pod)) continue;
       taken[node] = &pod;
       holds[node].push_back({&pod, HoldReason::kPendingPod, resource});
     }
   }
-  const auto matched = match_pending(scene, cluster, emptied, plain, taken);
+  const auto matched = match_pending(scene, cluster, emptied, std::move(plain), followers, taken);
   for (schedule::NodeId node = 0; node < holds.size(); ++node) {
     if (const SnapshotPod* const pod = matched[node]) {
       holds[node].push_back({pod, HoldReason::kPendingPod, emptied.need(*pod, node)});
+      kept.emplace_back(pod, NodeList{node});
     }
   }
+  for (const auto& [pod, nodes] : kept) hold_required_pods(scene, emptied, *pod, nodes, holds);
 }
 
 }  // namespace tightfit
