@@ -14,8 +14,9 @@ PAIR = {"goal", "bound"}
 def read_side(file: str | pathlib.Path, side: str) -> Any:
     """Reads the file with the "goal" or the "bound" in place of each pair. Exits if the file is wrong."""
     def choose(entry: dict[str, Any]) -> Any:
-        if entry.keys() & PAIR and entry.keys() != PAIR:
-            raise ValueError(f'{json.dumps(entry)} needs exactly the members "goal" and "bound"')
+        is_pair = entry.keys() == PAIR and all(isinstance(value, int | float) for value in entry.values())
+        if PAIR & {key.lower() for key in entry} and not is_pair:
+            raise ValueError(f'{json.dumps(entry)} needs exactly the numbers "goal" and "bound"')
         return entry.get(side, entry)
 
     try:

@@ -13,7 +13,7 @@ if [[ "${#logs[@]}" -eq 0 ]]; then
   echo "error: there is no log of a build; run the step build first" >&2
   exit 1
 fi
-if grep -HE ': warning: .*\[-W[^ ]+\]$|\.[ch](pp)?:[0-9:]+ warning: ' "${logs[@]}"; then exit 1; fi
+if grep -HE ': warning: .*\[-W[^ ]+\]$|(\.([ch](pp)?|inc):[0-9:]+|<command-line>:|/ld:) warning: ' "${logs[@]}"; then exit 1; fi
 compiled="$(awk '/Building (C|CXX) object/ { count++ } END { print count + 0 }' "${logs[@]}")"
 if ((compiled == 0)); then
   echo "skipped: the last builds compiled nothing; remove build/release first"
