@@ -313,6 +313,15 @@ class Advice(unittest.TestCase):
                 self.assertEqual(held(*databases, large("x-1", "", more, **near("db", namespaces=["other"]))), "")
                 self.assertEqual(held(*busy("a1"), *busy("a2 a3", more), large("leader-1"),
                                       *(large(f"x-{i}", "", more, **near("leader")) for i in (1, 2))), "a1 a2 a3")
+                self.assertEqual(held(*busy("a1"), *busy("b1", more), pod("leader-1", "", 64, phase="Pending"),
+                                      large("x-1", "", more, **near("leader"))), "")
+                self.assertEqual(held(*busy("a1 b1"), *busy("b2", more), large("leader-1"),
+                                      large("x-1", "", more, nodeSelector={HOST: "b2"}, **near("leader"))), "a1 b1 b2")
+                # Beside the required pod, a1 never has room.
+                self.assertEqual(held(*nodes("a1", 4, more), *nodes("a2", 8, more), pod("db-1", "a1", 2), pod("db-2", "a2", 2),
+                                      pod("web-1", "a2", 5), large("x-1", "", more, **near("db", HOST))), "a2")
+        small = [pod(f"x-{i}", "", 0.1, phase="Pending", **near("leader")) for i in range(5)]
+        self.assertEqual(held(*busy("a1 a2 a3 b1"), large("leader-1", nodeSelector={ZONE: "a"}), *small), "a1 a2")
         self.assertEqual(held(*busy("a1 b1 b2 b3"), *(large(f"x-{i}", **near("x")) for i in (1, 2))), "a1 b1 b2")
         self.assertEqual(held(*busy("a1 a2 a3"), large("leader-1"), pod("x-1", "", phase="Pending", **near("leader", HOST))), "a1")
         for name in "w-1", "y-1":

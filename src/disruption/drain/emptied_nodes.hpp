@@ -2,6 +2,7 @@
 #pragma once
 
 #include <algorithm>
+#include <cstddef>
 #include <string>
 #include <utility>
 #include <vector>
@@ -36,9 +37,10 @@ class EmptiedNodes {
     if (filters.refused_pod()) return {};
     const schedule::FitRequest today(cycle);
     const schedule::FitRequest later(schedule::make_cycle(emptied_, profile(pod), pod));
+    const RequiredPods required(cycle);
     std::vector<std::pair<double, schedule::NodeId>> ranked;
     for (const schedule::NodeId node : filters.only().value_or(cluster_.order())) {
-      if (later.shortages(emptied_, node).empty() && accepts(filters, pod, node)) {
+      if (has_room(later, required, node) && accepts(filters, required, pod, node)) {
         ranked.emplace_back(lacking_share(today.shortages(cluster_, node)), node);
       }
     }
@@ -47,6 +49,20 @@ class EmptiedNodes {
     nodes.reserve(ranked.size());
     for (const auto& [share, node] : ranked) nodes.push_back(node);
     return nodes;
+  }
+
+  // How many of these nodes, from the first on, so many replicas need. A node counts for as many
+  // replicas as fit on it today, and for at least one.
+  std::size_t count_needed(const SnapshotPod& pod, std::size_t replicas, const NodeList& nodes) {
+    const schedule::Trial trial(cluster_);
+    const schedule::Cycle cycle = schedule::make_cycle(cluster_, profile(pod), pod);
+    std::size_t needed = 0;
+    for (; needed < nodes.size() && replicas > 0; ++needed) {
+      do {
+        cluster_.add_pod(pod, nodes[needed]);
+      } while (--replicas > 0 && !schedule::NodeFilters(cycle).refuse(nodes[needed]));
+    }
+    return needed;
   }
 
   RequiredPods required_pods(const SnapshotPod& pod) {
@@ -83,12 +99,29 @@ class EmptiedNodes {
     return configuration_.profiles[*profile_of(configuration_, pod)];
   }
 
-  bool accepts(schedule::NodeFilters& filters, const SnapshotPod& pod, schedule::NodeId node) {
+  // A required pod that must be on the same node keeps its room.
+  bool has_room(const schedule::FitRequest& request, const RequiredPods& required,
+                schedule::NodeId node) {
+    if (!request.shortages(emptied_, node).empty()) return false;
+    if (!required.share_node()) return true;
+    bool has_required = false;
+    for (const PodOnNode& each : leaving_[node]) {
+      if (!required.includes(*each.pod->source)) continue;
+      const schedule::Trial trial(emptied_);
+      emptied_.add_pod(*each.pod->source, node);
+      if (request.shortages(emptied_, node).empty()) return true;
+      has_required = true;
+    }
+    return !has_required;
+  }
+
+  bool accepts(schedule::NodeFilters& filters, const RequiredPods& required, const SnapshotPod& pod,
+               schedule::NodeId node) {
     if (filters.accepts_but_for_room(node)) return true;
     std::vector<schedule::PodId> hidden;
     for (const auto& [other, id] : leaving_[node]) {
       // A workload gains nothing if one replica takes the place of another.
-      if (!filters.heeds(cluster_.pods()[id]) ||
+      if (!filters.heeds(cluster_.pods()[id]) || required.includes(*other->source) ||
           workload_name(*other->source) == workload_name(pod)) {
         continue;
       }

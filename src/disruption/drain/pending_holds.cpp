@@ -7,6 +7,7 @@
 #include <iterator>
 #include <limits>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -63,16 +64,6 @@ SnapshotPod after_others(SnapshotPod pod, bool follows_pending) {
   return pod;
 }
 
-// Whether only Pending pods satisfy the pod's affinity, so that its topology domain is still open.
-bool follows_pending(EmptiedNodes& emptied, const SnapshotPod& pod,
-                     const std::vector<PendingReplicas>& groups) {
-  if (pod.pod_affinity.required.empty()) return false;
-  const RequiredPods required = emptied.required_pods(pod);
-  return required.nodes().empty() && std::ranges::any_of(groups, [&](const PendingReplicas& group) {
-           return required.includes(*group.front());
-         });
-}
-
 // The nodes by the topology domains of the pod's affinity. A node without such a label is left out.
 std::map<std::vector<std::string>, NodeList> by_affinity_domain(const Scene& scene,
                                                                 const schedule::Pod& pod,
@@ -90,24 +81,73 @@ std::map<std::vector<std::string>, NodeList> by_affinity_domain(const Scene& sce
   return domains;
 }
 
-// A kept node is of no use if the drain moves all required pods out of its topology domain.
-void hold_required_pods(const Scene& scene, EmptiedNodes& emptied, const SnapshotPod& pod,
-                        const NodeList& kept, std::vector<std::vector<Hold>>& holds) {
-  NodeList hosts = emptied.required_pods(pod).nodes();
-  std::ranges::stable_partition(hosts, [&](schedule::NodeId node) { return !holds[node].empty(); });
+// Replicas whose affinity only Pending pods satisfy, so that their topology domain is still open.
+struct Followers {
+  PendingReplicas pods;
+  NodeList required_nodes{};        // where one of the required pods would fit
+  std::vector<NodeList> domains{};  // where the replicas would fit near one of those nodes
+};
+
+std::optional<Followers> as_followers(const Scene& scene, EmptiedNodes& emptied,
+                                      const PendingReplicas& group,
+                                      const std::vector<PendingReplicas>& groups) {
+  const SnapshotPod& pod = *group.front();
+  const RequiredPods required = emptied.required_pods(pod);
+  if (pod.pod_affinity.required.empty() || !required.nodes().empty()) return std::nullopt;
+  Followers followers{group};
+  // The first replica of a group that requires itself may go anywhere.
+  const bool requires_itself = required.includes(pod);
+  for (const PendingReplicas& other : groups) {
+    if (requires_itself || !required.includes(*other.front())) continue;
+    std::ranges::copy(emptied.nodes_for(after_others(*other.front(), /*follows_pending=*/true)),
+                      std::back_inserter(followers.required_nodes));
+  }
+  const auto reached = by_affinity_domain(scene, pod, followers.required_nodes);
+  const NodeList own = emptied.nodes_for(after_others(pod, /*follows_pending=*/true));
+  for (auto& [domain, nodes] : by_affinity_domain(scene, pod, own)) {
+    if (requires_itself || reached.contains(domain)) followers.domains.push_back(std::move(nodes));
+  }
+  return followers;
+}
+
+const Hold* find_pending_hold(const std::vector<Hold>& holds) {
+  const auto found = std::ranges::find(holds, HoldReason::kPendingPod, &Hold::reason);
+  return found != holds.end() ? &*found : nullptr;
+}
+
+// A kept node is of no use unless a required pod can be in its topology domain. `hosts` are the
+// nodes that run such a pod, or on which a Pending one would fit.
+void hold_hosts(const Scene& scene, const SnapshotPod& pod, const NodeList& kept,
+                const NodeList& hosts, std::vector<std::vector<Hold>>& holds) {
   for (const auto& term : pod.pod_affinity.required) {
     const auto domain = [&](schedule::NodeId node) {
-      return std::string(value_at(scene.node(node).labels, term.topology_key));
+      return value_at(scene.node(node).labels, term.topology_key);
     };
-    std::set<std::string> open;
+    std::set<std::string_view> open;
     for (const schedule::NodeId node : kept) open.insert(domain(node));
     for (const schedule::NodeId host : hosts) {
-      if (open.erase(domain(host)) > 0 &&
-          std::ranges::count(holds[host], HoldReason::kPendingPod, &Hold::reason) == 0) {
-        holds[host].push_back({&pod, HoldReason::kPendingPod, "pods (pod affinity)"});
+      if (open.erase(domain(host)) > 0 && find_pending_hold(holds[host]) == nullptr) {
+        holds[host].push_back(
+            {&pod, HoldReason::kPendingPod, "room for a pod that it must be near"});
       }
     }
   }
+}
+
+// The nodes for hold_hosts(), with the best first.
+NodeList find_hosts(const RequiredPods& required, NodeList for_pending,
+                    const std::vector<std::vector<Hold>>& holds) {
+  if (NodeList running = required.nodes(); !running.empty()) {
+    std::ranges::stable_partition(running, [&](auto node) { return !holds[node].empty(); });
+    return running;
+  }
+  // A node that stays for another purpose may have no room left, so it comes last.
+  std::ranges::stable_sort(for_pending, {}, [&](schedule::NodeId node) {
+    const Hold* const hold = find_pending_hold(holds[node]);
+    if (hold == nullptr) return 1;
+    return required.includes(*hold->pod) ? 0 : 2;
+  });
+  return for_pending;
 }
 
 // Returns for each node the pod that gets it, or null. Nodes with a pod in `taken` are left out.
@@ -115,13 +155,12 @@ void hold_required_pods(const Scene& scene, EmptiedNodes& emptied, const Snapsho
 std::vector<const SnapshotPod*> match_pending(const Scene& scene, schedule::Cluster& cluster,
                                               EmptiedNodes& emptied,
                                               std::vector<PendingReplicas> groups,
-                                              const std::vector<PendingReplicas>& followers,
+                                              const std::vector<Followers>& followers,
                                               const std::vector<const SnapshotPod*>& taken) {
   const schedule::Trial trial(cluster);
   NodeMatching matching(taken.size());
   std::vector<PendingReplicas> added;  // by the group of `matching`
-  const auto choices_of = [&](const SnapshotPod& pod) {
-    NodeList nodes = emptied.nodes_for(pod);
+  const auto choices_among = [&](NodeList nodes) {
     std::erase_if(nodes, [&](schedule::NodeId node) { return taken[node] != nullptr; });
     std::ranges::stable_partition(nodes, [&](schedule::NodeId node) {
       return matching.owner(node) == NodeMatching::kNobody;
@@ -135,12 +174,12 @@ std::vector<const SnapshotPod*> match_pending(const Scene& scene, schedule::Clus
     const auto keys = separating_keys(*group.front());
     if (keys.empty()) {
       added.push_back(group);
-      matching.add(group.size(), choices_of(*group.front()));
+      matching.add(group.size(), choices_among(emptied.nodes_for(*group.front())));
       continue;
     }
     // Each replica settles in one topology domain, where the filters of the next replica see it.
     for (const SnapshotPod* pod : group) {
-      NodeList nodes = choices_of(*pod);
+      NodeList nodes = choices_among(emptied.nodes_for(*pod));
       if (nodes.empty()) break;
       const schedule::NodeId first = nodes.front();
       for (const std::string_view key : keys) {
@@ -153,11 +192,16 @@ std::vector<const SnapshotPod*> match_pending(const Scene& scene, schedule::Clus
       cluster.add_pod(*pod, first);
     }
   }
-  for (const PendingReplicas& group : followers) {
-    const NodeList choices = choices_of(after_others(*group.front(), /*follows_pending=*/true));
-    for (auto& [domain, nodes] : by_affinity_domain(scene, *group.front(), choices)) {
-      added.push_back(group);
-      matching.add(group.size(), std::move(nodes));
+  for (const Followers& each : followers) {
+    const SnapshotPod pod = after_others(*each.pods.front(), /*follows_pending=*/true);
+    for (const NodeList& domain : each.domains) {
+      const NodeList nodes = choices_among(domain);
+      added.push_back(each.pods);
+      // With a spread constraint, the replicas may be unable to share a node.
+      const bool spreads = std::ranges::any_of(
+          pod.spread_constraints, &schedule::TopologySpreadConstraint::do_not_schedule);
+      matching.add(spreads ? each.pods.size() : emptied.count_needed(pod, each.pods.size(), nodes),
+                   nodes);
     }
   }
   std::vector<const SnapshotPod*> pods(taken.size());
@@ -179,22 +223,32 @@ void hold_nodes_for_pending(const Scene& scene, const Configuration& configurati
   if (groups.empty()) return;
   EmptiedNodes emptied(configuration, cluster, leaving);
   std::vector<PendingReplicas> plain;
-  std::vector<PendingReplicas> followers;
-  std::vector<std::pair<const SnapshotPod*, NodeList>> kept;
-  std::vector<const SnapshotPod*> taken(holds.size());  // the last pod with an extended resource
+  std::vector<Followers> followers;
+  std::map<const SnapshotPod*, NodeList> kept;
+  std::map<const SnapshotPod*, NodeList> required_nodes;  // by the first pod of a group
+  std::vector<const SnapshotPod*> taken(holds.size());    // the last pod with an extended resource
   for (const PendingReplicas& group : groups) {
     const SnapshotPod& pod = *group.front();
-    const bool follows = follows_pending(emptied, pod, groups);
+    std::optional<Followers> follows = as_followers(scene, emptied, group, groups);
+    if (follows) required_nodes[&pod] = follows->required_nodes;
     const std::string resource = emptied.extended_resource(pod);
     if (resource.empty()) {
-      // A pod that must share the node of another pod needs no further node.
-      const bool shares_node = std::ranges::count(pod.pod_affinity.required, kHostnameLabel,
-                                                  &schedule::PodAffinityTerm::topology_key) > 0;
-      (follows && !shares_node ? followers : plain).push_back(group);
+      // A pod that must share the node of another Pending pod needs no further node.
+      if (follows && !emptied.required_pods(pod).share_node()) {
+        followers.push_back(std::move(*follows));
+      } else {
+        plain.push_back(group);
+      }
       continue;
     }
-    kept.emplace_back(&pod, emptied.nodes_for(after_others(pod, follows)));
-    for (const schedule::NodeId node : kept.back().second) {
+    NodeList& nodes = kept[&pod];
+    if (follows) {
+      for (const NodeList& each : follows->domains)
+        nodes.insert(nodes.end(), each.begin(), each.end());
+    } else {
+      nodes = emptied.nodes_for(after_others(pod, /*follows_pending=*/false));
+    }
+    for (const schedule::NodeId node : nodes) {
       if (taken[node] != nullptr && workload_name(*taken[node]) == workload_name(pod)) continue;
       taken[node] = &pod;
       holds[node].push_back({&pod, HoldReason::kPendingPod, resource});
@@ -204,10 +258,16 @@ void hold_nodes_for_pending(const Scene& scene, const Configuration& configurati
   for (schedule::NodeId node = 0; node < holds.size(); ++node) {
     if (const SnapshotPod* const pod = matched[node]) {
       holds[node].push_back({pod, HoldReason::kPendingPod, emptied.need(*pod, node)});
-      kept.emplace_back(pod, NodeList{node});
+      kept[pod].push_back(node);
     }
   }
-  for (const auto& [pod, nodes] : kept) hold_required_pods(scene, emptied, *pod, nodes, holds);
+  for (const PendingReplicas& group : groups) {
+    const SnapshotPod& pod = *group.front();
+    NodeList nodes;
+    for (const SnapshotPod* each : group) std::ranges::copy(kept[each], std::back_inserter(nodes));
+    const NodeList hosts = find_hosts(emptied.required_pods(pod), required_nodes[&pod], holds);
+    hold_hosts(scene, pod, nodes, hosts, holds);
+  }
 }
 
 }  // namespace tightfit

@@ -16,7 +16,12 @@ class RequiredPods {
   explicit RequiredPods(const schedule::Cycle& cycle)
       : cluster_(cycle.cluster),
         terms_(schedule::incoming_terms(cycle, cycle.pod.pod_affinity.required)
-                   .value_or(std::vector<schedule::AffinityTerm>())) {}
+                   .value_or(std::vector<schedule::AffinityTerm>())),
+        share_node_(std::ranges::count(cycle.pod.pod_affinity.required, schedule::kHostnameKey,
+                                       &schedule::PodAffinityTerm::topology_key) > 0) {}
+
+  // Whether one of them must be on the pod's own node.
+  bool share_node() const { return share_node_; }
 
   bool includes(const schedule::Pod& pod) const {
     schedule::PodFacts& facts = cluster_.facts();
@@ -44,6 +49,7 @@ class RequiredPods {
 
   schedule::Cluster& cluster_;
   std::vector<schedule::AffinityTerm> terms_;
+  bool share_node_;
 };
 
 }  // namespace tightfit
