@@ -58,8 +58,9 @@ std::set<std::string_view> separating_keys(const schedule::Pod& pod) {
 // The pod as it may be placed after other Pending pods, which change the skew and may satisfy its
 // affinity.
 SnapshotPod after_others(SnapshotPod pod, bool follows_pending) {
-  for (auto& each : pod.spread_constraints)
+  for (auto& each : pod.spread_constraints) {
     each.max_skew = std::numeric_limits<std::int32_t>::max();
+  }
   if (follows_pending) pod.pod_affinity.required.clear();
   return pod;
 }
@@ -243,8 +244,9 @@ void hold_nodes_for_pending(const Scene& scene, const Configuration& configurati
     }
     NodeList& nodes = kept[&pod];
     if (follows) {
-      for (const NodeList& each : follows->domains)
+      for (const NodeList& each : follows->domains) {
         nodes.insert(nodes.end(), each.begin(), each.end());
+      }
     } else {
       nodes = emptied.nodes_for(after_others(pod, /*follows_pending=*/false));
     }
