@@ -320,6 +320,8 @@ class Advice(unittest.TestCase):
                 # Beside the required pod, a1 never has room.
                 self.assertEqual(held(*nodes("a1", 4, more), *nodes("a2", 8, more), pod("db-1", "a1", 2), pod("db-2", "a2", 2),
                                       pod("web-1", "a2", 5), large("x-1", "", more, **near("db", HOST))), "a2")
+                self.assertEqual(held(*busy("a1 a2", more), *nodes("a3", 8, more), pod("web-1", "a3", 7), large("leader-1"),
+                                      large("x-1", "", more, **near("leader", HOST))), "a1 a3")
         small = [pod(f"x-{i}", "", 0.1, phase="Pending", **near("leader")) for i in range(5)]
         self.assertEqual(held(*busy("a1 a2 a3 b1"), large("leader-1", nodeSelector={ZONE: "a"}), *small), "a1 a2")
         self.assertEqual(held(*busy("a1 b1 b2 b3"), *(large(f"x-{i}", **near("x")) for i in (1, 2))), "a1 b1 b2")

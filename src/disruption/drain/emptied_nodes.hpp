@@ -40,7 +40,8 @@ class EmptiedNodes {
     const RequiredPods required(cycle);
     std::vector<std::pair<double, schedule::NodeId>> ranked;
     for (const schedule::NodeId node : filters.only().value_or(cluster_.order())) {
-      if (has_room(later, required, node) && accepts(filters, required, pod, node)) {
+      if (later.shortages(emptied_, node).empty() &&
+          has_room_beside_required(pod, required, node) && accepts(filters, required, pod, node)) {
         ranked.emplace_back(lacking_share(today.shortages(cluster_, node)), node);
       }
     }
@@ -63,6 +64,14 @@ class EmptiedNodes {
       } while (--replicas > 0 && !schedule::NodeFilters(cycle).refuse(nodes[needed]));
     }
     return needed;
+  }
+
+  // Whether the emptied node has room for the pod beside another one.
+  bool has_room_beside(const SnapshotPod& pod, const SnapshotPod& other, schedule::NodeId node) {
+    const schedule::Trial trial(emptied_);
+    emptied_.add_pod(other, node);
+    const schedule::FitRequest request(schedule::make_cycle(emptied_, profile(pod), pod));
+    return request.shortages(emptied_, node).empty();
   }
 
   RequiredPods required_pods(const SnapshotPod& pod) {
@@ -100,16 +109,13 @@ class EmptiedNodes {
   }
 
   // A required pod that must be on the same node keeps its room.
-  bool has_room(const schedule::FitRequest& request, const RequiredPods& required,
-                schedule::NodeId node) {
-    if (!request.shortages(emptied_, node).empty()) return false;
+  bool has_room_beside_required(const SnapshotPod& pod, const RequiredPods& required,
+                                schedule::NodeId node) {
     if (!required.share_node()) return true;
     bool has_required = false;
     for (const PodOnNode& each : leaving_[node]) {
       if (!required.includes(*each.pod->source)) continue;
-      const schedule::Trial trial(emptied_);
-      emptied_.add_pod(*each.pod->source, node);
-      if (request.shortages(emptied_, node).empty()) return true;
+      if (has_room_beside(pod, *each.pod->source, node)) return true;
       has_required = true;
     }
     return !has_required;

@@ -96,15 +96,20 @@ std::optional<Followers> as_followers(const Scene& scene, EmptiedNodes& emptied,
   const RequiredPods required = emptied.required_pods(pod);
   if (pod.pod_affinity.required.empty() || !required.nodes().empty()) return std::nullopt;
   Followers followers{group};
+  const NodeList own = emptied.nodes_for(after_others(pod, /*follows_pending=*/true));
+  const std::set<schedule::NodeId> fitting(own.begin(), own.end());
   // The first replica of a group that requires itself may go anywhere.
   const bool requires_itself = required.includes(pod);
   for (const PendingReplicas& other : groups) {
     if (requires_itself || !required.includes(*other.front())) continue;
-    std::ranges::copy(emptied.nodes_for(after_others(*other.front(), /*follows_pending=*/true)),
-                      std::back_inserter(followers.required_nodes));
+    const auto is_usable = [&](schedule::NodeId node) {
+      return !required.share_node() ||
+             (fitting.contains(node) && emptied.has_room_beside(pod, *other.front(), node));
+    };
+    std::ranges::copy_if(emptied.nodes_for(after_others(*other.front(), /*follows_pending=*/true)),
+                         std::back_inserter(followers.required_nodes), is_usable);
   }
   const auto reached = by_affinity_domain(scene, pod, followers.required_nodes);
-  const NodeList own = emptied.nodes_for(after_others(pod, /*follows_pending=*/true));
   for (auto& [domain, nodes] : by_affinity_domain(scene, pod, own)) {
     if (requires_itself || reached.contains(domain)) followers.domains.push_back(std::move(nodes));
   }
@@ -234,7 +239,7 @@ void hold_nodes_for_pending(const Scene& scene, const Configuration& configurati
     if (follows) required_nodes[&pod] = follows->required_nodes;
     const std::string resource = emptied.extended_resource(pod);
     if (resource.empty()) {
-      // A pod that must share the node of another Pending pod needs no further node.
+      // A pod that must share the node of another Pending pod gets it in the last loop.
       if (follows && !emptied.required_pods(pod).share_node()) {
         followers.push_back(std::move(*follows));
       } else {
@@ -267,7 +272,15 @@ void hold_nodes_for_pending(const Scene& scene, const Configuration& configurati
     const SnapshotPod& pod = *group.front();
     NodeList nodes;
     for (const SnapshotPod* each : group) std::ranges::copy(kept[each], std::back_inserter(nodes));
-    const NodeList hosts = find_hosts(emptied.required_pods(pod), required_nodes[&pod], holds);
+    const RequiredPods required = emptied.required_pods(pod);
+    const NodeList hosts = find_hosts(required, required_nodes[&pod], holds);
+    if (required.share_node() && !required_nodes[&pod].empty()) {
+      // Each replica keeps a node that has room for both pods.
+      std::set<schedule::NodeId> shared;
+      for (const schedule::NodeId host : hosts) {
+        if (shared.size() < group.size() && shared.insert(host).second) nodes.push_back(host);
+      }
+    }
     hold_hosts(scene, pod, nodes, hosts, holds);
   }
 }
