@@ -93,8 +93,9 @@ std::optional<Followers> as_followers(const Scene& scene, EmptiedNodes& emptied,
                                       const PendingReplicas& group,
                                       const std::vector<PendingReplicas>& groups) {
   const SnapshotPod& pod = *group.front();
+  if (pod.pod_affinity.required.empty()) return std::nullopt;
   const RequiredPods required = emptied.required_pods(pod);
-  if (pod.pod_affinity.required.empty() || !required.nodes().empty()) return std::nullopt;
+  if (!required.nodes().empty()) return std::nullopt;
   Followers followers{group};
   const NodeList own = emptied.nodes_for(after_others(pod, /*follows_pending=*/true));
   const std::set<schedule::NodeId> fitting(own.begin(), own.end());
@@ -121,26 +122,7 @@ const Hold* find_pending_hold(const std::vector<Hold>& holds) {
   return found != holds.end() ? &*found : nullptr;
 }
 
-// A kept node is of no use unless a required pod can be in its topology domain. `hosts` are the
-// nodes that run such a pod, or on which a Pending one would fit.
-void hold_hosts(const Scene& scene, const SnapshotPod& pod, const NodeList& kept,
-                const NodeList& hosts, std::vector<std::vector<Hold>>& holds) {
-  for (const auto& term : pod.pod_affinity.required) {
-    const auto domain = [&](schedule::NodeId node) {
-      return value_at(scene.node(node).labels, term.topology_key);
-    };
-    std::set<std::string_view> open;
-    for (const schedule::NodeId node : kept) open.insert(domain(node));
-    for (const schedule::NodeId host : hosts) {
-      if (open.erase(domain(host)) > 0 && find_pending_hold(holds[host]) == nullptr) {
-        holds[host].push_back(
-            {&pod, HoldReason::kPendingPod, "room for a pod that it must be near"});
-      }
-    }
-  }
-}
-
-// The nodes for hold_hosts(), with the best first.
+// The nodes that run a required pod, or else `for_pending`. The best node comes first.
 NodeList find_hosts(const RequiredPods& required, NodeList for_pending,
                     const std::vector<std::vector<Hold>>& holds) {
   if (NodeList running = required.nodes(); !running.empty()) {
@@ -154,6 +136,34 @@ NodeList find_hosts(const RequiredPods& required, NodeList for_pending,
     return required.includes(*hold->pod) ? 0 : 2;
   });
   return for_pending;
+}
+
+// A kept node is of no use unless a required pod can be in its topology domain. `for_pending` has
+// the nodes on which a required pod would fit, if all of them are Pending.
+void hold_hosts(const Scene& scene, const PendingReplicas& group, const RequiredPods& required,
+                NodeList kept, const NodeList& for_pending, std::vector<std::vector<Hold>>& holds) {
+  const SnapshotPod& pod = *group.front();
+  const NodeList hosts = find_hosts(required, for_pending, holds);
+  if (required.share_node() && !for_pending.empty()) {
+    // Each replica keeps a node that has room for both pods.
+    std::set<schedule::NodeId> shared;
+    for (const schedule::NodeId host : hosts) {
+      if (shared.size() < group.size() && shared.insert(host).second) kept.push_back(host);
+    }
+  }
+  for (const auto& term : pod.pod_affinity.required) {
+    const auto domain = [&](schedule::NodeId node) {
+      return value_at(scene.node(node).labels, term.topology_key);
+    };
+    std::set<std::string_view> open;
+    for (const schedule::NodeId node : kept) open.insert(domain(node));
+    for (const schedule::NodeId host : hosts) {
+      if (open.erase(domain(host)) > 0 && find_pending_hold(holds[host]) == nullptr) {
+        holds[host].push_back(
+            {&pod, HoldReason::kPendingPod, "room for a pod that it must be near"});
+      }
+    }
+  }
 }
 
 // Returns for each node the pod that gets it, or null. Nodes with a pod in `taken` are left out.
@@ -200,12 +210,12 @@ std::vector<const SnapshotPod*> match_pending(const Scene& scene, schedule::Clus
   }
   for (const Followers& each : followers) {
     const SnapshotPod pod = after_others(*each.pods.front(), /*follows_pending=*/true);
+    // With a spread constraint, the replicas may be unable to share a node.
+    const bool spreads = std::ranges::any_of(pod.spread_constraints,
+                                             &schedule::TopologySpreadConstraint::do_not_schedule);
     for (const NodeList& domain : each.domains) {
       const NodeList nodes = choices_among(domain);
       added.push_back(each.pods);
-      // With a spread constraint, the replicas may be unable to share a node.
-      const bool spreads = std::ranges::any_of(
-          pod.spread_constraints, &schedule::TopologySpreadConstraint::do_not_schedule);
       matching.add(spreads ? each.pods.size() : emptied.count_needed(pod, each.pods.size(), nodes),
                    nodes);
     }
@@ -239,7 +249,7 @@ void hold_nodes_for_pending(const Scene& scene, const Configuration& configurati
     if (follows) required_nodes[&pod] = follows->required_nodes;
     const std::string resource = emptied.extended_resource(pod);
     if (resource.empty()) {
-      // A pod that must share the node of another Pending pod gets it in the last loop.
+      // A pod that must share the node of another Pending pod gets it from hold_hosts().
       if (follows && !emptied.required_pods(pod).share_node()) {
         followers.push_back(std::move(*follows));
       } else {
@@ -270,18 +280,11 @@ void hold_nodes_for_pending(const Scene& scene, const Configuration& configurati
   }
   for (const PendingReplicas& group : groups) {
     const SnapshotPod& pod = *group.front();
+    if (pod.pod_affinity.required.empty()) continue;
     NodeList nodes;
     for (const SnapshotPod* each : group) std::ranges::copy(kept[each], std::back_inserter(nodes));
-    const RequiredPods required = emptied.required_pods(pod);
-    const NodeList hosts = find_hosts(required, required_nodes[&pod], holds);
-    if (required.share_node() && !required_nodes[&pod].empty()) {
-      // Each replica keeps a node that has room for both pods.
-      std::set<schedule::NodeId> shared;
-      for (const schedule::NodeId host : hosts) {
-        if (shared.size() < group.size() && shared.insert(host).second) nodes.push_back(host);
-      }
-    }
-    hold_hosts(scene, pod, nodes, hosts, holds);
+    hold_hosts(scene, group, emptied.required_pods(pod), std::move(nodes), required_nodes[&pod],
+               holds);
   }
 }
 
