@@ -68,7 +68,7 @@ func (w watchedClaims) GatherAllocatedState() (*structured.AllocatedState, error
 
 // searchScene has 200 nodes and a pod that claims 2 GPUs. The first 30 nodes score best, but have only one GPU. Of the
 // others, node-77 scores best. node-100 and node-101 form a pool.
-func searchScene(t *testing.T, profiles string) (*scene, *v1.Pod, *watchedDevices) {
+func searchScene(t *testing.T, profiles string, changes ...func(*twins.Cluster)) (*scene, *v1.Pod, *watchedDevices) {
 	t.Helper()
 	featuregatetesting.SetFeatureGateDuringTest(t, utilfeature.DefaultFeatureGate, "DRAConsumableCapacity", true) // off in 1.35
 	watched := &watchedDevices{}
@@ -86,6 +86,9 @@ func searchScene(t *testing.T, profiles string) (*scene, *v1.Pod, *watchedDevice
 		cluster.AddNode(fmt.Sprint("node-", i), cores, gpus)
 		cluster.Nodes[i].Labels["pool"] = fmt.Sprint(i / 2)
 		s.create(t, cluster.Nodes[i])
+	}
+	for _, change := range changes {
+		change(cluster)
 	}
 	p, claim := cluster.Pod("asks", 4, 2)
 	s.create(t, append(cluster.DRAObjects(), claim)...)
@@ -142,6 +145,18 @@ func TestSearchesFewNodes(t *testing.T) {
 				t.Error("the allocations that DynamicResources has gathered were not found in the cycle's state")
 			}
 		})
+	}
+}
+
+func TestInvalidPoolRulesOutOnlyItsNode(t *testing.T) {
+	s, p, _ := searchScene(t, "", func(cluster *twins.Cluster) {
+		cluster.Slices[77].Spec.Pool.ResourceSliceCount = 2
+		twin := cluster.Slices[77].DeepCopy()
+		twin.Name += "-with-the-same-devices"
+		cluster.Slices = append(cluster.Slices, twin)
+	})
+	if got := s.left(t.Context(), p); got != "node-101" {
+		t.Errorf("%q was chosen", got)
 	}
 }
 

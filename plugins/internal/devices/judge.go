@@ -5,6 +5,7 @@ package devices
 import (
 	"context"
 	"encoding/binary"
+	"errors"
 	"reflect"
 	"slices"
 	"strings"
@@ -199,6 +200,9 @@ func (j *Judge) Fits(ctx context.Context, claims *Claims, node *v1.Node) (bool, 
 		return false, err
 	}
 	results, err := allocator.Allocate(ctx, node, claims.list)
+	if errors.Is(err, structured.ErrFailedAllocationOnNode) { // An invalid pool rules out only its own nodes.
+		return false, nil
+	}
 	return err == nil && len(results) == len(claims.list), err
 }
 
