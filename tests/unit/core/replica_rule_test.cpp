@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/replica_rule.hpp"
+
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <array>
+#include <random>
+#include <vector>
+
+#include "core/score_bands.hpp"
+
+namespace tightfit::replica_rule_test {
+namespace {
+
+using Scores = std::vector<std::uint8_t>;
+using Order = std::vector<int>;
+
+// The formulas of docs/tightfitargs.md, with unbounded amounts.
+Order order_of(const Replica& pod, const ReplicaNode& at, bool before) {
+  const int n = pod.placed + 1;
+  const auto over = [](int count, int limit) {
+    return std::max(0, count + 1 - std::max(1, limit));
+  };
+  const int survive = over(at.on_node, pod.is_stateful ? (n - 1) / 2 : n - 1);
+  const int quorum = pod.is_stateful ? over(at.in_zone, (n - 1) / 2) : 0;
+  const int node = over(at.on_node, n / 2);
+  const int zone = over(at.in_zone, n / 2);
+  const bool lone =
+      !pod.is_stateful && at.on_node > 0 && pod.lone_nodes == (at.on_node == 1 ? 1 : 0);
+  if (!before) return {survive, quorum, at.is_avoided, node, lone, zone};
+  if (!pod.only_spreads_itself) return {survive};
+  return {survive, at.has_soft_taint, node, lone, pod.spreads_over_zones ? zone : 0, at.is_avoided,
+          zone,    at.is_empty};
+}
+
+std::vector<ReplicaNode> random_nodes(std::mt19937& random, Replica& pod) {
+  const auto coin = [&] { return random() % 2 == 0; };
+  pod.is_stateful = coin();
+  pod.only_spreads_itself = !pod.is_stateful && coin();
+  pod.spreads_over_zones = coin();
+  std::vector<ReplicaNode> nodes(1 + random() % 9);
+  std::array<int, 3> zones{};
+  for (std::size_t i = 0; i < nodes.size(); ++i) {
+    const int count = coin() ? 0 : static_cast<int>(random() % (coin() ? 3 : 40));
+    nodes[i] = {count, 0, coin(), coin(), count == 0 && coin()};
+    zones[i % 3] += count;
+    pod.placed += count;
+    pod.lone_nodes += count == 1 ? 1 : 0;
+  }
+  for (std::size_t i = 0; i < nodes.size(); ++i) nodes[i].in_zone = zones[i % 3];
+  return nodes;
+}
+
+TEST(ReplicaRule, OrdersNodesAsTheFormulasDo) {
+  std::mt19937 random(1);
+  for (int round = 0; round < 5000; ++round) {
+    Replica pod;
+    const std::vector<ReplicaNode> nodes = random_nodes(random, pod);
+    Scores first(nodes.size());
+    std::ranges::generate(first, [&] { return static_cast<std::uint8_t>(random() % 101); });
+    Scores second(nodes.size());
+    rank_after_preferences(pod, nodes, first);
+    rank_before_preferences(pod, nodes, second);
+    for (std::size_t a = 0; a < nodes.size(); ++a) {
+      bool is_best = true;
+      for (std::size_t b = 0; b < nodes.size(); ++b) {
+        is_best &= order_of(pod, nodes[a], true) <= order_of(pod, nodes[b], true);
+        const bool wins = order_of(pod, nodes[a], false) < order_of(pod, nodes[b], false);
+        ASSERT_TRUE(!wins || first[a] > first[b]) << round;
+        ASSERT_EQ(deciding_concern(kAfterPreferences, pod, nodes[a], nodes[b]).has_value(), wins);
+      }
+      ASSERT_EQ(second[a], is_best ? 100 : 0) << round;
+    }
+  }
+}
+
+TEST(ReplicaRule, TheThirdMemberOfAQuorumTakesAThirdNodeAndZone) {
+  const Replica pod{.placed = 2, .lone_nodes = 2, .is_stateful = true};
+  const std::vector<ReplicaNode> nodes = {{1, 1}, {0, 1}, {0, 0, /*is_avoided=*/true}};
+  Scores scores = {100, 90, 0};
+  rank_after_preferences(pod, nodes, scores);
+  EXPECT_EQ(scores, (Scores{34, 67, 100}));
+  EXPECT_EQ(deciding_concern(kAfterPreferences, pod, nodes[2], nodes[1]), Concern::kQuorumInZone);
+}
+
+TEST(ScoreBands, TheWorstRanksShareTheLastBand) {
+  Scores scores(kRanks, 7);
+  put_in_bands(scores, [](std::size_t node) { return node; });
+  EXPECT_EQ(scores[1], 98);
+  EXPECT_EQ(scores[kMostBands - 1], 2);
+  EXPECT_EQ(scores.back(), 2);
+}
+
+}  // namespace
+}  // namespace tightfit::replica_rule_test
