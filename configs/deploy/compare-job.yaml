@@ -23,7 +23,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: compare
-          image: tightfit:0.3.0 # the command line and nothing else: FROM scratch, COPY tightfit /, ENTRYPOINT ["/tightfit"]
+          image: tightfit:0.4.0 # the command line and nothing else: FROM scratch, COPY tightfit /, ENTRYPOINT ["/tightfit"]
           workingDir: /input
           args: [compare, today.yaml, pack.yaml, -f, cluster.json.gz, --runs, "1000", --shard, $(JOB_COMPLETION_INDEX)/8]
           securityContext:

@@ -51,14 +51,14 @@ extern "C" {
 /* ---- Version ------------------------------------------------------------------------------- */
 
 #define TIGHTFIT_ABI_MAJOR 0
-#define TIGHTFIT_ABI_MINOR 8
+#define TIGHTFIT_ABI_MINOR 9
 #define TIGHTFIT_ABI_VERSION ((uint32_t)((TIGHTFIT_ABI_MAJOR << 16) | TIGHTFIT_ABI_MINOR))
 
 /* The version of the library that runs: (major << 16) | minor. Before any other call, check that
  * the major equals TIGHTFIT_ABI_MAJOR and that the minor is at least TIGHTFIT_ABI_MINOR. */
 TIGHTFIT_API uint32_t tightfit_abi_version(void) TIGHTFIT_NOEXCEPT;
 
-/* Release of the library, such as "0.3.0", ended by a zero byte. Lives as long as the process. */
+/* Release of the library, such as "0.4.0", ended by a zero byte. Lives as long as the process. */
 TIGHTFIT_API const char* tightfit_version(void) TIGHTFIT_NOEXCEPT;
 
 /* Handles of all kinds made and not yet freed, in the whole process: for leak tests. */
@@ -335,6 +335,50 @@ TIGHTFIT_API tightfit_status tightfit_limit_replicas(const int32_t* max_percents
                                                      const int32_t* counts, size_t count_count,
                                                      uint8_t* scores, size_t node_count,
                                                      tightfit_error* error) TIGHTFIT_NOEXCEPT;
+
+/* A pod, as protectReplicas of TightFitArgs sees it. All members are 0 for a pod that is no
+ * replica. docs/tightfitargs.md has the rule and its terms. */
+typedef struct tightfit_replica {
+  int32_t placed;     /* the workload's other replicas on nodes, in the whole cluster */
+  int32_t lone_nodes; /* the nodes that have exactly one of them */
+  uint8_t is_stateful;
+  uint8_t only_spreads_itself; /* Sentence 5 applies. */
+  uint8_t spreads_over_zones;
+} tightfit_replica;
+
+/* A node where that pod fits. */
+typedef struct tightfit_replica_node {
+  int32_t on_node;    /* replicas without the pod, from 0 to in_zone */
+  int32_t in_zone;    /* likewise, at most `placed` */
+  uint8_t is_avoided; /* It has a resource with avoidNodes that the pod does not request. */
+  uint8_t has_soft_taint;
+  uint8_t is_empty;
+} tightfit_replica_node;
+
+/*
+ * Applies protectReplicas and avoidNodes to all nodes where a pod fits.
+ *
+ * scores:     TightFit's score of each node, 0 to 100, which is changed in place. May be NULL.
+ * out_second: receives the score of TightFitReplicas for each node, 0 or 100. May be NULL.
+ * Errors:     TIGHTFIT_INVALID_ARGUMENT. Both arrays are unchanged after any error.
+ */
+TIGHTFIT_API tightfit_status tightfit_protect_replicas(const tightfit_replica* pod,
+                                                       const tightfit_replica_node* nodes,
+                                                       size_t node_count, uint8_t* scores,
+                                                       uint8_t* out_second,
+                                                       tightfit_error* error) TIGHTFIT_NOEXCEPT;
+
+/*
+ * Writes a configuration as JSON, with the settings that each `policy` of TightFitArgs stands for.
+ * All functions that load a configuration do that by themselves. The buffer is used as by
+ * tightfit_config_check.
+ *
+ * Errors: TIGHTFIT_INVALID_ARGUMENT, and TIGHTFIT_INVALID_CONFIG if the text cannot be parsed or a
+ *         policy cannot be expanded. Nothing else is checked.
+ */
+TIGHTFIT_API tightfit_status tightfit_config_expand(const char* text, size_t text_length, char* out,
+                                                    size_t capacity, size_t* out_length,
+                                                    tightfit_error* error) TIGHTFIT_NOEXCEPT;
 
 TIGHTFIT_API void tightfit_policy_free(tightfit_policy* policy) TIGHTFIT_NOEXCEPT;
 
@@ -639,9 +683,24 @@ TIGHTFIT_API tightfit_status tightfit_scorer_for_cluster(const tightfit_scorer* 
 TIGHTFIT_API int32_t tightfit_scorer_needs_cluster(const tightfit_scorer* scorer) TIGHTFIT_NOEXCEPT;
 
 /* The topology key of the entry of replicaLimits with this index, ended by a zero byte, or NULL
- * after the last one. It lives as long as the scorer. out_max_percent may be NULL. */
+ * after the last one. It lives as long as the scorer. out_max_percent may be NULL.
+ * With protectReplicas it gives limits of 50 % for nodes and zones, so that a program which knows
+ * only limits still keeps replicas apart. */
 TIGHTFIT_API const char* tightfit_scorer_replica_limit(const tightfit_scorer* scorer, size_t index,
                                                        int32_t* out_max_percent) TIGHTFIT_NOEXCEPT;
+
+/* 1 if the scorer has protectReplicas, else 0. Then do not apply the limits above. */
+TIGHTFIT_API int32_t tightfit_scorer_protects_replicas(const tightfit_scorer* scorer)
+    TIGHTFIT_NOEXCEPT;
+
+/* Changes the scores of all nodes where the pod fits by the scorer's protectReplicas and
+ * avoidNodes, as tightfit_protect_replicas does. Of `replicas` and `counts` it reads only the
+ * numbers of replicas and of nodes. The kind of the pod's owner tells whether the workload is
+ * stateful. */
+TIGHTFIT_API tightfit_status tightfit_scorer_rank_replica(
+    const tightfit_scorer* scorer, const tightfit_pod* pod, const tightfit_replica* replicas,
+    const tightfit_node* const* nodes, const tightfit_replica_node* counts, size_t node_count,
+    uint8_t* scores, tightfit_error* error) TIGHTFIT_NOEXCEPT;
 
 TIGHTFIT_API void tightfit_scorer_free(tightfit_scorer* scorer) TIGHTFIT_NOEXCEPT;
 

@@ -484,7 +484,7 @@ struct NodeScore {
   bool operator!=(const NodeScore& other) const { return !(*this == other); }
 };
 
-// Where the other replicas of a pod's workload are, for replicaLimits of TightFitArgs.
+// Where the other replicas of a pod's workload are, for protectReplicas and replicaLimits.
 struct Replicas {
   std::map<std::string, int> on_node{};  // by the name of the node
   // By topology key and by the name of the node: the value of the node's label. The nodes that are
@@ -518,8 +518,8 @@ class NodeTable {
   std::vector<NodeScore> rank(const Pod& pod) const;
   // The first `count` of them, which is much faster than all.
   std::vector<NodeScore> rank(const Pod& pod, std::size_t count) const;
-  // Both with the scorer's replicaLimits. They throw Error if `on_node` names a node that the table
-  // lacks, or has a count below 0.
+  // Both with the scorer's protectReplicas, avoidNodes and replicaLimits. They throw Error if
+  // `on_node` names a node that the table lacks, or has a count below 0.
   std::optional<NodeScore> best(const Pod& pod, const Replicas& replicas) const;
   std::vector<NodeScore> rank(const Pod& pod, const Replicas& replicas) const;
   // Element i is the score of the node name(i), whether the pod fits there or
@@ -1118,21 +1118,18 @@ inline std::vector<NodeScore> NodeTable::rank(const Pod& pod, std::size_t count)
 inline std::vector<NodeScore> NodeTable::rank(const Pod& pod) const { return rank(pod, size()); }
 
 inline std::vector<NodeScore> NodeTable::rank(const Pod& pod, const Replicas& replicas) const {
-  std::int32_t placed = 0;
+  tightfit_replica all{};
   for (const auto& [node, count] : replicas.on_node) {
     row_of(node);
-    if (count < 0 || count > INT32_MAX - placed) {
+    if (count < 0 || count > INT32_MAX - all.placed) {
       detail::raise(Error("the number of replicas on \"" + node + "\" is out of range"));
     }
-    placed += count;
+    all.placed += count;
+    all.lone_nodes += count == 1 ? 1 : 0;
   }
   std::vector<NodeScore> ranked = rank(pod);
-  std::vector<std::int32_t> percents;
   std::vector<std::int32_t> counts;
-  std::int32_t percent = 0;
-  while (const char* key =
-             tightfit_scorer_replica_limit(scorer_.handle(), percents.size(), &percent)) {
-    percents.push_back(percent);
+  const auto count_by = [&](const char* key) {
     const auto labels = replicas.labels.find(key);
     const auto domain_of = [&](const std::string& node) -> std::string_view {
       if (std::string_view(key) == "kubernetes.io/hostname") return node;
@@ -1143,12 +1140,32 @@ inline std::vector<NodeScore> NodeTable::rank(const Pod& pod, const Replicas& re
     std::map<std::string_view, std::int32_t> in_domain;
     for (const auto& [node, count] : replicas.on_node) in_domain[domain_of(node)] += count;
     for (const NodeScore& node : ranked) counts.push_back(in_domain[domain_of(node.name)]);
-  }
+  };
   std::vector<std::uint8_t> scores;
   scores.reserve(ranked.size());
   for (const NodeScore& node : ranked) scores.push_back(static_cast<std::uint8_t>(node.score));
-  detail::call(tightfit_limit_replicas, percents.data(), percents.size(), placed, counts.data(),
-               counts.size(), scores.data(), scores.size());
+  if (tightfit_scorer_protects_replicas(scorer_.handle()) == 0) {
+    std::vector<std::int32_t> percents;
+    std::int32_t percent = 0;
+    while (const char* key =
+               tightfit_scorer_replica_limit(scorer_.handle(), percents.size(), &percent)) {
+      percents.push_back(percent);
+      count_by(key);
+    }
+    detail::call(tightfit_limit_replicas, percents.data(), percents.size(), all.placed,
+                 counts.data(), counts.size(), scores.data(), scores.size());
+    counts.clear();
+  }
+  count_by("kubernetes.io/hostname");
+  count_by("topology.kubernetes.io/zone");
+  std::vector<const tightfit_node*> nodes;
+  std::vector<tightfit_replica_node> facts;
+  for (std::size_t i = 0; i < ranked.size(); ++i) {
+    nodes.push_back(find(ranked[i].name)->handle());
+    facts.push_back({counts[i], counts[ranked.size() + i], 0, 0, 0});
+  }
+  detail::call(tightfit_scorer_rank_replica, scorer_.handle(), pod.handle(), &all, nodes.data(),
+               facts.data(), nodes.size(), scores.data());
   for (std::size_t i = 0; i < ranked.size(); ++i) ranked[i].score = scores[i];
   std::sort(ranked.begin(), ranked.end(), [](const NodeScore& a, const NodeScore& b) {
     return a.score != b.score ? a.score > b.score : a.name < b.name;

@@ -4,13 +4,17 @@ package dropin
 
 import (
 	"github.com/spf13/pflag"
+	"k8s.io/klog/v2"
 	configv1 "k8s.io/kube-scheduler/config/v1"
 	"k8s.io/kubernetes/pkg/scheduler/apis/config/scheme"
 	schedv1 "k8s.io/kubernetes/pkg/scheduler/apis/config/v1"
+
+	"tightfit.dev/plugins/internal/policies"
 )
 
 // Install adds Rewrite of every profile to the end of kube-scheduler's own defaulting of a
-// KubeSchedulerConfiguration, both for --config and for the built-in default.
+// KubeSchedulerConfiguration, both for --config and for the built-in default. Before that defaulting, it replaces
+// `policy` in TightFitArgs by the settings of that policy.
 //
 // It changes kube-scheduler's scheme for the whole process: call it once, before anything reads a
 // configuration, which includes app.NewSchedulerCommand. Every scheduler of the process needs
@@ -48,6 +52,9 @@ func install(added rewrite) {
 	installed = append(installed, added)
 	scheme.Scheme.AddTypeDefaultingFunc(&configv1.KubeSchedulerConfiguration{}, func(object any) {
 		configuration := object.(*configv1.KubeSchedulerConfiguration)
+		if err := policies.Expand(configuration); err != nil {
+			klog.ErrorS(err, "The policy in TightFitArgs cannot be expanded")
+		}
 		schedv1.SetObjectDefaults_KubeSchedulerConfiguration(configuration)
 		for i := range configuration.Profiles {
 			for _, rewrite := range installed {

@@ -39,6 +39,12 @@ type Loaded struct {
 	ReplicaLimits []ReplicaLimit
 	// IgnoreAbsentResources means that a resource which no node has does not count.
 	IgnoreAbsentResources bool
+	// IgnoreUnusableNodes means that only the nodes which a pod's tolerations and node affinity allow count as the largest.
+	IgnoreUnusableNodes bool
+	// ProtectReplicas turns the replica rule on.
+	ProtectReplicas bool
+	// AvoidNodes names scarce resources. A pod that does not request one avoids the nodes that have it.
+	AvoidNodes []string
 	// PolicyJSON is Policy as text: equal for equal policies. It is nil when Policy is.
 	PolicyJSON []byte
 }

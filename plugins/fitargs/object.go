@@ -22,6 +22,7 @@ func (a *TightFitArgs) DeepCopy() *TightFitArgs {
 		return nil
 	}
 	c := *a
+	c.AvoidNodes = slices.Clone(a.AvoidNodes)
 	c.IgnoredResources, c.IgnoredResourceGroups = slices.Clone(a.IgnoredResources), slices.Clone(a.IgnoredResourceGroups)
 	c.ScarceResources, c.ScarceNodeLabels = slices.Clone(a.ScarceResources), slices.Clone(a.ScarceNodeLabels)
 	c.DeviceClasses, c.ReplicaLimits = slices.Clone(a.DeviceClasses), slices.Clone(a.ReplicaLimits)

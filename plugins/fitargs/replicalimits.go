@@ -7,6 +7,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/validation"
 	"k8s.io/apimachinery/pkg/util/validation/field"
+	configv1 "k8s.io/kube-scheduler/config/v1"
 )
 
 // ReplicaLimit makes TightFit prefer the nodes whose topology domain would have at most a share of a workload's replicas.
@@ -31,6 +32,19 @@ func replicaLimitProblems(limits []ReplicaLimit, path *field.Path) (problems fie
 		}
 		if limit.MaxPercent < 1 || limit.MaxPercent > 100 {
 			problems = append(problems, field.Invalid(path.Index(i).Child("maxPercent"), limit.MaxPercent, "must be between 1 and 100"))
+		}
+	}
+	return problems
+}
+
+func (a *TightFitArgs) replicaRuleProblems(path *field.Path) (problems field.ErrorList) {
+	if a.ProtectReplicas && len(a.ReplicaLimits) > 0 {
+		problems = append(problems, field.Forbidden(path.Child("replicaLimits"),
+			"not allowed with protectReplicas; remove the limits, or set protectReplicas: false"))
+	}
+	for _, name := range a.AvoidNodes {
+		if !slices.ContainsFunc(a.ScarceResources, func(r configv1.ResourceSpec) bool { return r.Name == name }) {
+			problems = append(problems, field.Required(path.Child("scarceResources"), "must list "+name+", which AvoidNodes names"))
 		}
 	}
 	return problems

@@ -46,6 +46,13 @@ type TightFitArgs struct {
 	ScarceNodeLabels      []string                `json:"scarceNodeLabels,omitempty"`
 	ReplicaLimits         []ReplicaLimit          `json:"replicaLimits,omitempty"`
 	IgnoreAbsentResources bool                    `json:"ignoreAbsentResources,omitempty"`
+	IgnoreUnusableNodes   bool                    `json:"ignoreUnusableNodes,omitempty"`
+	ProtectReplicas       bool                    `json:"protectReplicas,omitempty"`
+	// AvoidNodes names the ScarceResources that have avoidNodes. DecodeOwn reads it from their entries, and MarshalJSON
+	// writes it there.
+	AvoidNodes []string `json:"-"`
+	// Policy names a ready-made policy. dropin.Install replaces it by that policy's settings, and Load refuses it.
+	Policy string `json:"policy,omitempty"`
 }
 
 // ScoringStrategy is upstream's, with more types and more settings for a resource.
@@ -94,8 +101,9 @@ func IsOwn(text []byte) bool {
 
 // DecodeOwn reads TightFitArgs, strictly.
 func DecodeOwn(text []byte) (*TightFitArgs, error) {
-	args := &TightFitArgs{}
-	strict, err := kjson.UnmarshalStrict(text, args)
+	var written WrittenArgs
+	strict, err := kjson.UnmarshalStrict(text, &written)
+	args := written.typed()
 	if err == nil {
 		err = errors.Join(strict...)
 	}
@@ -128,6 +136,7 @@ func (a *TightFitArgs) strategies(path *field.Path) ([][]capi.ScoredResource, fi
 	problems := append(a.ignoredProblems(path), deviceClassProblems(a.DeviceClasses, path.Child("deviceClasses"))...)
 	problems = append(problems, nodeLabelProblems(a.ScarceNodeLabels, path.Child("scarceNodeLabels"))...)
 	problems = append(problems, replicaLimitProblems(a.ReplicaLimits, path.Child("replicaLimits"))...)
+	problems = append(problems, a.replicaRuleProblems(path)...)
 	readScarce := func(listed []configv1.ResourceSpec, owner *field.Path) []capi.ScoredResource {
 		scarce := make([]capi.ScoredResource, len(listed))
 		for i, r := range listed {
@@ -287,12 +296,16 @@ func loadOwn(text []byte) (*Loaded, error) {
 }
 
 func loadTyped(args *TightFitArgs) (*Loaded, error) {
+	if args.Policy != "" {
+		return nil, fmt.Errorf("policy: %q was not expanded: check the name, and call dropin.Install or scheduler.NewCommand in main", args.Policy)
+	}
 	strategies, problems := args.strategies(nil)
 	if len(problems) > 0 {
 		return nil, problems.ToAggregate()
 	}
 	loaded := &Loaded{DeviceClasses: args.DeviceClasses, ScarceNodeLabels: args.ScarceNodeLabels,
-		ReplicaLimits: args.ReplicaLimits, IgnoreAbsentResources: args.IgnoreAbsentResources}
+		ReplicaLimits: args.ReplicaLimits, IgnoreAbsentResources: args.IgnoreAbsentResources,
+		IgnoreUnusableNodes: args.IgnoreUnusableNodes, ProtectReplicas: args.ProtectReplicas, AvoidNodes: args.AvoidNodes}
 	for i, resources := range strategies {
 		strategy, err := ownStrategy(resources)
 		if err != nil {

@@ -40,13 +40,31 @@ func (r *ReplicaCounter) Close() error { return r.pods.Close() }
 // Unless that is 0, counts[key*len(nodes)+node] is the number of replicas in a node's domain of a topology key. It fails
 // if the snapshot lacks one of the nodes.
 func (r *ReplicaCounter) Count(state fwk.CycleState, pod *v1.Pod, keys []string, nodes fwk.NodeScoreList) (placed int32, counts []int32, err error) {
-	selector := r.workloads.SelectorOf(pod)
+	err = r.withGroup(state, pod.Namespace, r.workloads.SelectorOf(pod), func(replicas *group) error {
+		placed, counts, err = r.inDomains(replicas, keys, nodes)
+		return err
+	})
+	return placed, counts, err
+}
+
+// OnNodes returns how many pods of the pod's Services and controller each node has, by the node's name. Unlike Count, it
+// ignores the pod's own spread constraints. It fails if the nodes cannot be listed.
+func (r *ReplicaCounter) OnNodes(state fwk.CycleState, pod *v1.Pod) (onNode map[string]int32, err error) {
+	err = r.withGroup(state, pod.Namespace, r.workloads.DefaultSelector(pod), func(replicas *group) error {
+		onNode, _ = replicas.byNodeName()
+		return nil
+	})
+	return onNode, err
+}
+
+// withGroup calls read with the selected pods, unless the selector is nil or empty.
+func (r *ReplicaCounter) withGroup(state fwk.CycleState, namespace string, selector labels.Selector, read func(*group) error) error {
 	if selector == nil || selector.Empty() {
-		return 0, nil, nil
+		return nil
 	}
 	all, err := r.pods.NodeInfoLister.List()
 	if err != nil {
-		return 0, nil, fmt.Errorf("listing the nodes: %w", err)
+		return fmt.Errorf("listing the nodes: %w", err)
 	}
 	x := &r.pods.index
 	if r.pods.off != "" || release.InPodGroupCycle(state) { // Nodes may then change without a new generation.
@@ -55,12 +73,20 @@ func (r *ReplicaCounter) Count(state fwk.CycleState, pod *v1.Pod, keys []string,
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	x.follow(state, all)
-	replicas := x.spreadGroup(pod.Namespace, []labels.Selector{selector})
-	onNode := make(map[string]int32, len(replicas.list))
-	for _, node := range replicas.list {
+	return read(x.spreadGroup(namespace, []labels.Selector{selector}))
+}
+
+func (g *group) byNodeName() (onNode map[string]int32, placed int32) {
+	onNode = make(map[string]int32, len(g.list))
+	for _, node := range g.list {
 		onNode[node.Node().Name] = int32(len(node.GetPods()))
 		placed += int32(len(node.GetPods()))
 	}
+	return onNode, placed
+}
+
+func (r *ReplicaCounter) inDomains(replicas *group, keys []string, nodes fwk.NodeScoreList) (placed int32, counts []int32, err error) {
+	onNode, placed := replicas.byNodeName()
 	if placed == 0 {
 		return 0, nil, nil
 	}

@@ -172,7 +172,7 @@ func collect(from reflect.Type, into map[string]reflect.Type) {
 		field := from.Field(i)
 		name, options, _ := strings.Cut(field.Tag.Get("json"), ",")
 		switch {
-		case name == "-" || !field.IsExported():
+		case name == "-" || !field.IsExported() && !field.Anonymous:
 		case name == "" && (field.Anonymous || strings.Contains(options, "inline")):
 			collect(field.Type, into)
 		default:

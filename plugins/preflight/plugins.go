@@ -13,6 +13,7 @@ import (
 	frameworkplugins "k8s.io/kubernetes/pkg/scheduler/framework/plugins"
 
 	"tightfit.dev/plugins/internal/pluginset"
+	"tightfit.dev/plugins/internal/policies"
 	"tightfit.dev/plugins/tightfit"
 )
 
@@ -33,8 +34,8 @@ func missingPlugins(text []byte, d document, known []string) []finding {
 	return found
 }
 
-// profiles are the profiles as written. kube-scheduler's decoder would add defaults, which have no position
-// in the text.
+// profiles are the profiles as written, with the settings of their named policies. kube-scheduler's decoder would add
+// defaults, which have no position in the text.
 func profiles(text []byte) []configv1.KubeSchedulerProfile {
 	object, _, err := scheme.Codecs.UniversalDeserializer().Decode(text, nil, nil)
 	if err != nil {
@@ -44,6 +45,7 @@ func profiles(text []byte) []configv1.KubeSchedulerProfile {
 	if !ok {
 		return nil
 	}
+	_ = policies.Expand(configuration) // startupErrors reports an unknown name, with its position.
 	return configuration.Profiles
 }
 

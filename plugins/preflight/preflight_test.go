@@ -31,13 +31,20 @@ func check(t *testing.T, text string, overridden ...string) (ok bool, lines []st
 	return ok, lines
 }
 
+func withArgs(fields string) string {
+	return "profiles:\n- pluginConfig:\n  - name: TightFit\n    args:\n      apiVersion: tightfit.dev/v1alpha1\n      kind: TightFitArgs\n      " + fields + "\n"
+}
+
 func TestFindings(t *testing.T) {
 	for name, test := range map[string]struct {
 		text string
 		ok   bool
 		want []string // beginnings of lines, all of them in this order
 	}{
-		"good": {header, true, nil},
+		"good":                   {header, true, nil},
+		"a policy":               {header + withArgs("policy: pack-gpus"), true, nil},
+		"an unknown policy":      {header + withArgs("policy: pack-gpu"), false, []string{":9:15: profiles[0].pluginConfig[0].args.policy: must be one of best-fit, "}},
+		"a typo beside a policy": {header + withArgs("policy: best-fit\n      protectReplica: true"), false, []string{":10:7: profiles[0].pluginConfig[0].args.protectReplica: unknown field"}},
 		"good JSON": {`{"apiVersion": "kubescheduler.config.k8s.io/v1", "kind": "KubeSchedulerConfiguration",
 			"profiles": [{"schedulerName": "a"}, {"schedulerName": "b"}]}`, true, nil},
 		"all scoring arguments": {header + `profiles:

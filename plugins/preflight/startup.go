@@ -22,8 +22,8 @@ func startupErrors(text []byte, known []string, reported []finding) []finding {
 	problems, _ := library.Validate(string(text), library.Options{Semantics: semantics, Plugins: known})
 	var found []finding
 	for _, p := range problems {
-		// The plugins' own code has checked their arguments.
-		isNew := !strings.Contains(p.Field, ".pluginConfig[") &&
+		// The plugins' own code has checked their arguments, but only the library knows the policies.
+		isNew := (!strings.Contains(p.Field, ".pluginConfig[") || strings.HasSuffix(p.Field, ".args.policy")) &&
 			!slices.ContainsFunc(reported, func(f finding) bool { return within(f.field, p.Field) })
 		if p.Stage == "plugin-init" && isNew {
 			found = append(found, finding{at: position{p.Line, p.Column}, field: p.Field, message: p.Message, validation: true})

@@ -126,7 +126,7 @@ func checkArguments(entry configv1.PluginConfig, path *field.Path) (invalid erro
 	if entry.Name == tightfit.Name && fitargs.IsOwn(entry.Args.Raw) {
 		args, err := fitargs.DecodeOwn(entry.Args.Raw)
 		if err != nil {
-			return nil, reflect.TypeFor[fitargs.TightFitArgs](), err
+			return nil, reflect.TypeFor[fitargs.WrittenArgs](), err
 		}
 		return args.Validate(path), nil, nil
 	}

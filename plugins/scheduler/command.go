@@ -37,7 +37,7 @@ import (
 	"tightfit.dev/plugins/tightfit"
 )
 
-// NewCommand is app.NewSchedulerCommand with five plugins more and these additions: TightFit scores instead of
+// NewCommand is app.NewSchedulerCommand with six plugins more and these additions: TightFit scores instead of
 // NodeResourcesFit, two plugins take the place of PodTopologySpread and InterPodAffinity, and with --tightfit-cycle one
 // chooses the nodes (see package dropin); the --config file is checked before anything starts (see preflight.Check),
 // TightFit's flags are available, and --version also prints its version. If the API server has an older minor, the
@@ -46,10 +46,10 @@ import (
 // It changes kube-scheduler's defaulting for the whole process: call it once. If the configuration is
 // refused, the command ends the process with status 1.
 func NewCommand(options ...app.Option) *cobra.Command {
-	dropin.Install()
+	withTightFit := dropin.WithTightFit()
 	dropin.InstallOtherPods()
 	dropin.InstallCycle()
-	options = append([]app.Option{app.WithPlugin(tightfit.Name, tightfit.New),
+	options = append([]app.Option{withTightFit,
 		app.WithPlugin(otherpods.SpreadName, otherpods.NewSpread), app.WithPlugin(otherpods.AffinityName, otherpods.NewAffinity),
 		app.WithPlugin(cycle.Name, cycle.New), app.WithPlugin(deletioncost.Name, deletioncost.New)}, options...)
 	command := app.NewSchedulerCommand(options...)

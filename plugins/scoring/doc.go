@@ -15,7 +15,8 @@
 //
 // Only resources count. Taints, node selectors, affinities, cordons, ResourceClaims and kube-scheduler's other plugins are
 // not part of this package. In a cluster, the scores of other plugins can outvote this one. Of TightFitArgs, scarceNodeLabels
-// is left out, and only [Table.RankReplica] applies replicaLimits. [Scorer.Warnings] says if a configuration has them.
+// and ignoreUnusableNodes are left out, and only [Table.RankReplica] applies protectReplicas, avoidNodes and replicaLimits.
+// [Scorer.Warnings] says if a configuration has them.
 //
 // A node has its Status.Allocatable, or without that its Status.Capacity. As in kube-scheduler, no pod fits on a node that
 // has no amount of the resource "pods".

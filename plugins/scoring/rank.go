@@ -54,18 +54,18 @@ func (t *Table) rank(pod *library.Pod, n int) ([]NodeScore, error) {
 	return ranked, err
 }
 
-// RankReplica is [Table.Rank] with the replicaLimits of TightFitArgs, which keep the replicas of a workload apart. No other
-// method applies these limits. replicas has the number of the workload's other pods on each node, by the node's name.
-// Zones come from the nodes' labels.
+// RankReplica is [Table.Rank] with protectReplicas, avoidNodes and replicaLimits of TightFitArgs. No other method applies
+// these fields. replicas has the number of the workload's other pods on each node, by the node's name. Zones come from the
+// nodes' labels, and the kind of the pod's controller tells whether the workload is stateful.
 //
-// A limit rejects no node. It rescales the scores, so that every node within it beats every node beyond it.
+// These fields reject no node. They rescale the scores, so that the nodes which they prefer beat all others.
 // The error is [ErrNodeNotFound] if replicas names an unknown node.
 func (t *Table) RankReplica(pod *v1.Pod, n int, replicas map[string]int) (ranked []NodeScore, err error) {
 	err = t.read(pod, func(p *library.Pod) (err error) {
 		if ranked, err = t.rank(p, -1); err != nil {
 			return err
 		}
-		return t.limit(ranked, replicas)
+		return t.limit(p, ranked, replicas)
 	})
 	if err != nil {
 		return nil, err
@@ -78,20 +78,21 @@ func (t *Table) RankReplica(pod *v1.Pod, n int, replicas map[string]int) (ranked
 }
 
 // limit counts the replicas in each node's topology domains, and lets the library change the scores.
-func (t *Table) limit(ranked []NodeScore, replicas map[string]int) error {
-	placed := 0
+func (t *Table) limit(pod *library.Pod, ranked []NodeScore, replicas map[string]int) error {
+	var all capi.Replica
 	for name, count := range replicas {
 		if _, err := t.find(name); err != nil {
 			return err
 		}
-		if count < 0 || count > math.MaxInt32-placed {
+		if count < 0 || count > math.MaxInt32-int(all.Placed) {
 			return fmt.Errorf("the number of replicas on node %q is out of range", name)
 		}
-		placed += count
+		all.Placed += int32(count)
+		if count == 1 {
+			all.LoneNodes++
+		}
 	}
-	keys, maxPercents := t.ofCluster.ReplicaLimits()
-	var counts []int32
-	for _, key := range keys {
+	countBy := func(key string) (counts []int32) {
 		domainOf := func(name string) string {
 			if key == v1.LabelHostname {
 				return name
@@ -105,12 +106,23 @@ func (t *Table) limit(ranked []NodeScore, replicas map[string]int) error {
 		for _, node := range ranked {
 			counts = append(counts, inDomain[domainOf(node.Name)])
 		}
+		return counts
 	}
-	scores := make([]uint8, len(ranked))
+	onNode, inZone := countBy(v1.LabelHostname), countBy(v1.LabelTopologyZone)
+	scores, nodes, facts := make([]uint8, len(ranked)), make([]*library.Node, len(ranked)), make([]capi.ReplicaNode, len(ranked))
 	for i, node := range ranked {
-		scores[i] = uint8(node.Score)
+		scores[i], nodes[i] = uint8(node.Score), t.named[node.Name].node
+		facts[i] = capi.ReplicaNode{OnNode: onNode[i], InZone: inZone[i]}
 	}
-	err := capi.LimitReplicas(maxPercents, int32(placed), counts, scores)
+	keys, maxPercents := t.ofCluster.ReplicaLimits()
+	var counts []int32
+	for _, key := range keys {
+		counts = append(counts, countBy(key)...)
+	}
+	if err := capi.LimitReplicas(maxPercents, all.Placed, counts, scores); err != nil {
+		return err
+	}
+	err := t.ofCluster.RankReplica(pod, all, nodes, facts, scores)
 	for i, score := range scores {
 		ranked[i].Score = int64(score)
 	}

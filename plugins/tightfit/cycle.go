@@ -39,6 +39,7 @@ type cycle struct {
 	devices    deviceCounts
 	wanted     [][]devices.Wanted // if there are shares, which differ by node, and the pod requests a column of devices
 	pressures  *pressure.Table    // nil without scarceNodeLabels
+	largest    []int64            // by resource; nil if the scores do not depend on the cluster
 	// upstreams means that NodeResourcesFit gives this pod the same scores.
 	upstreams bool
 	// alone means that there is no batch, because there are few nodes, because the request differs by node, or because

@@ -88,6 +88,9 @@ func recordPolicy(handle fwk.Handle, strategies []*strategy, loaded *fitargs.Loa
 	if len(loaded.ReplicaLimits) > 0 || loaded.IgnoreAbsentResources {
 		text = fmt.Append(text, loaded.ReplicaLimits, loaded.IgnoreAbsentResources)
 	}
+	if loaded.ProtectReplicas || len(loaded.AvoidNodes) > 0 || loaded.IgnoreUnusableNodes {
+		text = fmt.Append(text, loaded.ProtectReplicas, loaded.AvoidNodes, loaded.IgnoreUnusableNodes)
+	}
 	profile := ""
 	if named, ok := handle.(interface{ ProfileName() string }); ok {
 		profile = named.ProfileName()

@@ -40,8 +40,9 @@ type Plugin struct {
 	requests     requestRules
 	dra          dra
 	tracker      *pressure.Tracker // nil without scarceNodeLabels
-	replicas     *replicaLimits    // nil without replicaLimits
+	ranking      *ranking          // nil without protectReplicas, avoidNodes and replicaLimits
 	ignoreAbsent bool
+	onlyUsable   bool // ignoreUnusableNodes
 	closed       sync.Once
 	current      atomic.Pointer[cycle] // the latest one, so that Score need not look it up in the state
 	failed       atomic.Bool           // a failure of the library has been logged
@@ -58,8 +59,8 @@ var (
 // fitargs.Load accepts, such as *fitargs.TightFitArgs. The result is a *Plugin.
 //
 // The handle may be nil. The plugin then sees no devices of DRA, and takes the nodes that it is given for the whole cluster.
-// It refuses replicaLimits, and logs that it leaves out scarceNodeLabels. To score outside a scheduler, use
-// package tightfit.dev/plugins/scoring.
+// It refuses protectReplicas, avoidNodes and replicaLimits, and logs that it leaves out scarceNodeLabels. To score outside a
+// scheduler, use package tightfit.dev/plugins/scoring.
 func New(ctx context.Context, args runtime.Object, handle fwk.Handle) (fwk.Plugin, error) {
 	return NewWithFeatures(ctx, args, handle, plfeature.NewSchedulerFeaturesFromGates(utilfeature.DefaultFeatureGate))
 }
@@ -85,8 +86,8 @@ func NewWithFeatures(ctx context.Context, args runtime.Object, handle fwk.Handle
 	p := &Plugin{strategies: strategies, handle: handle, stateKey: newStateKey(),
 		requests: newRequestRules(features), tracker: newTracker(loaded), untested: !release.Tested()}
 	p.dra = newDRA(loaded, handle, features.EnableDRAExtendedResource)
-	p.ignoreAbsent = loaded.IgnoreAbsentResources
-	if p.replicas, err = newReplicaLimits(loaded.ReplicaLimits, handle); err != nil {
+	p.ignoreAbsent, p.onlyUsable = loaded.IgnoreAbsentResources, loaded.IgnoreUnusableNodes
+	if p.ranking, err = newRanking(p, loaded); err != nil {
 		p.Close()
 		return nil, err
 	}
@@ -169,7 +170,8 @@ func (p *Plugin) newCycle(ctx context.Context, state fwk.CycleState, pod *v1.Pod
 		c.fallback = fallbackDRA
 	}
 	p.dra.reportUncounted(ctx, c)
-	return c, p.followSizes(c, nodes)
+	p.ranking.share(ctx, state)
+	return c, p.followSizes(c, pod, nodes)
 }
 
 // Score is NodeResourcesFit's score of the node for the pod, 0 to 100. It is correct for any node, even
@@ -304,12 +306,12 @@ func (p *Plugin) countFailure(ctx context.Context, err error) {
 	}
 }
 
-// ScoreExtensions applies replicaLimits. It is nil without them.
+// ScoreExtensions applies protectReplicas, avoidNodes and replicaLimits. It is nil without them.
 func (p *Plugin) ScoreExtensions() fwk.ScoreExtensions {
-	if p.replicas == nil {
+	if p.ranking == nil {
 		return nil
 	}
-	return p.replicas
+	return p.ranking
 }
 
 // SignPod is NodeResourcesFit's signature plus the rule for the pod, because the scores depend on the same
@@ -318,8 +320,8 @@ func (p *Plugin) SignPod(ctx context.Context, pod *v1.Pod) ([]fwk.SignFragment, 
 	if p.dra.counter != nil && len(pod.Spec.ResourceClaims) > 0 {
 		return nil, fwk.NewStatus(fwk.Unschedulable, "scores depend on the pod's resource claims")
 	}
-	if p.tracker != nil || p.replicas != nil {
-		return nil, fwk.NewStatus(fwk.Unschedulable, "with scarceNodeLabels or replicaLimits, a pod changes the scores of other nodes")
+	if p.tracker != nil || p.ranking != nil {
+		return nil, fwk.NewStatus(fwk.Unschedulable, "with scarceNodeLabels, protectReplicas, avoidNodes or replicaLimits, a pod changes the scores of other nodes")
 	}
 	fragments, status := p.strategies[0].fit.SignPod(ctx, pod)
 	if len(p.strategies) == 1 || !status.IsSuccess() {
@@ -335,8 +337,8 @@ func (p *Plugin) Close() (err error) {
 	p.current.Store(nil)
 	p.closed.Do(func() {
 		p.dra.counter.Close()
-		if p.replicas != nil {
-			err = p.replicas.counter.Close()
+		if p.ranking != nil {
+			err = p.ranking.counter.Close()
 		}
 	})
 	for _, s := range p.strategies {

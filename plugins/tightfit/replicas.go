@@ -4,54 +4,71 @@ package tightfit
 
 import (
 	"context"
-	"fmt"
 
 	v1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/runtime"
 	fwk "k8s.io/kube-scheduler/framework"
 
-	"tightfit.dev/plugins/fitargs"
 	"tightfit.dev/plugins/internal/capi"
-	"tightfit.dev/plugins/otherpods"
+	"tightfit.dev/plugins/internal/replicas"
 )
 
-// replicaLimits lets the library apply replicaLimits, once all nodes have their scores.
-type replicaLimits struct {
-	counter  *otherpods.ReplicaCounter
-	keys     []string
-	percents []int32
+// ReplicasName is the name of the plugin that applies the parts of protectReplicas which count before a pod's preferences.
+const ReplicasName = "TightFitReplicas"
+
+// bestScore is the highest score that a plugin may give.
+const bestScore = 100
+
+// replicasPlugin gives all nodes the same score, unless TightFit scores with protectReplicas in the same profile.
+type replicasPlugin struct{}
+
+var (
+	_ fwk.PreScorePlugin = replicasPlugin{}
+	_ fwk.ScorePlugin    = replicasPlugin{}
+	_ fwk.SignPlugin     = replicasPlugin{}
+)
+
+// NewReplicas is the factory of TightFitReplicas, which dropin.WithTightFit registers and enables. It reads no arguments,
+// and does not fail. The plugin is safe for concurrent use.
+func NewReplicas(context.Context, runtime.Object, fwk.Handle) (fwk.Plugin, error) {
+	return replicasPlugin{}, nil
 }
 
-// newReplicaLimits is nil without limits.
-func newReplicaLimits(limits []fitargs.ReplicaLimit, handle fwk.Handle) (*replicaLimits, error) {
-	if len(limits) == 0 {
-		return nil, nil
-	}
-	counter, err := otherpods.NewReplicaCounter(handle)
-	if err != nil {
-		return nil, fmt.Errorf("replicaLimits: %w", err)
-	}
-	r := &replicaLimits{counter: counter}
-	for _, limit := range limits {
-		r.keys, r.percents = append(r.keys, limit.TopologyKey), append(r.percents, limit.MaxPercent)
-	}
-	return r, nil
-}
+func (replicasPlugin) Name() string { return ReplicasName }
 
-// NormalizeScore puts the nodes within the limits ahead of those beyond them.
-func (r *replicaLimits) NormalizeScore(_ context.Context, state fwk.CycleState, pod *v1.Pod, nodes fwk.NodeScoreList) *fwk.Status {
-	placed, counts, err := r.counter.Count(state, pod, r.keys, nodes)
-	if err != nil || placed == 0 {
-		return fwk.AsStatus(err)
-	}
-	scores := make([]uint8, len(nodes))
-	for i, node := range nodes {
-		scores[i] = uint8(node.Score)
-	}
-	if err := capi.LimitReplicas(r.percents, placed, counts, scores); err != nil {
-		return fwk.AsStatus(err)
-	}
-	for i, score := range scores {
-		nodes[i].Score = int64(score)
+func (replicasPlugin) PreScore(_ context.Context, _ fwk.CycleState, pod *v1.Pod, _ []fwk.NodeInfo) *fwk.Status {
+	if !replicas.RanksBeforePreferences(pod) {
+		return fwk.NewStatus(fwk.Skip)
 	}
 	return nil
+}
+
+// Score leaves the work to NormalizeScore, which sees all nodes.
+func (replicasPlugin) Score(context.Context, fwk.CycleState, *v1.Pod, fwk.NodeInfo) (int64, *fwk.Status) {
+	return bestScore, nil
+}
+
+func (p replicasPlugin) ScoreExtensions() fwk.ScoreExtensions { return p }
+
+func (replicasPlugin) NormalizeScore(ctx context.Context, state fwk.CycleState, pod *v1.Pod, nodes fwk.NodeScoreList) *fwk.Status {
+	shared, _ := state.Read(rankingKey)
+	r, protects := shared.(*ranking)
+	if !protects || !replicas.RanksBeforePreferences(pod) {
+		return nil
+	}
+	return changeScores(nodes, func(scores []uint8) error {
+		replica, facts, err := r.facts(state, pod, nodes)
+		if err == nil && replica.OnlySpreadsItself {
+			err = r.markAvoided(ctx, state, pod, nodes, facts)
+		}
+		if err != nil {
+			return err
+		}
+		return capi.ProtectReplicas(replica, facts, nil, scores)
+	})
+}
+
+// SignPod adds nothing, because TightFit signs no pod where this plugin makes a difference.
+func (replicasPlugin) SignPod(context.Context, *v1.Pod) ([]fwk.SignFragment, *fwk.Status) {
+	return nil, nil
 }

@@ -113,20 +113,27 @@ class CompareCommand final : public Command {
       return study_.answer(Measurer(*scene, prices), std::move(configurations), invocation);
     };
     Outcome current = answer();
-    if (current.ok() || study_.merged.empty() || !name_former_policies()) return current;
-    Outcome former = answer();
-    if (!former.ok()) return current;
-    log_note("the parts were made with the policies of tightfit 0.2, whose names now end in -0.2");
-    return former;
+    if (current.ok() || study_.merged.empty()) return current;
+    const std::vector<std::string> given = files_;
+    for (const std::string_view suffix : kFormerPolicySuffixes) {
+      files_ = given;
+      if (!name_former_policies(suffix)) continue;
+      Outcome former = answer();
+      if (!former.ok()) continue;
+      log_note("the parts were made with the policies of tightfit " +
+               std::string(suffix.substr(1)) + ", whose names now end in " + std::string(suffix));
+      return former;
+    }
+    return current;
   }
 
  private:
   // Stored parts may be from the release in which a policy's name meant another file. Returns
   // whether there is such a name.
-  bool name_former_policies() {
+  bool name_former_policies(std::string_view suffix) {
     bool has_any = false;
     for (std::string& file : files_) {
-      const std::string former = file + std::string(kFormerPolicySuffix);
+      const std::string former = file + std::string(suffix);
       if (!is_built_in_config(file) || !is_built_in_config(former)) continue;
       file = former;
       has_any = true;

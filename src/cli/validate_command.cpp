@@ -13,9 +13,11 @@
 #include "cli/suggest_options.hpp"
 #include "cli/text_file.hpp"
 #include "config/embedded_config.hpp"
+#include "config/named_policy.hpp"
 #include "kube/source/byte_source.hpp"
 #include "lint/lint.hpp"
 #include "lint/migrate.hpp"
+#include "lint/rewrite.hpp"
 #include "report/forecast/job_words.hpp"
 #include "report/lint_report.hpp"
 #include "report/policy_migration.hpp"
@@ -88,6 +90,10 @@ class ValidateCommand final : public Command {
         "Print only the scheduler configuration that \"suggest --keep-threshold\" chooses for the "
         "cluster. Use the command \"suggest\" to see the saving and the other options.");
     app.add_flag("--fix", fix_, "Rewrite the files to fix the problems that have a safe fix.");
+    app.add_flag("--expand", expand_,
+                 "Print a valid configuration as YAML, with the settings that \"policy\" in "
+                 "TightFitArgs stands for.")
+        ->excludes("--fix", "--suggest");
     output_.define(app);
   }
 
@@ -134,10 +140,29 @@ class ValidateCommand final : public Command {
     for (LintedFile& file : files) {
       if (const auto problem = check(options, file)) return *problem;
     }
+    if (expand_ && std::ranges::none_of(files, &LintReport::refused, &LintedFile::report)) {
+      return expand(files);
+    }
     return output_.answer(files, invocation.style, configuration_linter());
   }
 
  private:
+  static Outcome expand(const std::vector<LintedFile>& files) {
+    std::string out;
+    for (const LintedFile& file : files) {
+      std::vector<std::string> texts;
+      for (const EmbeddedConfig& each : find_embedded_configs(file.text))
+        texts.push_back(each.text);
+      if (texts.empty()) texts.push_back(file.text);
+      for (const std::string& text : texts) {
+        const Result<std::string> json = expanded_json(text);
+        if (!json.ok()) return Failure{ExitCode::kInvalidConfig, {json.status().message}};
+        out += (out.empty() ? "" : "---\n") + tree_yaml(read_tree(json.value()));
+      }
+    }
+    return Answer{.file = out};
+  }
+
   Outcome suggest(const std::vector<std::string>& configs, Invocation& invocation) {
     if (configs.size() > 1) {
       return Failure{ExitCode::kUsage,
@@ -220,6 +245,7 @@ class ValidateCommand final : public Command {
   std::vector<std::string> plugins_;
   bool suggest_ = false;
   bool fix_ = false;
+  bool expand_ = false;
   LintOutput output_;
 };
 

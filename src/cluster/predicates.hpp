@@ -70,7 +70,7 @@ inline bool is_reschedulable(const SnapshotPod& pod) {
 // Whether the pod ends by itself. The runners of CI systems, Spark's executors and the steps of
 // workflows have no Job, but they are not restarted either.
 inline bool ends_by_itself(const SnapshotPod& pod) {
-  return !belongs_to_node(pod) && (!pod.is_restarted || is_owned_by_built_in(pod, "Job"));
+  return !belongs_to_node(pod) && (pod.runs_to_completion || is_owned_by_built_in(pod, "Job"));
 }
 
 // Whether `a` started before `b`. Pods that have not started come last.

@@ -103,7 +103,8 @@ std::vector<Curve> resource_curves(const schedule::Profile& profile, SnapshotClu
     const schedule::Columns columns = schedule::columns_of(policy, {}, cluster.scheduled().facts());
     const std::vector<std::int64_t> nothing(columns.size());
     for (Curve& curve :
-         draw(policy, policy_in_cluster(cluster.scheduled(), profile, policy, columns, devices),
+         draw(policy,
+              policy_in_cluster(cluster.scheduled(), profile, nullptr, policy, columns, devices),
               cluster, uses(columns, cluster, cluster.scheduled().order(), nothing, devices),
               std::vector<bool>(columns.size()))) {
       // Pods that request a scarce resource are not scored by it.
@@ -131,9 +132,11 @@ std::vector<Curve> resource_curves(SnapshotCluster& cluster, const Placement& pl
   for (std::size_t i = 0; i < columns.size(); ++i) {
     left_out.push_back(is_left_out(policy.resources[i], request[i]));
   }
-  return draw(
-      policy, policy_in_cluster(cluster.scheduled(), *placement.profile, policy, columns, devices),
-      cluster, uses(columns, cluster, placement.account.feasible, request, devices), left_out);
+  return draw(policy,
+              policy_in_cluster(cluster.scheduled(), *placement.profile, &placement.asked, policy,
+                                columns, devices),
+              cluster, uses(columns, cluster, placement.account.feasible, request, devices),
+              left_out);
 }
 
 }  // namespace tightfit

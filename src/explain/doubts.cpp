@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "api/workload_kind.hpp"
 #include "cluster/find_pods.hpp"
 #include "explain/causes.hpp"
 #include "explain/pod_answer.hpp"
@@ -30,6 +31,10 @@ bool needs_services(const Placement& placement) {
   const schedule::Pod& pod = placement.asked;
   const bool has_defaults = enables(profile, Plugin::kPodTopologySpread) &&
                             (profile.spread.system || !profile.spread.constraints.empty());
+  if (profile.protects_replicas && !pod.labels.empty() && !pod.controller &&
+      may_count_by_services(pod)) {
+    return true;
+  }
   return (has_defaults || !profile.replica_limits.empty()) && pod.spread_constraints.empty() &&
          !pod.labels.empty() && !pod.controller;
 }

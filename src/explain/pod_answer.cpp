@@ -14,6 +14,7 @@
 #include "schedule/cycle/scheduler.hpp"
 #include "schedule/plugins/node_pressure.hpp"
 #include "schedule/plugins/replica_counts.hpp"
+#include "schedule/plugins/replica_facts.hpp"
 #include "schedule/plugins/resource_columns.hpp"
 
 namespace tightfit {
@@ -146,6 +147,19 @@ void add_replica_shares(const schedule::Cycle& cycle, const std::vector<schedule
   }
 }
 
+void add_replica_facts(const schedule::Cycle& cycle, const std::vector<schedule::NodeId>& nodes,
+                       std::vector<FitArithmetic>& all) {
+  const schedule::ReplicaFacts facts(cycle, nodes);
+  std::vector<std::uint8_t> scores;
+  for (const FitArithmetic& fit : all) scores.push_back(static_cast<std::uint8_t>(fit.node.score));
+  rank_after_preferences(facts.pod(), facts.nodes(), scores);
+  for (std::size_t node = 0; node < all.size(); ++node) {
+    all[node].node.score = scores[node];
+    all[node].replica = facts.pod();
+    all[node].facts = facts.nodes()[node];
+  }
+}
+
 }  // namespace
 
 PodAnswer explain_pod(SnapshotCluster& cluster, const SnapshotPod& pod,
@@ -263,7 +277,9 @@ std::vector<FitArithmetic> fit_arithmetic(schedule::Cluster& cluster,
           schedule::allocatable_amount(cluster, node, column, amounts.devices()));
     }
   }
-  add_replica_shares(schedule::make_cycle(cluster, profile, pod), nodes, all);
+  const schedule::Cycle cycle = schedule::make_cycle(cluster, profile, pod);
+  add_replica_shares(cycle, nodes, all);
+  add_replica_facts(cycle, nodes, all);
   return all;
 }
 

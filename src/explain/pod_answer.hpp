@@ -13,6 +13,7 @@
 #include "cluster/creation.hpp"
 #include "cluster/placement.hpp"
 #include "core/node_score.hpp"
+#include "core/replica_rule.hpp"
 #include "explain/caveat.hpp"
 #include "explain/device_offers.hpp"
 #include "explain/free_room.hpp"
@@ -65,7 +66,9 @@ struct FitArithmetic {
   std::int64_t pressure = 0;  // of scarceNodeLabels, 0..100; node.score is already lowered by it
   std::vector<std::int64_t> largest;    // by resource: the largestNode that the cluster gives, or 0
   std::vector<ReplicaShare> shares;     // empty if no replica limit applies to the pod
-  std::int64_t score_by_resources = 0;  // node.score before the replica limits
+  std::int64_t score_by_resources = 0;  // node.score before the replica limits and the replica rule
+  Replica replica;                      // what protectReplicas and avoidNodes know of the pod
+  ReplicaNode facts;                    // and of the node
 
   // The part that comes from defaults for containers without a request; 0 if the resource is left
   // out.

@@ -24,8 +24,8 @@ ClusterFacts collect_facts(const Snapshot& snapshot);
 // CMake makes the function of the files.
 std::string_view ready_policy(std::string_view name);
 
-// A policy that has changed since release 0.2 is kept as it was, with this suffix to its name.
-inline constexpr std::string_view kFormerPolicySuffix = "-0.2";
+// A policy that has changed is kept as each release had it, with one of these suffixes to its name.
+inline constexpr std::string_view kFormerPolicySuffixes[] = {"-0.3", "-0.2"};
 
 // Which of the ready-made policies (configs/policies) fits a cluster.
 struct PolicySuggestion {

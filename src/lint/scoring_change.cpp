@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "base/names.hpp"
+#include "lint/lint.hpp"
 
 namespace tightfit {
 namespace {
@@ -143,7 +144,12 @@ void change_own_args(Tree& args, const Tree& policy, const Tree& stock_rules) {
                  [](const Tree& rule) { return below(rule, {"requests"}); });
     } else if (key == "deviceClasses") {
       append_new(args[key], entry.value(), [](const Tree& item) { return below(item, {"name"}); });
-    } else if (key == "replicaLimits") {
+    } else if (key == "protectReplicas") {
+      const Tree former = read_tree(ready_policy("pack-gpus-0.3"));
+      if (same_tree(below(args, {"replicaLimits"}),
+                    find_plugin_args(former["profiles"][0], kOwnScorer)["replicaLimits"])) {
+        args.erase("replicaLimits");
+      }
       if (below(args, {"replicaLimits"}).empty()) args[key] = entry.value();
     } else if (key == "scarceResources") {
       const Tree todays = std::exchange(args[key], entry.value());

@@ -25,10 +25,12 @@ bool is_weighted(std::optional<ExtensionPoint> point) {
   return !point || *point == ExtensionPoint::kScore || *point == ExtensionPoint::kPlacementScore;
 }
 
-// Whether the plugin may score. An unknown plugin may.
+// Whether the plugin may score. An unknown plugin may. A weight for a plugin that scores only in
+// later releases is no mistake, because one file can serve several releases.
 bool may_score(std::string_view plugin, Semantics semantics) {
   return !is_known_plugin(plugin, semantics) ||
          implements(plugin, ExtensionPoint::kScore, semantics) ||
+         implements(plugin, ExtensionPoint::kScore, kDefaultSemantics) ||
          implements(plugin, ExtensionPoint::kPlacementScore, semantics);
 }
 
@@ -331,7 +333,7 @@ void check_packing(const RuleInput& input, const FitArgs& fit, const Rule& rule)
     advice +=
         "give PodTopologySpread defaultingType: List without a default constraint for nodes; to "
         "keep replicas apart, ";
-    advice += is_tightfit_args(fit.args) ? "set replicaLimits"
+    advice += is_tightfit_args(fit.args) ? "set protectReplicas"
                                          : "list a constraint for zones, but with a single zone "
                                            "all replicas can then share a node";
   }

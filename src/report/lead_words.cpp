@@ -7,6 +7,7 @@
 
 #include "cluster/predicates.hpp"
 #include "explain/phrases.hpp"
+#include "report/replica_words.hpp"
 
 namespace tightfit {
 namespace {
@@ -23,7 +24,7 @@ PluginWish wish_of(schedule::Plugin plugin, const schedule::Pod& pod) {
       return {"nodes and zones with fewer replicas of the workload",
               pod.spread_constraints.empty()
                   ? "Its defaultConstraints ask for that. Without them all replicas can share one "
-                    "node, unless the replicaLimits of TightFit take their place."
+                    "node, unless protectReplicas of TightFit takes their place."
                   : "The pod's topologySpreadConstraints with ScheduleAnyway ask for that, and can "
                     "be removed."};
     case kNodeResourcesBalancedAllocation:
@@ -40,6 +41,9 @@ PluginWish wish_of(schedule::Plugin plugin, const schedule::Pod& pod) {
     case kTaintToleration:
       return {"nodes without PreferNoSchedule taints",
               "A toleration of those taints would end that."};
+    case kTightFitReplicas:
+      return {"nodes whose failure the workload would survive",
+              "protectReplicas in TightFitArgs asks for that."};
     default:
       return {"that node for the pod's volumes or devices", ""};
   }
@@ -61,7 +65,9 @@ class LeadTeller {
     tell_profile();
     const auto top = std::ranges::max_element(answer_.duels, {}, &PluginDuel::lead);
     if (top != answer_.duels.end() && placement_.total(0) > placement_.total(rival_)) {
-      if (top->plugin == schedule::Plugin::kNodeResourcesFit) {
+      if (std::string text = replica_rule_text(cluster_, answer_, rival_); !text.empty()) {
+        told_.push_back(std::move(text));
+      } else if (top->plugin == schedule::Plugin::kNodeResourcesFit) {
         tell_resources();
         tell_missing_requests();
       } else {

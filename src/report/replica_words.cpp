@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <optional>
 #include <string_view>
 
 #include "schedule/plugins/plugins.hpp"
@@ -18,7 +19,93 @@ std::string replica_share_text(const ReplicaShare& share, std::string_view node)
                      share.in_domain, share.replicas, share.most);
 }
 
+struct ConcernWords {
+  int sentence = 0;
+  std::string_view name;  // in JSON
+  std::string text;       // It has no capital letter and no full stop.
+};
+
+ConcernWords concern_words(Concern concern, const FitArithmetic& fit, std::string_view node) {
+  const auto share = [&](std::string_view place, std::int32_t others) {
+    return fmt::format("{}{} would have {} of the {} replicas", place, node, others + 1,
+                       fit.replica.placed + 1);
+  };
+  const std::string on_node = share("", fit.facts.on_node);
+  const std::string in_zone = share("the zone of ", fit.facts.in_zone);
+  switch (concern) {
+    case Concern::kLostWithNode:
+      return {1, "LostWithNode", on_node};
+    case Concern::kSoftTaint:
+      return {2, "SoftTaint", fmt::format("{} has a PreferNoSchedule taint", node)};
+    case Concern::kQuorumInZone:
+      return {3, "QuorumInZone", in_zone};
+    case Concern::kAvoidedNode:
+      return {3, "AvoidedNode", fmt::format("{} has devices that the pod does not request", node)};
+    case Concern::kMajorityOnNode:
+      return {4, "MajorityOnNode", on_node};
+    case Concern::kNoReplicaAlone:
+      return {4, "NoReplicaAlone",
+              fmt::format("with the pod on {}, no replica would be alone on its node", node)};
+    case Concern::kMajorityInZone:
+    case Concern::kUnwantedMajorityInZone:
+      return {4, "MajorityInZone", in_zone};
+    case Concern::kEmptyNode:
+      break;
+  }
+  return {5, "EmptyNode",
+          fmt::format("{} is empty, and the pod spreads only over nodes in use", node)};
+}
+
+std::string sentence_against(Concern concern, const FitArithmetic& fit, std::string_view node,
+                             std::string_view verb) {
+  const ConcernWords words = concern_words(concern, fit, node);
+  return fmt::format("Sentence {} of the replica rule {}: {}.", words.sentence, verb, words.text);
+}
+
+// Returns the plugin that gives the pod's node its largest lead over the node of this rank.
+std::optional<schedule::Plugin> leading_plugin(const Placement& placement, std::size_t rank) {
+  const auto lead = [&](const schedule::PluginScores& each) {
+    return each.weight *
+           (each.normalized[placement.ranking[0]] - each.normalized[placement.ranking[rank]]);
+  };
+  const auto top = std::ranges::max_element(placement.account.scores, {}, lead);
+  if (top == placement.account.scores.end() || lead(*top) <= 0) return std::nullopt;
+  return top->plugin;
+}
+
 }  // namespace
+
+std::string replica_rule_text(const SnapshotCluster& cluster, const PodAnswer& answer,
+                              std::size_t rank) {
+  const Placement& placement = answer.placement;
+  if (answer.fit.empty() || !has_replica_rule(*placement.profile)) return "";
+  const FitArithmetic& own = answer.fit[placement.ranking[0]];
+  const FitArithmetic& other = answer.fit[placement.ranking[rank]];
+  const std::string& name = cluster.node(placement.node(rank)).name;
+  const std::optional<schedule::Plugin> plugin = leading_plugin(placement, rank);
+  if (!plugin) return "";
+  std::optional<Concern> concern;
+  switch (*plugin) {
+    case schedule::Plugin::kTightFitReplicas:
+      concern = deciding_concern(concerns_before_preferences(own.replica), own.replica, own.facts,
+                                 other.facts);
+      break;
+    case schedule::Plugin::kNodeResourcesFit:
+      concern = deciding_concern(kAfterPreferences, own.replica, own.facts, other.facts);
+      break;
+    case schedule::Plugin::kTaintToleration:
+    case schedule::Plugin::kNodeAffinity:
+    case schedule::Plugin::kInterPodAffinity:
+    case schedule::Plugin::kPodTopologySpread:
+      if (own.node.score >= other.node.score) break;
+      return fmt::format(
+          "Sentence 2 of the replica rule decides: {} counts before TightFit, which prefers {}.",
+          schedule::plugin_name(*plugin), name);
+    default:
+      break;
+  }
+  return concern ? sentence_against(*concern, other, name, "decides") : "";
+}
 
 std::string replica_limit_text(const SnapshotCluster& cluster, const PodAnswer& answer) {
   const Placement& placement = answer.placement;
@@ -34,9 +121,17 @@ std::string replica_limit_text(const SnapshotCluster& cluster, const PodAnswer& 
     return "The pod exceeds replicaLimits, which are only a preference. " +
            replica_share_text(share, name(0));
   }
+  if (weigh(Concern::kLostWithNode, fit(0).replica, fit(0).facts) > 0) {
+    return sentence_against(Concern::kLostWithNode, fit(0), name(0), "is not met");
+  }
   std::size_t best = 0;
   for (std::size_t rank = 1; rank < answer.fit.size(); ++rank) {
     if (fit(rank).score_by_resources > fit(best).score_by_resources) best = rank;
+  }
+  // The lead over the rival has a sentence of its own.
+  if (const std::string text = best == answer.rival ? "" : replica_rule_text(cluster, answer, best);
+      !text.empty()) {
+    return fmt::format("By its resources {} is the best node. {}", name(best), text);
   }
   if (fit(best).node.score >= fit(0).node.score) return "";
   for (std::size_t i = 0; i < own.size(); ++i) {
@@ -54,12 +149,22 @@ void add_replica_arithmetic(const FitArithmetic& fit, Answer& out) {
     out.say(replica_share_text(share, is_node ? "This node" : "this node"));
   }
   if (fit.node.score == fit.score_by_resources) return;
-  out.say(fmt::format(
-      "replicaLimits put nodes within a limit first, which changes the score from {} to {}.",
-      fit.score_by_resources, fit.node.score));
+  for (const Concern concern : kAfterPreferences) {
+    if (weigh(concern, fit.replica, fit.facts) == 0) continue;
+    out.say(sentence_against(concern, fit, "this node", "is not met"));
+  }
+  out.say(fmt::format("{}, which changes the score from {} to {}.",
+                      fit.shares.empty() ? "The replica rule orders the nodes"
+                                         : "replicaLimits put nodes within a limit first",
+                      fit.score_by_resources, fit.node.score));
 }
 
 void add_replica_members(const FitArithmetic& fit, Json& node) {
+  for (const Concern concern : kAfterPreferences) {
+    if (weigh(concern, fit.replica, fit.facts) == 0) continue;
+    const ConcernWords words = concern_words(concern, fit, "");
+    node["replicaRule"].push_back({{"sentence", words.sentence}, {"reason", words.name}});
+  }
   for (const ReplicaShare& share : fit.shares) {
     node["replicaLimits"].push_back({{"topologyKey", share.limit->topology_key},
                                      {"replicas", share.replicas},

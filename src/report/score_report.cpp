@@ -131,6 +131,8 @@ std::string short_heading(Plugin plugin) {
       return "SPREAD";
     case Plugin::kImageLocality:
       return "IMAGES";
+    case Plugin::kTightFitReplicas:
+      return "REPLICAS";
     default:
       return heading_name(std::string(schedule::plugin_name(plugin)));
   }

@@ -23,10 +23,11 @@ constexpr std::string_view kJsonBlanks = " \t\r\n";
 
 // Stored parts know a former policy by the name that it had. Its fingerprint tells it apart.
 std::string name_in_shards(std::string name) {
-  const std::size_t suffix = name.rfind(kFormerPolicySuffix);
-  if (suffix != name.npos &&
-      !ready_policy(name.substr(0, suffix + kFormerPolicySuffix.size())).empty()) {
-    name.erase(suffix, kFormerPolicySuffix.size());
+  for (const std::string_view suffix : kFormerPolicySuffixes) {
+    const std::size_t place = name.rfind(suffix);
+    if (place != name.npos && !ready_policy(name.substr(0, place + suffix.size())).empty()) {
+      name.erase(place, suffix.size());
+    }
   }
   return name;
 }

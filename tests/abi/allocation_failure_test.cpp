@@ -504,6 +504,26 @@ TEST(AllocationFailure, CopiesForACluster) {
   });
 }
 
+TEST(AllocationFailure, ReplicaRuleAndNamedPolicy) {
+  const ByName made;
+  const tightfit_replica pod{1, 1, 0, 0, 0};
+  const tightfit_replica_node node{1, 1, 0, 0, 0};
+  std::uint8_t scores[] = {90, 0};
+  EXPECT_EQ(tightfit_scorer_protects_replicas(made.scorer), 0);
+  fail_each_allocation([&](Outputs&, tightfit_error* error) {
+    return tightfit_protect_replicas(&pod, &node, 1, scores, scores + 1, error);
+  });
+  fail_each_allocation([&](Outputs&, tightfit_error* error) {
+    return tightfit_scorer_rank_replica(made.scorer, made.pod, &pod, &made.node, &node, 1, scores,
+                                        error);
+  });
+  fail_each_allocation([&](Outputs& outputs, tightfit_error* error) {
+    const std::string_view text = R"({"kind": "TightFitArgs", "policy": "pack-nodes"})";
+    return tightfit_config_expand(text.data(), text.size(), outputs.text, sizeof outputs.text,
+                                  &outputs.length, error);
+  });
+}
+
 TEST(AllocationFailure, ReplicaLimitsDoNotAllocate) {
   const ByName made;
   EXPECT_FALSE(allocates([&](Outputs&) {

@@ -184,6 +184,35 @@ TEST(CppHeader, KeepsReplicasApart) {
   EXPECT_THROW(table.rank(pod, replicas), tightfit::Error);
 }
 
+TEST(CppHeader, ANamedPolicyKeepsAQuorumApartAndAvoidsGpus) {
+  tightfit::NodeTable table(own_scorer("policy: pack-gpus"));
+  for (const char* cpu : {"2", "4", "8"}) {
+    table.insert_or_assign(cpu, Node(Allocatable{{"cpu", cpu}}));
+  }
+  table.insert_or_assign("gpu", Node(Allocatable{{"cpu", "1"}, {"nvidia.com/gpu", "1"}},
+                                     tightfit::Requested{{"nvidia.com/gpu", "1"}}));
+  const Pod pod{{"cpu", "1"}};
+  EXPECT_EQ(table.best(pod)->name, "gpu");
+  EXPECT_EQ(table.best(pod, {})->name, "2");
+  EXPECT_EQ(table.best(pod, {{{"2", 1}, {"4", 1}}})->name, "8");
+  EXPECT_STREQ(tightfit_scorer_replica_limit(table.scorer().handle(), 0, nullptr),
+               "kubernetes.io/hostname");
+  EXPECT_THROW(own_scorer("policy: pack-gpu"), tightfit::Error);
+}
+
+TEST(CppHeader, ProtectsOnlyCountsThatAreInRange) {
+  const auto protect = [](std::int32_t on_node, std::int32_t in_zone, std::uint8_t score) {
+    const tightfit_replica pod{2, 0, 1, 0, 0};
+    const tightfit_replica_node node{on_node, in_zone, 0, 0, 0};
+    return tightfit_protect_replicas(&pod, &node, 1, &score, nullptr, nullptr);
+  };
+  EXPECT_EQ(protect(2, 2, 100), TIGHTFIT_OK);
+  EXPECT_EQ(protect(2, 1, 100), TIGHTFIT_INVALID_ARGUMENT);
+  EXPECT_EQ(protect(-1, 1, 100), TIGHTFIT_INVALID_ARGUMENT);
+  EXPECT_EQ(protect(2, 3, 100), TIGHTFIT_INVALID_ARGUMENT);
+  EXPECT_EQ(protect(2, 2, 101), TIGHTFIT_INVALID_ARGUMENT);
+}
+
 TEST(CppHeader, LimitsOnlyScoresAndCountsThatAreInRange) {
   const auto limit = [](std::int32_t percent, std::int32_t count, std::uint8_t score) {
     return tightfit_limit_replicas(&percent, 1, 1, &count, 1, &score, 1, nullptr);

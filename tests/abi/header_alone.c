@@ -52,3 +52,7 @@ PIN(resource_score_score, offsetof(tightfit_resource_score, score) == 28);
 PIN(resource_score_left_out, offsetof(tightfit_resource_score, left_out) == 392);
 PIN(point_size, sizeof(tightfit_shape_point) == 8);
 PIN(point_score, offsetof(tightfit_shape_point, score) == 4);
+PIN(replica_size, sizeof(tightfit_replica) == 12);
+PIN(replica_zones, offsetof(tightfit_replica, spreads_over_zones) == 10);
+PIN(replica_node_size, sizeof(tightfit_replica_node) == 12);
+PIN(replica_node_empty, offsetof(tightfit_replica_node, is_empty) == 10);

@@ -5,7 +5,7 @@ import collections
 import unittest
 
 from launcher import ROOT, main
-from small_cluster import document, node, pod, resource_slice, run, said, scheduler_config, thing, workload
+from small_cluster import document, meta, node, owned, pod, resource_slice, run, said, scheduler_config, thing, workload
 
 POLICIES = "pack-gpus", "pack-gpus-spread-cpu", "best-fit"
 GPU, MIG, AMD, ZONE = "nvidia.com/gpu", "nvidia.com/mig-1g.10gb", "amd.com/gpu", "topology.kubernetes.io/zone"
@@ -43,7 +43,7 @@ class Policies(unittest.TestCase):
         kinds = {"a": GPU, "b": MIG, "c": AMD, "d": GPU + ".shared"}
         items = [each for app, device in kinds.items() for each in gpu_nodes(8, device, prefix=app) + replicas(app, 8, device=device)]
         for policy in POLICIES:
-            self.assertEqual([list(nodes.values()) for nodes in placed(items, policy).values()], [[4, 4]] * 4, policy)
+            self.assertEqual([sorted(nodes.values()) for nodes in placed(items, policy).values()], [[1, 3, 4]] * 4, policy)
         self.assertEqual(len(placed(items, "pack-gpus-0.2")["a"]), 8)
 
     def test_claimed_gpus_are_packed(self):
@@ -55,7 +55,9 @@ class Policies(unittest.TestCase):
                 items += [node(f"n{i}"), resource_slice(f"n{i}", driver, f"n{i}", [{"name": f"gpu-{k}"} for k in range(devices)])]
             items += replicas("a", 8, cpu="100m", resourceClaims=[{"name": "gpu", "resourceClaimTemplateName": "gpu"}])
             for policy in POLICIES:
-                self.assertEqual(placed(items, policy)["a"], {"n1": 4, "n3": 4}, (driver, policy))
+                self.assertEqual(placed(items, policy + "-0.3")["a"], {"n1": 4, "n3": 4}, (driver, policy))
+                on = placed(items, policy)["a"]
+                self.assertEqual((sorted(on.values()), on["n1"] + on["n3"]), ([1, 3, 4], 7), (driver, policy))
 
     def test_other_pods_stay_off_small_gpu_nodes(self):
         items = gpu_nodes(2, MIG, prefix="m", cpu="8") + gpu_nodes(2, AMD, cpu="8") + [node(name, has={"cpu": "64"}) for name in "xy"]
@@ -77,27 +79,29 @@ class Policies(unittest.TestCase):
             self.assertEqual(placed(nodes[::2] + pods, policy)["a"], {"g2": 1}, policy)
             self.assertEqual(placed(nodes[:1] + replicas("a", 4, device=GPU), policy)["a"], {"g0": 4}, policy)
 
-    def test_what_pods_and_nodes_prefer_comes_first(self):
+    def test_what_pods_and_nodes_prefer_counts(self):
         prefers = "preferredDuringSchedulingIgnoredDuringExecution"
         zone = {"nodeAffinity": {prefers: [{"weight": 1, "preference": {"matchExpressions": [{"key": ZONE, "operator": "In", "values": ["z1"]}]}}]}}
         term = {"topologyKey": "kubernetes.io/hostname", "labelSelector": {"matchLabels": {"app": "a"}}}
         nodes = gpu_nodes(8, zones=2) + replicas("b", 1, ["g0"], GPU, "6")
         tainted = gpu_nodes(2) + replicas("b", 1, ["g0"], GPU, "6")
         tainted[0]["spec"]["taints"] = [{"key": "leaving", "effect": "PreferNoSchedule"}]
-        for policy in POLICIES:
+        for policy, in_preferred, spread, beside_taint in [(each, [1, 1, 2], 3, {"g0": 1, "g1": 1}) for each in POLICIES] + [
+                (each + "-0.3", [2, 2], 8, {"g1": 2}) for each in POLICIES]:
             in_zone = placed(nodes + replicas("a", 4, device=GPU, affinity=zone), policy)["a"]
-            self.assertEqual([(int(name[1]) % 2, count) for name, count in in_zone.items()], [(1, 2), (1, 2)], policy)
+            self.assertEqual(sorted(count for name, count in in_zone.items() if int(name[1]) % 2), in_preferred, policy)
             for spec in ({"affinity": {"podAntiAffinity": {prefers: [{"weight": 1, "podAffinityTerm": term}]}}},
                          {"topologySpreadConstraints": [{"maxSkew": 3, "whenUnsatisfiable": "ScheduleAnyway", **term}]}):
-                self.assertEqual(len(placed(nodes + replicas("a", 8, device=GPU, **spec), policy)["a"]), 8, policy)
-            self.assertEqual(placed(tainted + replicas("a", 2, device=GPU), policy)["a"], {"g1": 2}, policy)
+                self.assertEqual(len(placed(nodes + replicas("a", 8, device=GPU, **spec), policy)["a"]), spread, policy)
+            self.assertEqual(placed(tainted + replicas("a", 2, device=GPU), policy)["a"], beside_taint, policy)
 
     def test_the_zone_limit_counts_before_scarce_gpus_until_it_is_removed(self):
         items = gpu_nodes(1, zones=1) + [node(name, {ZONE: "z1"}) for name in "xy"] + replicas("a", 2) + replicas("b", 1, device=GPU)
-        self.assertIn('all untainted nodes in the zone "z0" have nvidia.com/gpu', said(items, "validate", "--strict", "pack-gpus"))
-        self.assertNotIn("packing-crowds-out", said([*items, node("w", {ZONE: "z0"})], "validate", "pack-gpus"))
-        self.assertIn("g0", placed(items, "pack-gpus")["a"])
-        lines = (ROOT / "configs/policies/pack-gpus.yaml").read_text().splitlines(keepends=True)
+        self.assertIn('all untainted nodes in the zone "z0" have nvidia.com/gpu', said(items, "validate", "--strict", "pack-gpus-0.3"))
+        self.assertNotIn("packing-crowds-out", said([*items, node("w", {ZONE: "z0"})], "validate", "pack-gpus-0.3"))
+        self.assertIn("g0", placed(items, "pack-gpus-0.3")["a"])
+        self.assertNotIn("g0", placed(items, "pack-gpus")["a"])
+        lines = (ROOT / "configs/policies/former/pack-gpus-0.3.yaml").read_text().splitlines(keepends=True)
         self.assertEqual(set(placed(items, "c", c="".join(line for line in lines if ZONE not in line))["a"]), {"x", "y"})
 
     def test_validate_counts_pods_and_not_their_templates(self):
@@ -105,7 +109,7 @@ class Policies(unittest.TestCase):
         self.assertIn("3 pods request", said(items, "validate", "c", c="scoringStrategy: {type: MostAllocated}"))
 
     def test_explain_shows_the_limit(self):
-        items, words = gpu_nodes(2) + replicas("a", 2, ["g0"], GPU), ("explain", "team/a-1", "-c", "pack-gpus")
+        items, words = gpu_nodes(2) + replicas("a", 2, ["g0"], GPU), ("explain", "team/a-1", "-c", "pack-gpus-0.3")
         self.assertIn("g0 is the best node, but it exceeds replicaLimits. g0 would have 2 of the workload's 2 replicas", said(items, *words))
         self.assertIn("The largest nodes have 96 cpu, 768Gi memory, 8 nvidia.com/gpu.", said(items, *words, "-o", "wide"))
         self.assertEqual(document(items, *words)["nodes"][1]["replicaLimits"][0],
@@ -115,6 +119,7 @@ class Policies(unittest.TestCase):
         for policy in POLICIES:
             text = (ROOT / f"configs/policies/{policy}.yaml").read_text()
             self.assertEqual(run([node("a")], "validate", "--strict", "c", c=text).returncode, 0, policy)
+        text = (ROOT / "configs/policies/former/best-fit-0.3.yaml").read_text()
         line = text[:text.index("maxPercent")].count("\n") + 1
         refused = run([node("a")], "validate", "c", c=text.replace("maxPercent: 50", "maxPercent: 150", 1))
         self.assertRegex(refused.stdout, rf"c:{line}:\d+: error: \S+replicaLimits\[0\].maxPercent: must be between 1 and 100")
@@ -125,8 +130,61 @@ class Policies(unittest.TestCase):
         part = run(items, *words, "pack-gpus", "--shard", "0/2", **former).stdout
         for name in "pack-gpus", "pack-gpus-0.2":
             self.assertEqual(said(items, *words, name, "--merge", "part", part=part), said(items, *words, "pack-gpus-0.2"))
+        former = {"pack-gpus": (ROOT / "configs/policies/former/pack-gpus-0.3.yaml").read_text()}
+        part = run(items, *words, "pack-gpus", "--shard", "0/2", **former).stdout
+        for name in "pack-gpus", "pack-gpus-0.3":
+            self.assertEqual(said(items, *words, name, "--merge", "part", part=part), said(items, *words, "pack-gpus-0.3"))
         part = run(items, *words, "pack-gpus", "--shard", "0/2").stdout
         self.assertIn("another comparison", run(items, *words, "pack-gpus-0.2", "--merge", "part", part=part).stderr)
+
+
+class ReplicaRule(unittest.TestCase):
+    def test_operators_pods_are_recognized(self):
+        """The owners and restart policies are those that each project's source gives its pods."""
+        size = "leaderworkerset.sigs.k8s.io/size"
+        for kind, restart, fields, nodes in (
+                ("StrimziPodSet", "Always", {}, 4), ("Cluster", "Always", {}, 4), ("EtcdCluster", "Never", {}, 4),
+                ("ArangoDeployment", "Never", {}, 4), ("Pod", "Never", {}, 1), ("PyTorchJob", "OnFailure", {}, 1),
+                ("PyTorchJob", "Always", {}, 1), ("RayCluster", "Always", {}, 1),
+                ("RayCluster", "Always", {"labels": {"ray.io/serve": "true"}}, 3),
+                ("StatefulSet", "Always", {"annotations": {size: "4"}}, 1),
+                ("StatefulSet", "Always", {"annotations": {size: "1"}}, 4)):
+            items = gpu_nodes(6) + [meta(pod(f"a-{i}", owner=kind, cpu="8", restartPolicy=restart), **fields) for i in range(4)]
+            self.assertEqual(len(placed(items, "pack-gpus")["a"]), nodes, (kind, fields))
+
+    def test_members_with_an_owner_each_count_by_their_service(self):
+        items = gpu_nodes(6) + [owned(pod(f"a-{i}", cpu="8"), "PD", f"a-{i}", "core.pingcap.com/v1alpha1") for i in range(3)]
+        self.assertEqual(len(placed(items, "pack-gpus")["a"]), 1)
+        service = thing("v1", "Service", "a", spec={"selector": {"app": "a"}, "ports": [{"port": 80}]})
+        self.assertEqual(len(placed([*items, service], "pack-gpus")["a"]), 3)
+
+    def test_a_node_that_the_pod_cannot_use_sets_no_size(self):
+        items = gpu_nodes(6) + replicas("a", 12, device=GPU, owner="Job")[1:]
+        huge = node("huge", has={"cpu": "96", GPU: "1000"}, taints=[{"key": "virtual", "effect": "NoSchedule"}])
+        self.assertEqual(sorted(placed([*items, huge], "pack-gpus")["a"].values()), [4, 8])
+        for policy, gpus in ("pack-gpus", "8"), ("pack-gpus-0.3", "1(000|k)"):
+            self.assertRegex(said([*items, huge], "explain", "team/a-0", "-c", policy, "-o", "wide"), f"memory, {gpus} {GPU}")
+
+    def test_explain_names_the_sentence(self):
+        zoned = [node(name, {ZONE: name[0]}, {"cpu": "16"}) for name in ("x1", "x2", "y1")]
+        plain = [node(name, has={"cpu": "16"}) for name in "wxyz"]
+        soft = node("x", taints=[{"key": "leaving", "effect": "PreferNoSchedule"}])
+        term = {"topologyKey": "kubernetes.io/hostname", "labelSelector": {"matchLabels": {"app": "a"}}}
+        apart = {"topologySpreadConstraints": [{"maxSkew": 1, "whenUnsatisfiable": "ScheduleAnyway", **term}]}
+        for items, on, spec, sentence, words in (
+                (plain, ["x"], {}, 1, "decides: x would have 2 of the 2 replicas"),
+                (plain[:1], ["w"], {}, 1, "is not met: w would have 2 of the 2 replicas"),
+                ([soft, node("y"), pod("b-0", "x")], [], {}, 2, "decides: TaintToleration counts before TightFit"),
+                (zoned, ["x1"], {"owner": "StatefulSet"}, 3, "decides: the zone of x2 would have 2 of the 2 replicas"),
+                ([node("x"), *gpu_nodes(1)], [], {}, 3, "decides: g0 has devices that the pod does not request"),
+                (plain[:3], ["x", "y"], {}, 4, "decides: . would have 2 of the 3 replicas"),
+                (plain, ["w", "w", "x", "y"], apart, 5, "decides: z is empty")):
+            pods = replicas("a", len(on) + 1, on, **spec)[1:]
+            rival = ["--node", "z"] if sentence == 5 else []
+            self.assertRegex(said(items + pods, "explain", f"team/a-{len(on)}", "-c", "pack-gpus", *rival),
+                             f"Sentence {sentence} of the replica rule {words}")
+        worst = document(plain + replicas("a", 2, ["x"]), "explain", "team/a-1", "-c", "pack-gpus")["nodes"][-1]
+        self.assertEqual(worst["replicaRule"][0], {"sentence": 1, "reason": "LostWithNode"})
 
 
 class Stock(unittest.TestCase):

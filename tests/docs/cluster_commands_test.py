@@ -51,7 +51,7 @@ class ClusterCommandsTest(unittest.TestCase):
         self.assertRegex(self.shell("tightfit hpa replay -f web.yaml --series cpu=week.json"), r"shop/web .* 672\.0 ")
 
     def test_in_a_container(self):
-        name = "tightfit-0.3.0-linux-arm64"
+        name = "tightfit-0.4.0-linux-arm64"
         with tarfile.open(self.home / f"{name}.tar.gz", "w:gz", compresslevel=0, dereference=True) as archive:
             archive.add(shutil.which("tightfit", path=search_path()), f"{name}/bin/tightfit")
         self.assertIn("shop/web-7f would go to gpu-2", self.follow("docs/start.md"))

@@ -18,14 +18,17 @@ const policies = "../../configs/policies/"
 // A packaged chart cannot read files outside its folder, so it has a copy of each whole configuration.
 func TestPoliciesAreCopies(t *testing.T) {
 	originals, _ := filepath.Glob(policies + "*.yaml")
+	former, _ := filepath.Glob(policies + "former/*.yaml")
 	whole := 0
-	for _, file := range originals {
+	for _, file := range append(originals, former...) {
 		if text := textOf(t, file); strings.Contains(text, "\nkind: KubeSchedulerConfiguration\n") {
 			whole++
-			wantGenerated(t, chart+"/policies/"+filepath.Base(file), text)
+			wantGenerated(t, chart+"/policies/"+strings.TrimPrefix(file, policies), text)
 		}
 	}
-	if copies, _ := filepath.Glob(chart + "/policies/*"); len(copies) != whole || whole == 0 {
+	copies, _ := filepath.Glob(chart + "/policies/*.*")
+	former, _ = filepath.Glob(chart + "/policies/*/*")
+	if copies = append(copies, former...); len(copies) != whole || whole == 0 {
 		t.Errorf("the chart has %v, want %d files", copies, whole)
 	}
 }
@@ -83,6 +86,7 @@ func TestPolicyByName(t *testing.T) {
 func TestPolicyKeepsTheRest(t *testing.T) {
 	replacement := textOf(t, chart+"/values-replacement.yaml")
 	for values, want := range map[string]string{
+		"policy: pack-gpus-0.3":                                                            "maxPercent: 50",
 		"policy: pack-gpus\nschedulerName: gpus":                                           "schedulerName: gpus",
 		"policy: pack-nodes\nconfig: {percentageOfNodesToScore: 0}":                        "percentageOfNodesToScore: 0",
 		"policy: pack-nodes\nconfig: {profiles: [{schedulerName: a}, {schedulerName: b}]}": "- schedulerName: b",

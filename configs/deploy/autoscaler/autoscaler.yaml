@@ -28,7 +28,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: tightfit-autoscaler
-          image: tightfit-autoscaler:0.3.0
+          image: tightfit-autoscaler:0.4.0
           imagePullPolicy: IfNotPresent
           args:
             - --record=/var/lib/tightfit/decisions.jsonl

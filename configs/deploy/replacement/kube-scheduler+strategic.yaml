@@ -7,4 +7,4 @@ metadata:
 spec:
   containers:
     - name: kube-scheduler
-      image: tightfit-scheduler:0.3.0-k8s1.37
+      image: tightfit-scheduler:0.4.0-k8s1.37

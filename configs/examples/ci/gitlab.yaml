@@ -2,7 +2,7 @@
 scheduler:
   image: alpine
   script:
-    - wget -qO- "$TIGHTFIT_URL/tightfit-0.3.0-linux-amd64.tar.gz" | tar -xz -C /usr/local --strip-components=1
+    - wget -qO- "$TIGHTFIT_URL/tightfit-0.4.0-linux-amd64.tar.gz" | tar -xz -C /usr/local --strip-components=1
     - tightfit validate --strict -o junit configs/scheduler > scheduler.xml
   artifacts:
     when: always

@@ -43,5 +43,5 @@ func ABIVersion() string {
 	return fmt.Sprintf("%d.%d", version>>16, version&0xffff)
 }
 
-// Version is the linked library's release, such as "0.3.0".
+// Version is the linked library's release, such as "0.4.0".
 func Version() string { return C.GoString(C.tightfit_version()) }

@@ -9,6 +9,8 @@ package capi
 #cgo nocallback tightfit_policy_for_cluster
 #cgo noescape tightfit_limit_replicas
 #cgo nocallback tightfit_limit_replicas
+#cgo noescape tightfit_protect_replicas
+#cgo nocallback tightfit_protect_replicas
 */
 import "C"
 
@@ -40,6 +42,40 @@ func LimitReplicas(maxPercents []int32, placed int32, counts []int32, scores []u
 	var detail C.tightfit_error
 	status := C.tightfit_limit_replicas((*C.int32_t)(unsafe.SliceData(maxPercents)), C.size_t(len(maxPercents)), C.int32_t(placed),
 		(*C.int32_t)(unsafe.SliceData(counts)), C.size_t(len(counts)), (*C.uint8_t)(unsafe.SliceData(scores)), C.size_t(len(scores)), &detail)
+	if status != C.TIGHTFIT_OK {
+		return failure(detail)
+	}
+	return nil
+}
+
+// Replica has the layout of tightfit_replica.
+type Replica struct {
+	Placed, LoneNodes                               int32
+	IsStateful, OnlySpreadsItself, SpreadsOverZones bool
+}
+
+// ReplicaNode has the layout of tightfit_replica_node.
+type ReplicaNode struct {
+	OnNode, InZone                   int32
+	IsAvoided, HasSoftTaint, IsEmpty bool
+}
+
+// These do not compile if a size differs.
+var (
+	_ [C.sizeof_tightfit_replica]byte      = [unsafe.Sizeof(Replica{})]byte{}
+	_ [C.sizeof_tightfit_replica_node]byte = [unsafe.Sizeof(ReplicaNode{})]byte{}
+)
+
+// ProtectReplicas is tightfit_protect_replicas. Each of scores and second is nil or as long as nodes. The error is an
+// *Error. It is safe for concurrent use.
+func ProtectReplicas(pod Replica, nodes []ReplicaNode, scores, second []uint8) error {
+	if scores != nil && len(scores) != len(nodes) || second != nil && len(second) != len(nodes) {
+		return &Error{Status: InvalidArgument, Message: "there must be one score for each node"}
+	}
+	var detail C.tightfit_error
+	status := C.tightfit_protect_replicas((*C.tightfit_replica)(unsafe.Pointer(&pod)),
+		(*C.tightfit_replica_node)(unsafe.Pointer(unsafe.SliceData(nodes))), C.size_t(len(nodes)),
+		(*C.uint8_t)(unsafe.SliceData(scores)), (*C.uint8_t)(unsafe.SliceData(second)), &detail)
 	if status != C.TIGHTFIT_OK {
 		return failure(detail)
 	}

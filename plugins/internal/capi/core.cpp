@@ -9,6 +9,7 @@
 // that is missing here is an undefined symbol when an executable is linked.
 #include "api/model.cpp"
 #include "api/profile.cpp"
+#include "api/workload_kind.cpp"
 #include "base/names.cpp"
 #include "base/text.cpp"
 #include "capi/cluster_capi.cpp"
@@ -22,6 +23,7 @@
 #include "core/node_score.cpp"
 #include "core/policy.cpp"
 #include "core/replica_limits.cpp"
+#include "core/replica_rule.cpp"
 #include "kernels/kernel.cpp"
 #include "kernels/portable.cpp"
 #include "table/node_table.cpp"

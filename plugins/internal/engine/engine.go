@@ -253,6 +253,9 @@ func (e *Engine) AddPod(pod, node uint32, info fwk.PodInfo) {
 	e.changes.number(pod)
 	e.changes.number(node)
 	e.changes.placedPod(info.GetPod(), info.CalculateResource())
+	if e.objects.protects {
+		e.changes.owner(info.GetPod(), true)
+	}
 	for _, key := range e.labels {
 		e.changes.flag(pressure.Requires(info.GetPod(), key))
 	}
@@ -397,7 +400,8 @@ func (e *Engine) ask(ctx context.Context, state fwk.CycleState, pod *v1.Pod, sea
 
 func (e *Engine) write(pod *v1.Pod, added claimed) {
 	e.asking = e.asking[:0]
-	e.asking.askingPod(pod, e.objects.features(pod), e.objects.workloads.SelectorOf(pod), e.volumeNodes(pod), added)
+	e.asking.askingPod(pod, e.objects.features(pod), e.objects.selectorOf(pod), e.volumeNodes(pod), added)
+	e.asking.owner(pod, e.objects.protects)
 }
 
 // Clear makes the engine empty and frees its memory: it must be told of all nodes and pods again. If it fails, the next

@@ -8,6 +8,7 @@ import (
 
 	v1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	resourcehelper "k8s.io/component-helpers/resource"
 	fwk "k8s.io/kube-scheduler/framework"
@@ -16,6 +17,7 @@ import (
 
 	"tightfit.dev/plugins/fitargs"
 	"tightfit.dev/plugins/internal/release"
+	"tightfit.dev/plugins/internal/replicas"
 	"tightfit.dev/plugins/tightfit"
 )
 
@@ -79,8 +81,8 @@ func (f *flat) placedPod(pod *v1.Pod, amounts fwk.PodResource) {
 	}
 }
 
-// askingPod is all that counts for placing a pod. The selector is that of the default constraints, or nil. A node must
-// match a term of each of volumeNodes.
+// askingPod and then owner are all that counts for placing a pod. The selector is that of the default constraints, or nil.
+// A node must match a term of each of volumeNodes.
 func (f *flat) askingPod(pod *v1.Pod, features []string, selector labels.Selector, volumeNodes []nodeSelector, added claimed) {
 	spec := &pod.Spec
 	requests := framework.NewResource(requestsOf(pod))
@@ -137,12 +139,28 @@ func (f *flat) askingPod(pod *v1.Pod, features []string, selector labels.Selecto
 	f.texts(volumes)
 	f.texts(features)
 	f.text(pod.Annotations[fitargs.StrategyAnnotation])
-	f.text(fitargs.OwnerKind(pod))
 	if added.nodes != nil {
 		volumeNodes = append(volumeNodes, added.nodes)
 	}
 	list(f, volumeNodes, func(terms *nodeSelector) { list(f, *terms, f.nodeTerm) })
 	f.resources(&framework.Resource{ScalarResources: added.unclaimed})
+}
+
+// owner is what tells a replica from other pods. The engine remembers each name that it gets, so only a profile that counts
+// by controllers should ask for names.
+func (f *flat) owner(pod *v1.Pod, named bool) {
+	controller := metav1.GetControllerOfNoCopy(pod)
+	f.flag(controller != nil)
+	if controller != nil {
+		f.text(controller.Kind)
+		if named {
+			f.text(controller.Name)
+		} else {
+			f.text("")
+		}
+	}
+	f.flag(replicas.RunsToCompletion(pod))
+	f.flag(replicas.IsGroupMember(pod))
 }
 
 // requestsOf is what the spec of a pod requests. Adding up takes long, and most pods have one container.

@@ -22,6 +22,7 @@ import (
 	"k8s.io/kubernetes/pkg/scheduler/apis/config"
 	schedutil "k8s.io/kubernetes/pkg/scheduler/util"
 
+	"tightfit.dev/plugins/internal/replicas"
 	"tightfit.dev/plugins/internal/services"
 )
 
@@ -33,7 +34,9 @@ type objects struct {
 	namespaceEvent  atomic.Bool // since the last pod
 	stop            func()
 
-	workloads *services.Workloads // nil if the profile has neither default constraints nor replica limits
+	workloads *services.Workloads // nil if no pod needs its default selector
+	spreads   bool                // The profile has default constraints or replica limits.
+	protects  bool                // It has protectReplicas.
 
 	nominated nominated
 
@@ -43,6 +46,7 @@ type objects struct {
 
 func newObjects(handle fwk.Handle, args profileArgs) (*objects, error) {
 	o := &objects{namespaces: map[string]labels.Set{}, nominated: nominated{nodes: map[types.UID]string{}, lists: map[string]*nominees{}}, stop: func() {}}
+	o.protects = args.fit.ProtectReplicas
 	var err error
 	if o.version, err = versionutil.Parse(version.Get().String()); err != nil || handle == nil {
 		return o, err
@@ -54,7 +58,8 @@ func newObjects(handle fwk.Handle, args profileArgs) (*objects, error) {
 		return o, nil
 	}
 	core := factory.Core().V1()
-	if args.spread.DefaultingType == config.SystemDefaulting || len(args.spread.DefaultConstraints) > 0 || len(args.fit.ReplicaLimits) > 0 {
+	o.spreads = args.spread.DefaultingType == config.SystemDefaulting || len(args.spread.DefaultConstraints) > 0 || len(args.fit.ReplicaLimits) > 0
+	if o.spreads || o.protects {
 		o.workloads = services.NewWorkloads(factory)
 	}
 	o.namespaceLister = core.Namespaces().Lister()
@@ -83,6 +88,17 @@ func newObjects(handle fwk.Handle, args profileArgs) (*objects, error) {
 }
 
 func (o *objects) close() { o.stop() }
+
+// selectorOf returns the pod's default selector, or nil if no plugin will read it.
+func (o *objects) selectorOf(pod *v1.Pod) labels.Selector {
+	switch {
+	case o.workloads != nil && o.protects && replicas.MayCountByServices(pod):
+		return o.workloads.DefaultSelector(pod)
+	case o.spreads:
+		return o.workloads.SelectorOf(pod)
+	}
+	return nil
+}
 
 // labelsOf returns the labels of a namespace, or nil if there is none.
 func (o *objects) labelsOf(namespace string) labels.Set {

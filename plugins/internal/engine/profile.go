@@ -31,7 +31,7 @@ func (e *NotModelled) Error() string {
 // known has the plugins of the default profile that filter or score, by their name and by that of ours that do the
 // same.
 var known = func() map[string]string {
-	all := map[string]string{tightfit.Name: names.NodeResourcesFit}
+	all := map[string]string{tightfit.Name: names.NodeResourcesFit, tightfit.ReplicasName: tightfit.ReplicasName}
 	for _, name := range []string{
 		names.NodeName, names.NodeUnschedulable, names.TaintToleration, names.NodeAffinity, names.NodePorts, names.NodeResourcesFit,
 		names.VolumeRestrictions, names.NodeVolumeLimits, names.VolumeBinding, names.VolumeZone, names.DynamicResources,
@@ -196,4 +196,7 @@ func (f *flat) profile(plugins *config.Plugins, args profileArgs) {
 		f.int32(limit.MaxPercent)
 	})
 	f.flag(args.fit.IgnoreAbsentResources)
+	f.flag(args.fit.IgnoreUnusableNodes)
+	f.flag(args.fit.ProtectReplicas)
+	f.texts(args.fit.AvoidNodes)
 }

@@ -7,6 +7,7 @@ import "C"
 
 import (
 	"strings"
+	"unsafe"
 
 	"tightfit.dev/plugins/internal/capi"
 )
@@ -60,4 +61,16 @@ func Load(text string, options Options) (*Scorer, error) {
 	err := result(C.tightfit_scorer_load(C.tightfit_semantics(options.Semantics), chars(text), size(text),
 		chars(options.Profile), size(options.Profile), chars(plugins), size(plugins), flag(options.Strict), &made, &detail), &detail)
 	return ownScorer(made, err)
+}
+
+// Expand is tightfit_config_expand.
+func Expand(text string) ([]byte, error) {
+	for length := C.size_t(len(text)); ; {
+		out := make([]byte, length+1)
+		var detail C.tightfit_error
+		status := C.tightfit_config_expand(chars(text), size(text), (*C.char)(unsafe.Pointer(&out[0])), C.size_t(len(out)), &length, &detail)
+		if int(length) < len(out) {
+			return out[:length], result(status, &detail)
+		}
+	}
 }

@@ -12,6 +12,7 @@
 #include "config/enabled_plugins.cpp"
 #include "config/fit_args.cpp"
 #include "config/installer_config.cpp"
+#include "config/named_policy.cpp"
 #include "config/plugin_args_validation.cpp"
 #include "config/plugin_init_validation.cpp"
 #include "config/profile_reader.cpp"

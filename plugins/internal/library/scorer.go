@@ -8,6 +8,8 @@ import "C"
 import (
 	"runtime"
 	"unsafe"
+
+	"tightfit.dev/plugins/internal/capi"
 )
 
 // Scorer is a tightfit_scorer.
@@ -22,15 +24,19 @@ func ownScorer(c *C.tightfit_scorer, err error) (*Scorer, error) {
 	return s, nil
 }
 
-// ForCluster is tightfit_scorer_for_cluster.
-func (s *Scorer) ForCluster(nodes []*Node) (*Scorer, error) {
+func handlesOf(nodes []*Node) **C.tightfit_node {
 	handles := make([]*C.tightfit_node, len(nodes))
 	for i, node := range nodes {
 		handles[i] = node.c
 	}
+	return unsafe.SliceData(handles)
+}
+
+// ForCluster is tightfit_scorer_for_cluster.
+func (s *Scorer) ForCluster(nodes []*Node) (*Scorer, error) {
 	var made *C.tightfit_scorer
 	var detail C.tightfit_error
-	err := result(C.tightfit_scorer_for_cluster(s.c, unsafe.SliceData(handles), C.size_t(len(nodes)), &made, &detail), &detail, s, nodes)
+	err := result(C.tightfit_scorer_for_cluster(s.c, handlesOf(nodes), C.size_t(len(nodes)), &made, &detail), &detail, s, nodes)
 	return ownScorer(made, err)
 }
 
@@ -52,9 +58,12 @@ func (s *Scorer) Warnings() (warnings []string) {
 	}
 }
 
-// ReplicaLimits are all of tightfit_scorer_replica_limit.
+// ReplicaLimits are all of tightfit_scorer_replica_limit, but none with protectReplicas.
 func (s *Scorer) ReplicaLimits() (keys []string, maxPercents []int32) {
 	defer runtime.KeepAlive(s)
+	if C.tightfit_scorer_protects_replicas(s.c) != 0 {
+		return nil, nil
+	}
 	for {
 		var percent C.int32_t
 		key := C.tightfit_scorer_replica_limit(s.c, C.size_t(len(keys)), &percent)
@@ -63,6 +72,14 @@ func (s *Scorer) ReplicaLimits() (keys []string, maxPercents []int32) {
 		}
 		keys, maxPercents = append(keys, C.GoString(key)), append(maxPercents, int32(percent))
 	}
+}
+
+// RankReplica is tightfit_scorer_rank_replica. The three slices must have the same length.
+func (s *Scorer) RankReplica(pod *Pod, replicas capi.Replica, nodes []*Node, counts []capi.ReplicaNode, scores []uint8) error {
+	var detail C.tightfit_error
+	return result(C.tightfit_scorer_rank_replica(s.c, pod.c, (*C.tightfit_replica)(unsafe.Pointer(&replicas)), handlesOf(nodes),
+		(*C.tightfit_replica_node)(unsafe.Pointer(unsafe.SliceData(counts))), C.size_t(len(nodes)),
+		(*C.uint8_t)(unsafe.SliceData(scores)), &detail), &detail, s, pod, nodes)
 }
 
 // Score is tightfit_scorer_score.

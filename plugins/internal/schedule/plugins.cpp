@@ -6,6 +6,7 @@
 #include "schedule/plugins/node_resources.cpp"
 #include "schedule/plugins/pod_topology_spread.cpp"
 #include "schedule/plugins/replica_counts.cpp"
+#include "schedule/plugins/replica_facts.cpp"
 #include "schedule/plugins/resource_columns.cpp"
 #include "schedule/plugins/taint_toleration.cpp"
 #include "schedule/plugins/volume_binding.cpp"

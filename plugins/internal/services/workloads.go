@@ -31,5 +31,10 @@ func (w *Workloads) SelectorOf(pod *v1.Pod) labels.Selector {
 	if w == nil || len(pod.Spec.TopologySpreadConstraints) > 0 {
 		return nil
 	}
+	return w.DefaultSelector(pod)
+}
+
+// DefaultSelector is SelectorOf, also for a pod with spread constraints of its own.
+func (w *Workloads) DefaultSelector(pod *v1.Pod) labels.Selector {
 	return helper.DefaultSelector(pod, w.services.For(pod), w.controllers, w.replicaSets, w.statefulSets)
 }

@@ -98,7 +98,6 @@ struct SnapshotPod : schedule::Pod {  // of a template: with the workload's name
   std::int64_t grace_seconds = 30;         // terminationGracePeriodSeconds
   // Its template or its creator sets spec.nodeName, so a replacement returns to the same node.
   bool pinned = false;
-  bool is_restarted = true;          // its restartPolicy is Always
   bool in_pod_group = false;         // it is scheduled together with others, or not at all
   std::vector<std::string> gates{};  // the names of its schedulingGates
 

@@ -5,14 +5,10 @@
 #include <algorithm>
 #include <string_view>
 
+#include "api/workload_kind.hpp"
 #include "kube/objects/snapshot.hpp"
 
 namespace tightfit {
-
-// The label by which a Deployment distinguishes the pods of its ReplicaSets.
-inline constexpr std::string_view kTemplateHash = "pod-template-hash";
-// The same for an Argo Rollout.
-inline constexpr std::string_view kRolloutHash = "rollouts-pod-template-hash";
 
 // Whether a workload of this kind has a ReplicaSet for each of its templates.
 constexpr bool has_replica_sets(std::string_view kind) {

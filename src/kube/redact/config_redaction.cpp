@@ -69,7 +69,9 @@ ConfigJson redacted_value(const Value& value, std::string_view field, Pseudonyms
 std::string redact_scheduler_config(std::string_view text, Pseudonyms& names) {
   const CheckedConfig checked = check_scheduler_config(text, Semantics::k138);
   if (!checked.findings.empty() || checked.document.root == nullptr) return "";
-  return redacted_value(*checked.document.root, "", names).dump();
+  return redacted_value(checked.expanded != nullptr ? *checked.expanded : *checked.document.root,
+                        "", names)
+      .dump();
 }
 
 }  // namespace tightfit

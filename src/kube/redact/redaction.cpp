@@ -10,6 +10,7 @@
 #include <variant>
 
 #include "api/quantity.hpp"
+#include "api/workload_kind.hpp"
 #include "base/text.hpp"
 #include "base/time.hpp"
 #include "document/scalar_parsers.hpp"
@@ -47,10 +48,10 @@ bool has_labels(std::string_view field) {
 
 // A count, a share or a duration.
 bool takes_setting(std::string_view field) {
-  return is_among(field,
-                  {"maxSurge", "maxUnavailable", "minAvailable", "nodes", "consolidateAfter",
-                   "expireAfter", "terminationGracePeriod", "deployment.kubernetes.io/revision",
-                   kDoNotDisrupt, kDeletionCost, "autoscaling.keda.sh/paused-replicas"});
+  return is_among(field, {"maxSurge", "maxUnavailable", "minAvailable", "nodes", "consolidateAfter",
+                          "expireAfter", "terminationGracePeriod",
+                          "deployment.kubernetes.io/revision", kDoNotDisrupt, kDeletionCost,
+                          kGroupSizeAnnotation, "autoscaling.keda.sh/paused-replicas"});
 }
 
 bool is_setting(std::string_view text) {

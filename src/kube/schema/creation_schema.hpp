@@ -36,7 +36,7 @@ class CreationSchema {
       } else if (key == "os") {
         pod.os = text(value, {"name"});
       } else if (key == "restartPolicy") {
-        pod.is_restarted = !fields_.if_it_matters(value, [&](const Node& policy) {
+        pod.runs_to_completion = fields_.if_it_matters(value, [&](const Node& policy) {
           return text(policy) == "Never" || text(policy) == "OnFailure";
         });
       } else if (key == "serviceAccountName") {

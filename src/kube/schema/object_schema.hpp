@@ -12,6 +12,7 @@
 #include "api/model.hpp"
 #include "api/object_fields.hpp"
 #include "api/resource_list.hpp"
+#include "api/workload_kind.hpp"
 #include "document/document.hpp"
 #include "kube/objects/admission.hpp"
 #include "kube/objects/snapshot.hpp"
@@ -283,8 +284,11 @@ class ObjectSchema {
   void read_pod_annotations(const Node& annotations, const FieldPath& path, SnapshotPod& pod) {
     constexpr std::string_view kKey = schedule::kStrategyAnnotation;
     // The others are how Volcano, the KAI scheduler and Coscheduling name a pod's group.
-    const auto [strategy, volcano, kai, cost] = fields_.template members<4>(
-        annotations, path, {kKey, "scheduling.k8s.io/group-name", "pod-group-name", kDeletionCost});
+    const auto [strategy, volcano, kai, cost, size] =
+        fields_.template members<5>(annotations, path,
+                                    {kKey, "scheduling.k8s.io/group-name", "pod-group-name",
+                                     kDeletionCost, kGroupSizeAnnotation});
+    pod.is_group_member = !disruption_.word(size).empty() && disruption_.word(size) != "1";
     pod.has_deletion_cost = cost.kind() != ValueKind::kNull;
     const std::string_view digits = disruption_.word(cost);
     const char* const last = digits.data() + digits.size();

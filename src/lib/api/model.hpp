@@ -240,7 +240,9 @@ struct Pod : PodRequirements {
   bool preempted = false;    // kube-scheduler removes it to make room for another pod
   bool gated = false;        // has schedulingGates
   bool never_preempts = false;
-  std::int64_t start_time = 0;  // status.startTime, seconds since 1970; 0: none
+  bool runs_to_completion = false;  // Its restartPolicy is not Always.
+  bool is_group_member = false;     // Its LeaderWorkerSet has groups of several pods.
+  std::int64_t start_time = 0;      // status.startTime, seconds since 1970; 0: none
   std::vector<PodClaim> claims;
   std::vector<UnmodelledUse> unmodelled;
   // The devices that it has on the node where it runs, by number in Devices::running; 0: none.

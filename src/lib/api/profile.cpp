@@ -19,6 +19,7 @@ constexpr std::array<std::string_view, kPluginCount> kNames = {
     "DynamicResources",   "PodTopologySpread",
     "InterPodAffinity",   "NodeResourcesBalancedAllocation",
     "ImageLocality",      "NodeDeclaredFeatures",
+    "TightFitReplicas",
 };
 
 bool requests(const Pod& pod, std::string_view resource) {
@@ -65,6 +66,12 @@ const FitRule* fit_rule(const Profile& profile, const Pod& pod) noexcept {
 const Policy& fit_policy(const Profile& profile, const Pod& pod) noexcept {
   const FitRule* const rule = fit_rule(profile, pod);
   return rule == nullptr ? profile.fit : rule->policy;
+}
+
+bool avoids_nodes_with(const Profile& profile, const ResourceSpec& resource,
+                       std::int64_t request) noexcept {
+  return resource.strategy == ScoringStrategyType::kScarce && !resource.absent && request == 0 &&
+         std::ranges::count(profile.avoided_resources, resource.name) > 0;
 }
 
 std::optional<std::int64_t> score_weight(const Profile& profile, Plugin plugin) noexcept {

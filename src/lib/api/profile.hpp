@@ -38,8 +38,9 @@ enum class Plugin : std::uint8_t {
   kNodeResourcesBalancedAllocation,
   kImageLocality,
   kNodeDeclaredFeatures,
+  kTightFitReplicas,  // ours: see core/replica_rule.hpp
 };
-inline constexpr std::size_t kPluginCount = 16;
+inline constexpr std::size_t kPluginCount = 17;
 
 // Upstream's name of the plugin.
 std::string_view plugin_name(Plugin plugin) noexcept;
@@ -118,6 +119,9 @@ struct Profile {
   std::vector<std::string> scarce_node_labels;      // likewise: keys, see NodePressure
   std::vector<ReplicaLimit> replica_limits;         // likewise
   bool ignores_absent = false;                      // likewise: ignoreAbsentResources
+  bool ignores_unusable = false;                    // likewise: ignoreUnusableNodes
+  bool protects_replicas = false;                   // likewise
+  std::vector<std::string> avoided_resources;       // likewise: the scarceResources with avoidNodes
   std::vector<std::string> balanced_resources;      // of NodeResourcesBalancedAllocationArgs
   NodeAffinity added_affinity;                      // of NodeAffinityArgs
   SpreadDefaults spread;
@@ -137,6 +141,15 @@ const Policy& fit_policy(const Profile& profile, const Pod& pod) noexcept;
 inline const Policy& numbered_policy(const Profile& profile, std::size_t number) noexcept {
   return number < profile.fit_rules.size() ? profile.fit_rules[number].policy : profile.fit;
 }
+
+// Whether the profile has protectReplicas or avoidNodes.
+inline bool has_replica_rule(const Profile& profile) noexcept {
+  return profile.protects_replicas || !profile.avoided_resources.empty();
+}
+
+// Whether a pod with this request avoids the nodes that have this resource of its policy.
+bool avoids_nodes_with(const Profile& profile, const ResourceSpec& resource,
+                       std::int64_t request) noexcept;
 
 // The plugin's weight, or nothing if it does not score.
 std::optional<std::int64_t> score_weight(const Profile& profile, Plugin plugin) noexcept;

@@ -4,6 +4,6 @@
 namespace tightfit {
 
 // The release. CMakeLists.txt reads it here, because Go compiles the library without CMake.
-inline constexpr char kVersion[] = "0.3.0";
+inline constexpr char kVersion[] = "0.4.0";
 
 }  // namespace tightfit

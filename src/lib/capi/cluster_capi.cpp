@@ -2,11 +2,13 @@
 // The parts of a score that depend on other nodes than the scored one.
 #include <algorithm>
 #include <span>
+#include <vector>
 
 #include "capi/guard.hpp"
 #include "capi/handles.hpp"
 #include "core/policy.hpp"
 #include "core/replica_limits.hpp"
+#include "core/replica_rule.hpp"
 
 namespace tightfit::capi {
 
@@ -55,6 +57,40 @@ TIGHTFIT_API tightfit_status tightfit_limit_replicas(const int32_t* max_percents
   }
   limit_replicas({max_percents, limit_count}, placed, {counts, count_count}, {scores, node_count});
   return TIGHTFIT_OK;
+}
+
+TIGHTFIT_API tightfit_status tightfit_protect_replicas(const tightfit_replica* pod,
+                                                       const tightfit_replica_node* nodes,
+                                                       size_t node_count, uint8_t* scores,
+                                                       uint8_t* out_second,
+                                                       tightfit_error* error) noexcept {
+  return guarded(error, [&]() -> tightfit_status {
+    if (pod == nullptr || pod->lone_nodes < 0 || pod->lone_nodes > pod->placed) {
+      return invalid_argument(error, "pod must have 0 <= lone_nodes <= placed");
+    }
+    if (node_count > kMaxRows || (nodes == nullptr && node_count > 0)) {
+      return invalid_argument(error, "nodes must have at most 2^27 nodes");
+    }
+    std::vector<ReplicaNode> facts(node_count);
+    for (size_t i = 0; i < node_count; ++i) {
+      const tightfit_replica_node& node = nodes[i];
+      if (node.on_node < 0 || node.on_node > node.in_zone || node.in_zone > pod->placed) {
+        return invalid_argument(error, "each node must have 0 <= on_node <= in_zone <= placed");
+      }
+      if (scores != nullptr && scores[i] > kMaxNodeScore) {
+        return invalid_argument(error, "scores must be from 0 to 100");
+      }
+      facts[i] = {node.on_node, node.in_zone, node.is_avoided != 0, node.has_soft_taint != 0,
+                  node.is_empty != 0};
+    }
+    const Replica replica{pod->placed, pod->lone_nodes, pod->is_stateful != 0,
+                          pod->only_spreads_itself != 0, pod->spreads_over_zones != 0};
+    std::vector<uint8_t> second(out_second == nullptr ? 0 : node_count);
+    if (out_second != nullptr) rank_before_preferences(replica, facts, second);
+    if (scores != nullptr) rank_after_preferences(replica, facts, {scores, node_count});
+    std::ranges::copy(second, out_second);
+    return TIGHTFIT_OK;
+  });
 }
 
 }  // extern "C"

@@ -11,6 +11,7 @@
 #include "capi/guard.hpp"
 #include "capi/handles.hpp"
 #include "capi/named_handles.hpp"
+#include "config/named_policy.hpp"
 #include "config/scheduler_config.hpp"
 #include "rules/verdict.hpp"
 
@@ -302,6 +303,18 @@ tightfit_status tightfit_config_check_for(tightfit_semantics semantics, const ch
         tightfit::capi::write_text(json, out, capacity, out_length, error);
     if (status == TIGHTFIT_OK) *out_count = loaded.findings.size();
     return status;
+  });
+}
+
+tightfit_status tightfit_config_expand(const char* text, size_t text_length, char* out,
+                                       size_t capacity, size_t* out_length,
+                                       tightfit_error* error) noexcept {
+  return guarded(error, [&]() -> tightfit_status {
+    if (!tightfit::capi::text_given(text, text_length))
+      return invalid_argument(error, "text is NULL");
+    const Result<std::string> json = tightfit::expanded_json({text, text_length});
+    if (!json.ok()) return fail(error, json.status());
+    return tightfit::capi::write_text(json.value(), out, capacity, out_length, error);
   });
 }
 

@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "api/workload_kind.hpp"
 #include "base/text.hpp"
 #include "capi/guard.hpp"
 #include "capi/named_handles.hpp"
@@ -74,6 +75,17 @@ std::vector<std::string> warnings_of(const Profile& profile, std::vector<std::st
     warnings.emplace_back(
         "The scores leave out replicaLimits, unless you pass the replicas to NodeTable::best, "
         "NodeTable::rank or tightfit_limit_replicas, or in Go to Table.RankReplica.");
+  }
+  if (has_replica_rule(profile)) {
+    warnings.emplace_back(
+        "The scores leave out protectReplicas and avoidNodes, unless you pass the replicas to "
+        "NodeTable::best, NodeTable::rank or tightfit_scorer_rank_replica, or in Go to "
+        "Table.RankReplica.");
+  }
+  if (profile.ignores_unusable) {
+    warnings.emplace_back(
+        "The scores leave out ignoreUnusableNodes, because the library sees no taints and no node "
+        "affinity. Give it only the nodes that the pod can use.");
   }
   if (!has_filter(profile, schedule::Plugin::kNodeResourcesFit)) {
     warnings.emplace_back(
@@ -163,10 +175,59 @@ TIGHTFIT_API int32_t tightfit_scorer_needs_cluster(const tightfit_scorer* scorer
 
 TIGHTFIT_API const char* tightfit_scorer_replica_limit(const tightfit_scorer* scorer, size_t index,
                                                        int32_t* out_max_percent) noexcept {
+  if (tightfit_scorer_protects_replicas(scorer) != 0 && index < 2) {
+    if (out_max_percent != nullptr) *out_max_percent = 50;
+    return index == 0 ? "kubernetes.io/hostname" : "topology.kubernetes.io/zone";
+  }
   if (!is_scorer(scorer) || index >= scorer->profile->replica_limits.size()) return nullptr;
   const ReplicaLimit& limit = scorer->profile->replica_limits[index];
   if (out_max_percent != nullptr) *out_max_percent = limit.max_percent;
   return limit.topology_key.c_str();
+}
+
+TIGHTFIT_API int32_t tightfit_scorer_protects_replicas(const tightfit_scorer* scorer) noexcept {
+  return is_scorer(scorer) && scorer->profile->protects_replicas ? 1 : 0;
+}
+
+TIGHTFIT_API tightfit_status tightfit_scorer_rank_replica(
+    const tightfit_scorer* scorer, const tightfit_pod* pod, const tightfit_replica* replicas,
+    const tightfit_node* const* nodes, const tightfit_replica_node* counts, size_t node_count,
+    uint8_t* scores, tightfit_error* error) noexcept {
+  return guarded(error, [&]() -> tightfit_status {
+    if (!is_scorer(scorer)) return invalid_argument(error, "scorer is not a scorer handle");
+    if (!is_pod(pod)) return invalid_argument(error, "pod is not a pod handle");
+    if (node_count == 0) return TIGHTFIT_OK;
+    if (replicas == nullptr || counts == nullptr || scores == nullptr) {
+      return invalid_argument(error, "replicas, counts or scores is NULL");
+    }
+    if (nodes == nullptr || node_count > kMaxRows ||
+        !std::all_of(nodes, nodes + node_count, is_node)) {
+      return invalid_argument(error, "nodes must have only node handles, and at most 2^27");
+    }
+    const Profile& profile = *scorer->profile;
+    const schedule::Pod& asking = pod->pod.in(profile.semantics);
+    const WorkloadKind kind = workload_kind_of(asking);
+    tightfit_replica replica{};
+    std::vector<tightfit_replica_node> facts(node_count);
+    if (profile.protects_replicas && has_replicas(kind)) {
+      replica = *replicas;
+      replica.is_stateful = kind == WorkloadKind::kStateful ? 1 : 0;
+      for (size_t n = 0; n < node_count; ++n) {
+        facts[n] = {counts[n].on_node, counts[n].in_zone, 0, 0, 0};
+      }
+    }
+    const Policy& policy = fit_policy(profile, asking);
+    for (size_t i = 0; i < policy.resources.size(); ++i) {
+      const std::int64_t request = pod->pod.column(policy, i, profile.semantics);
+      if (!avoids_nodes_with(profile, policy.resources[i], request)) continue;
+      for (size_t n = 0; n < node_count; ++n) {
+        if (nodes[n]->node.column(policy, i, profile.semantics).allocatable > 0) {
+          facts[n].is_avoided = 1;
+        }
+      }
+    }
+    return tightfit_protect_replicas(&replica, facts.data(), node_count, scores, nullptr, error);
+  });
 }
 
 TIGHTFIT_API void tightfit_scorer_free(tightfit_scorer* scorer) noexcept {

@@ -194,18 +194,26 @@ constexpr Field kReplicaLimit[] = {{"topologyKey", &kStringType}, {"maxPercent",
 constexpr Type kReplicaLimitType = struct_of(kReplicaLimit);
 constexpr Type kReplicaLimitListType = list_of(kReplicaLimitType);
 
+constexpr Field kScarceResource[] = {
+    {"name", &kStringType}, {"weight", &kInt64Type}, {"avoidNodes", &kBoolType}};
+constexpr Type kScarceResourceType = struct_of(kScarceResource);
+constexpr Type kScarceResourceListType = list_of(kScarceResourceType);
+
 constexpr Field kTightFitFields[] = {
     {"kind", &kStringType},
     {"apiVersion", &kStringType},
     {"ignoredResources", &kStringListType},
     {"ignoredResourceGroups", &kStringListType},
     {"scoringStrategy", &kOwnStrategyType},
-    {"scarceResources", &kResourceSpecListType},
+    {"scarceResources", &kScarceResourceListType},
     {"rules", &kRuleListType},
     {"deviceClasses", &kDeviceClassListType},
     {"scarceNodeLabels", &kStringListType},
     {"replicaLimits", &kReplicaLimitListType},
     {"ignoreAbsentResources", &kBoolType},
+    {"ignoreUnusableNodes", &kBoolType},
+    {"protectReplicas", &kBoolType},
+    {"policy", &kStringType},
 };
 
 constexpr Field kBalanced[] = {

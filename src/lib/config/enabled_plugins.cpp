@@ -95,6 +95,7 @@ constexpr PluginRow kPlugins[] = {
     {"TaintToleration", points({kFilter, kPreScore, kScore}), {.first = k138}},
     {"TightFit", points({kPreScore, kScore})},
     {kDeletionCostPlugin, points({kBind})},
+    {kReplicasPlugin, points({kPreScore, kScore})},
     {"TopologyPlacementGenerator", points({kPlacementGenerate}), {.first = k136}},
     {"VolumeBinding", kFiltersAndScores | points({kReserve, kPreBind})},
     {"VolumeRestrictions", kFilters},

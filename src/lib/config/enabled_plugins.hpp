@@ -45,8 +45,9 @@ constexpr std::size_t extension_point_count(Semantics semantics) noexcept {
 std::string_view extension_point_name(ExtensionPoint point);
 
 inline constexpr std::string_view kDeletionCostPlugin = "TightFitDeletionCost";
+inline constexpr std::string_view kReplicasPlugin = "TightFitReplicas";
 
-// The in-tree plugins of kube-scheduler, TightFit and TightFitDeletionCost.
+// The in-tree plugins of kube-scheduler, TightFit and these two.
 bool is_known_plugin(std::string_view plugin, Semantics semantics);
 
 // Their names.

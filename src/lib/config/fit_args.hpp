@@ -49,6 +49,9 @@ struct TightFitScoring {
   std::vector<std::string> scarce_node_labels;
   std::vector<ReplicaLimit> replica_limits;
   bool ignores_absent = false;
+  bool ignores_unusable = false;
+  bool protects_replicas = false;
+  std::vector<std::string> avoided_resources;
 };
 
 // `args` must be TightFitArgs without findings.

@@ -11,6 +11,7 @@
 #include "base/hash.hpp"
 #include "config/config_schema.hpp"
 #include "config/fit_args.hpp"
+#include "config/named_policy.hpp"
 #include "config/profile_reader.hpp"
 #include "config/validation.hpp"
 #include "document/findings.hpp"
@@ -43,6 +44,25 @@ void set_scoring(schedule::Profile& profile, const Value* args, const Findings& 
   profile.scarce_node_labels = std::move(scoring.scarce_node_labels);
   profile.replica_limits = std::move(scoring.replica_limits);
   profile.ignores_absent = scoring.ignores_absent;
+  profile.ignores_unusable = scoring.ignores_unusable;
+  profile.protects_replicas = scoring.protects_replicas;
+  profile.avoided_resources = std::move(scoring.avoided_resources);
+}
+
+// A file need not name TightFitReplicas, so that a scheduler without that plugin can read it too.
+// Source: RewriteReplicas of plugins/dropin.
+void add_replicas_plugin(schedule::Profile& profile, const ProfilePlugins& plugins) {
+  const auto disables = [](const PluginSet& set) {
+    return std::ranges::count(set.disabled, kReplicasPlugin) > 0;
+  };
+  if (!profile.protects_replicas || plugins.enables(kReplicasPlugin) ||
+      disables(plugins.multi_point) || std::ranges::any_of(plugins.at, disables)) {
+    return;
+  }
+  const std::int64_t weight = 100 * score_weight(profile, Plugin::kNodeResourcesFit).value_or(0);
+  profile.pre_score.push_back(Plugin::kTightFitReplicas);
+  profile.score.push_back(
+      {Plugin::kTightFitReplicas, std::clamp<std::int64_t>(weight, 2000, INT32_MAX)});
 }
 
 // Makes a schedule::Profile from a decoded profile.
@@ -68,6 +88,7 @@ class ProfileMaker {
         int_field(own ? from_.value : root_, kPercentage, 0, findings_).value_or(0));
     if (cycle_mode(from_) == "native") to_.percentage_of_nodes_to_score = 100;
     read_args();
+    add_replicas_plugin(to_, from_.plugins);
     read_extenders();
     return std::move(to_);
   }
@@ -221,6 +242,7 @@ schedule::Profile make_bare_profile(const Value& args, Semantics semantics,
   defaults.plugins = merge_plugins(nullptr, semantics, findings);
   schedule::Profile profile = ProfileMaker(defaults, nullptr, findings).make();
   set_scoring(profile, &args, findings);
+  add_replicas_plugin(profile, defaults.plugins);
   return profile;
 }
 
@@ -239,7 +261,14 @@ SchedulerConfig load_scheduler_config(std::string_view text, Semantics semantics
     for (const DecodedProfile& profile : checked.profiles) {
       config.profiles.push_back(ProfileMaker(profile, root, checked.findings).make());
     }
-    if (checked.bare_args) {
+    if (checked.bare_args && checked.expanded != nullptr) {
+      const Source source{text, checked.document.json, semantics, false};
+      DecodedProfile profile =
+          read_profiles(checked.expanded, source, checked.document.values, checked.findings)
+              .front();
+      profile.name.clear();
+      config.profiles.push_back(ProfileMaker(profile, checked.expanded, checked.findings).make());
+    } else if (checked.bare_args) {
       config.profiles.push_back(make_bare_profile(*root, semantics, checked.findings));
     }
   }
@@ -288,14 +317,23 @@ void check_bare_args(const Value& root, const Source& source, CheckedConfig& con
   config.decoded = args != nullptr;
   if (!config.decoded) return;
   document.root = args;
-  validate_scoring_args(*args, top, source.semantics, config.findings);
+  config.expanded = expand_bare_policy(*args, document.values, config.findings);
+  if (config.expanded != nullptr) {
+    document.root =
+        config.expanded->find("profiles")->items[0]->find("pluginConfig")->items[0]->find("args");
+  }
+  validate_scoring_args(*document.root, top, source.semantics, config.findings);
 }
 
 // `root` is null when nothing is configured.
 void check_configuration(const Value* root, const Source& source, CheckedConfig& config) {
   config.decoded = true;
   const FieldPath top;
-  if (root != nullptr) check_type(*root, kConfigurationType, top, source, config.findings);
+  if (root != nullptr) {
+    config.expanded = expand_policies(*root, config.document.values, config.findings);
+    if (config.expanded != nullptr) config.document.root = root = config.expanded;
+    check_type(*root, kConfigurationType, top, source, config.findings);
+  }
   config.profiles = read_profiles(root, source, config.document.values, config.findings);
   validate_configuration(root, config.profiles, source, config.findings);
 }

@@ -21,6 +21,9 @@ struct CheckedConfig {
   bool decoded = false;                  // the text could be decoded; otherwise ignore the rest
   bool bare_args = false;                // it is NodeResourcesFitArgs; then there are no profiles
   std::vector<DecodedProfile> profiles;  // at least one
+  // If the text names a policy, this is the whole configuration that it stands for. The document
+  // then has values that are not in the text.
+  const Value* expanded = nullptr;
   Findings findings;
 };
 

@@ -40,6 +40,10 @@ std::int64_t read_weight(const Value* item, std::int64_t fallback, const Finding
   return weight == 0 ? fallback : weight;
 }
 
+bool is_switched_on(const Value* owner, std::string_view name, const Findings& findings) {
+  return bool_field(owner, name, false, findings).value_or(false);
+}
+
 ResourceSpec named(const Value* item, const Findings& findings) {
   ResourceSpec spec;
   spec.name = string_field(item, "name", "", findings).value_or("");
@@ -245,6 +249,11 @@ class Validator {
   void validate_replica_limits(const Value& args, const FieldPath& path) {
     const FieldPath list = path.child("replicaLimits");
     const auto& items = list_field(&args, "replicaLimits", findings_);
+    if (!items.empty() && is_switched_on(&args, "protectReplicas", findings_)) {
+      findings_.add(
+          field_offset(args, "replicaLimits"), list, Stage::kPluginInit, Kind::kForbidden,
+          "not allowed with protectReplicas; remove the limits, or set protectReplicas: false");
+    }
     if (items.size() > kMostReplicaLimits) {
       findings_.add(*items[kMostReplicaLimits], list, Stage::kPluginInit, Kind::kInvalid,
                     "must have at most 4 limits, got " + std::to_string(items.size()));
@@ -371,6 +380,12 @@ TightFitScoring read_tightfit_args(const Value& args, Semantics semantics,
          static_cast<std::int32_t>(int_field(item, "maxPercent", 0, findings).value_or(0))});
   }
   scoring.ignores_absent = ignores_absent_resources(args, findings);
+  scoring.ignores_unusable = is_switched_on(&args, "ignoreUnusableNodes", findings);
+  scoring.protects_replicas = is_switched_on(&args, "protectReplicas", findings);
+  for (const Value* item : list_field(&args, "scarceResources", findings)) {
+    if (!is_switched_on(item, "avoidNodes", findings)) continue;
+    scoring.avoided_resources.push_back(named(item, findings).name);
+  }
   return scoring;
 }
 

@@ -24,7 +24,8 @@ bool is_declared(const LintOptions& options, std::string_view name) {
 bool has_plugin(const LintOptions& options, std::string_view name) {
   if (is_declared(options, name)) return true;
   if (name == kTightFit || name == kDeletionCostPlugin || name == kCyclePlugin ||
-      name == "TightFitPodTopologySpread" || name == "TightFitInterPodAffinity") {
+      name == kReplicasPlugin || name == "TightFitPodTopologySpread" ||
+      name == "TightFitInterPodAffinity") {
     return options.target.kind == TargetKind::kTightFit;
   }
   return is_known_plugin(name, options.target.semantics);

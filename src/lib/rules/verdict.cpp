@@ -41,6 +41,10 @@ LintReport judge_text(std::string_view file, const EmbeddedConfig* embedded,
   report.problems = problems.take();
   report.silenced = apply_ignores(input, report.problems);
   if (more != nullptr) std::ranges::move(problems.take(), std::back_inserter(report.problems));
+  if (config.expanded != nullptr) {
+    // An edit could be meant for a value of the policy, which is not in the text.
+    for (Finding& problem : report.problems) problem.fix.clear();
+  }
   return report;
 }
 

@@ -168,6 +168,9 @@ schedule::Profile read_profile(FlatReader& reader) {
   });
   if (profile.replica_limits.size() > kMostReplicaLimits) reader.fail();
   profile.ignores_absent = reader.flag();
+  profile.ignores_unusable = reader.flag();
+  profile.protects_replicas = reader.flag();
+  profile.avoided_resources = reader.texts();
   return profile;
 }
 
@@ -229,6 +232,17 @@ schedule::Pod read_placed_pod(FlatReader& reader) {
   return pod;
 }
 
+void read_owner(FlatReader& reader, schedule::Pod& pod) {
+  pod.controller = reader.optional([&] {
+    schedule::ControllerReference controller;
+    controller.kind = reader.text();
+    controller.name = reader.text();
+    return controller;
+  });
+  pod.runs_to_completion = reader.flag();
+  pod.is_group_member = reader.flag();
+}
+
 schedule::Pod read_nominated_pod(FlatReader& reader, const std::string& node) {
   std::string name = reader.text();
   schedule::Pod pod = read_placed_pod(reader);
@@ -257,11 +271,10 @@ schedule::Pod read_asking_pod(FlatReader& reader) {
   pod.volume_images = reader.texts();
   pod.required_features = reader.texts();
   pod.strategy = reader.text();
-  // Only rules read the controller: the caller has found the default selector already.
-  if (std::string kind(reader.text()); !kind.empty()) pod.controller = {"", std::move(kind), ""};
   pod.volume_node_selectors =
       reader.list([&] { return reader.list([&] { return read_node_term(reader); }); });
   pod.unclaimed_parts = read_resources(reader).scalars;
+  read_owner(reader, pod);
   return pod;
 }
 

@@ -107,6 +107,8 @@ schedule::Namespace read_namespace(FlatReader& reader);
 
 // What other pods see of a pod.
 schedule::Pod read_placed_pod(FlatReader& reader);
+// Adds what workload_kind_of() reads, and the name of the controller.
+void read_owner(FlatReader& reader, schedule::Pod& pod);
 // A waiting pod for which a node's room is kept.
 schedule::Pod read_nominated_pod(FlatReader& reader, const std::string& node);
 // All that counts for placing it.

@@ -7,6 +7,7 @@
 
 #include "schedule/capi/flat_values.hpp"
 #include "schedule/plugins/replica_counts.hpp"
+#include "schedule/plugins/replica_facts.hpp"
 
 namespace tightfit::capi {
 namespace {
@@ -23,12 +24,23 @@ enum class Change : std::uint8_t {
 // How many numbers at the end may be free.
 constexpr std::size_t kMostFree = 1 << 16;
 
+bool has_one_rank(const schedule::Cycle& cycle, std::span<const schedule::NodeId> nodes) {
+  if (!has_replica_rule(cycle.profile)) return true;
+  const schedule::ReplicaFacts facts(cycle, nodes);
+  std::vector<std::uint8_t> scores(nodes.size(), 0);
+  rank_after_preferences(facts.pod(), facts.nodes(), scores);
+  return std::ranges::max(scores) == 0;
+}
+
 // Whether the differences between the plugin's points stay the same if nodes are taken away.
-bool keeps_differences(const schedule::Cycle& cycle, const schedule::PluginScores& scores) {
+bool keeps_differences(const schedule::Cycle& cycle, std::span<const schedule::NodeId> nodes,
+                       const schedule::PluginScores& scores) {
   using enum schedule::Plugin;
   switch (scores.plugin) {
     case kNodeResourcesFit:
-      return !schedule::replica_counter(cycle);
+      return !schedule::replica_counter(cycle) && has_one_rank(cycle, nodes);
+    case kTightFitReplicas:
+      return std::ranges::count(scores.normalized, 0) == 0;
     case kNodeResourcesBalancedAllocation:
     case kImageLocality:
       return true;
@@ -78,6 +90,7 @@ bool Mirror::is_full() const {
   const schedule::PodFacts& facts = cluster_->facts();
   const std::size_t kinds = facts.labels_count() + facts.loads_count() + facts.terms_count();
   return kinds > 3 * pod_count_ + most_.kinds ||
+         facts.owner_count() > 2 * pod_count_ + most_.kinds ||
          facts.texts().size() > 10 * pod_count_ + 300 * cluster_->node_count() + most_.texts ||
          cluster_->counters().watched_count() * cluster_->node_count() > most_.counted_nodes ||
          cluster_->counters().counter_count() > 3 * pod_count_ + most_.kinds;
@@ -122,6 +135,7 @@ std::string_view Mirror::change(FlatReader& changes) {
       case Change::kAddPod: {
         const std::uint32_t node = find(nodes_, changes.number());
         schedule::Pod pod = read_placed_pod(changes);
+        if (profile_.protects_replicas) read_owner(changes, pod);
         // Whether it requires each scarce label. Only the key counts for a pod that has its node.
         for (const std::string& key : profile_.scarce_node_labels) {
           if (changes.flag()) pod.node_selector.push_back({key, ""});
@@ -133,6 +147,9 @@ std::string_view Mirror::change(FlatReader& changes) {
           return "the number of a pod is too large";
         }
         ++pod_count_;
+        // Zones take turns in the list of nodes. If the start moved in even steps, the pods that
+        // open a new node could all meet the same zone.
+        turn_ = schedule::mix(schedule::mix(turn_, pod_count_), 1) >> 1;
         break;
       }
       case Change::kRemovePod: {
@@ -208,7 +225,7 @@ Mirror::Scores Mirror::score(const schedule::Pod& pod) {
   for (const schedule::ScorePlugin& scorer : profile_.score) {
     std::vector<std::int64_t>& column = made.columns.emplace_back();
     if (next == scores.plugins.end() || next->plugin != scorer.plugin) continue;
-    made.keeps_order = made.keeps_order && keeps_differences(cycle, *next);
+    made.keeps_order = made.keeps_order && keeps_differences(cycle, feasible, *next);
     column = std::move(next->normalized);
     for (std::int64_t& points : column) points *= scorer.weight;
     ++next;

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "schedule/plugins/plugins.hpp"
+#include "schedule/plugins/replica_facts.hpp"
 
 namespace tightfit::schedule {
 
@@ -157,6 +158,8 @@ ScorePlan prepare_score(Plugin plugin, const Cycle& cycle, const std::vector<Nod
       return score_volume_binding(cycle, feasible);
     case Plugin::kDynamicResources:
       return score_dynamic_resources(cycle);
+    case Plugin::kTightFitReplicas:
+      return score_tightfit_replicas(cycle, prepared);
     case Plugin::kNodeName:
     case Plugin::kNodeUnschedulable:
     case Plugin::kNodePorts:

@@ -59,6 +59,7 @@ FilterPlan prepare_filter(Plugin plugin, const Cycle& cycle) {
       return filter_dynamic_resources(cycle);
     case Plugin::kNodeResourcesBalancedAllocation:
     case Plugin::kImageLocality:
+    case Plugin::kTightFitReplicas:
       break;
   }
   return {};

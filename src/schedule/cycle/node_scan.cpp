@@ -188,12 +188,32 @@ bool NodeScan::fits_beside_nominated(NodeId node) {
   return !all_filters_->refuse(node);
 }
 
+// REQUIRES: ranks_nodes() has read the pod.
+void NodeScan::add_ranked_scores() {
+  const Profile& profile = cycle_->profile;
+  if (has_replica_rule(profile)) {
+    known_->worth.mark_avoided(feasible_, facts_.read_nodes(*cycle_, feasible_));
+  }
+  const auto rank = [&](std::span<std::uint8_t> scores) {
+    if (const auto counter = known_->relations.replicas) {
+      replicas_.count(cycle_->cluster, profile, *counter, feasible_);
+      replicas_.limit(scores);
+    }
+    if (has_replica_rule(profile)) rank_after_preferences(facts_.pod(), facts_.nodes(), scores);
+  };
+  known_->worth.add_ranked_scores(feasible_, rank, totals_.data());
+  const std::int64_t weight = score_weight(profile, Plugin::kTightFitReplicas).value_or(0);
+  if (weight == 0 || !profile.protects_replicas || !ranks_before_preferences(cycle_->pod)) return;
+  std::vector<std::uint8_t> points(feasible_.size());
+  rank_before_preferences(facts_.pod(), facts_.nodes(), points);
+  for (std::size_t i = 0; i < points.size(); ++i) totals_[i] += points[i] * weight;
+}
+
 // Fills totals_, less what all nodes get alike. Returns false if a plugin fails.
 bool NodeScan::score() {
   totals_.assign(feasible_.size(), 0);
-  if (const auto counter = known_->relations.replicas) {
-    replicas_.count(cycle_->cluster, cycle_->profile, *counter, feasible_);
-    known_->worth.add_scores(feasible_, replicas_, totals_.data());
+  if (ranks_nodes(*cycle_, *known_)) {
+    add_ranked_scores();
   } else {
     known_->worth.add_scores(feasible_, totals_.data());
   }

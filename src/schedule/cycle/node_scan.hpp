@@ -11,6 +11,8 @@
 #include "schedule/cycle/node_rules.hpp"
 #include "schedule/cycle/related_counts.hpp"
 #include "schedule/cycle/spare_room.hpp"
+#include "schedule/plugins/replica_counts.hpp"
+#include "schedule/plugins/replica_facts.hpp"
 
 namespace tightfit::schedule {
 
@@ -35,6 +37,12 @@ class NodeScan {
     Roomless* roomless = nullptr;  // of its kind, if it is kept up to date
   };
 
+  // Whether a node's score depends on the other nodes where the pod fits, because of the pod's
+  // replicas or of avoidNodes. A NodeView cannot follow that.
+  bool ranks_nodes(const Cycle& cycle, const Known& known) {
+    return facts_.read_pod(cycle) || known.relations.replicas || known.worth.may_avoid_nodes();
+  }
+
   // The cluster must have nodes. Returns nothing, and leaves `memory` as it is, if a plugin refuses
   // the pod before any node, limits the nodes, or fails.
   std::optional<Decision> decide(const Cycle& cycle, const Known& known, Memory& memory);
@@ -55,12 +63,14 @@ class NodeScan {
   std::span<NodeId> keep_feasible(std::span<NodeId> nodes);
   bool is_still_roomless();
   bool fits_beside_nominated(NodeId node);
+  void add_ranked_scores();
   bool score();
 
   // All of this is valid during one decision.
   const Cycle* cycle_ = nullptr;
   std::optional<Known> known_;
   ReplicaCounts replicas_;
+  ReplicaFacts facts_;
   RelatedCounts related_;
   bool is_counted_ = false;  // related_; that waits until a node has room
   std::vector<std::unique_ptr<NodeFilter>> claim_filters_;

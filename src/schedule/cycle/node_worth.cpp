@@ -20,7 +20,8 @@ bool is_exact_summand(std::int64_t amount) { return amount >= 0 && amount <= kMa
 
 // Whether the plugin looks at pods on other nodes.
 bool relates_pods(Plugin plugin) {
-  return plugin == Plugin::kPodTopologySpread || plugin == Plugin::kInterPodAffinity;
+  return plugin == Plugin::kPodTopologySpread || plugin == Plugin::kInterPodAffinity ||
+         plugin == Plugin::kTightFitReplicas;
 }
 
 }  // namespace
@@ -45,7 +46,7 @@ WorthScale::WorthScale(const Profile& profile) {
 }
 
 NodeWorth::NodeWorth(const Cycle& cycle, const NodeAmounts& amounts, const WorthScale& scale)
-    : cluster_(cycle.cluster), amounts_(amounts), scale_(scale) {
+    : cluster_(cycle.cluster), profile_(cycle.profile), amounts_(amounts), scale_(scale) {
   for (const Plugin plugin : cycle.profile.filter) {
     if (!relates_pods(plugin)) add_filter(plugin, cycle);
   }
@@ -81,6 +82,7 @@ void NodeWorth::add_scorer(const ScorePlugin& plugin, const Cycle& cycle) {
     fit_policy_ = &fit_policy(cycle.profile, cycle.pod);
     fit_devices_ = DeviceColumns(cycle.cluster, cycle.profile, cycle.pod);
     PodFacts& facts = cycle.cluster.facts();
+    if (profile_.ignores_unusable) usable_.emplace(cycle.pod, facts.texts());
     const Resources& request = cycle.pod.score_request;
     fit_request_ = requested_amounts(columns_of(*fit_policy_, request, facts), request, facts);
     return;
@@ -131,7 +133,7 @@ std::int64_t NodeWorth::score(Traits traits, const std::array<std::int32_t, kTra
 void NodeWorth::score_batch(std::span<const NodeId> nodes, std::uint8_t* fit,
                             std::uint8_t* balanced) const {
   if (fit_policy_ != nullptr) {
-    amounts_.score_fit(*fit_policy_, fit_request_, fit_devices_, nodes, fit);
+    amounts_.score_fit(sized_policy(), fit_request_, fit_devices_, nodes, fit);
   }
   if (scores_balanced_ && balanced_scorer_ == nullptr) {
     amounts_.score_balanced(balanced_request_, nodes, balanced);
@@ -171,15 +173,25 @@ void NodeWorth::add_scores(std::span<const NodeId> nodes, std::int64_t* totals) 
   }
 }
 
-void NodeWorth::add_scores(std::span<const NodeId> nodes, const ReplicaCounts& replicas,
-                           std::int64_t* totals) const {
-  std::vector<std::uint8_t> fit(nodes.size());
-  std::vector<std::uint8_t> balanced(nodes.size());
-  score_batch(nodes, fit.data(), balanced.data());
-  replicas.limit(fit);
-  for (std::size_t i = 0; i < nodes.size(); ++i) {
-    totals[i] += fit[i] * fit_weight_ + balanced[i] * balanced_weight_;
+const NodeAmounts::SizedPolicy& NodeWorth::sized_policy() const {
+  if (sizes_version_ != amounts_.sizes_version()) {
+    sized_ = amounts_.sized(*fit_policy_, usable_ ? &*usable_ : nullptr);
+    sizes_version_ = amounts_.sizes_version();
   }
+  return sized_;
+}
+
+bool NodeWorth::mark_avoided(std::span<const NodeId> nodes, std::span<ReplicaNode> facts) const {
+  if (fit_policy_ == nullptr || profile_.avoided_resources.empty()) return false;
+  const NodeAmounts::SizedPolicy& fit = sized_policy();
+  bool avoids = false;
+  for (std::size_t column = 0; column < fit_request_.size(); ++column) {
+    if (!avoids_nodes_with(profile_, fit.policy->resources[column], fit_request_[column])) continue;
+    avoids = true;
+    const std::int64_t* const amounts = fit.table->allocatable(column);
+    for (std::size_t i = 0; i < nodes.size(); ++i) facts[i].is_avoided |= amounts[nodes[i]] > 0;
+  }
+  return avoids;
 }
 
 void NodeWorth::judge(std::span<const NodeId> nodes, std::uint32_t refused,
@@ -296,6 +308,12 @@ void NodeAmounts::catch_up() {
     }
     for (NodeId node = 0; node < nodes; ++node) update(node);
   }
+  // Any new size, taint or label can change the largest node that some pod can use.
+  if (profile_.ignores_unusable && (node_version_ != cluster_.node_version() ||
+                                    std::ranges::any_of(fits_, &Fit::has_new_sizes))) {
+    ++sizes_version_;
+    for (Fit& fit : fits_) fit.for_smaller.clear();
+  }
   for (Fit& fit : fits_) {
     if (std::exchange(fit.has_new_sizes, false)) follow_sizes(fit);
   }
@@ -313,10 +331,33 @@ void NodeAmounts::follow_sizes(Fit& fit) {
     }
   }
   if (largest == fit.largest) return;
-  fit.in_cluster = for_cluster(devices_.in_units(cluster_, fit.policy, fit.columns), largest,
-                               profile_.ignores_absent);
+  fit.in_cluster = with_sizes(fit, largest);
   fit.largest = std::move(largest);
   if (depends_on_cluster(fit.policy, profile_.ignores_absent)) ++sizes_version_;
+}
+
+Policy NodeAmounts::with_sizes(const Fit& fit, const std::vector<std::int64_t>& largest) const {
+  return for_cluster(devices_.in_units(cluster_, fit.policy, fit.columns), largest,
+                     profile_.ignores_absent);
+}
+
+NodeAmounts::SizedPolicy NodeAmounts::sized(const Policy& policy, const UsableNodes* usable) const {
+  const Fit& fit = *std::find_if(fits_.begin(), fits_.end(),
+                                 [&](const Fit& each) { return &each.policy == &policy; });
+  SizedPolicy made{&fit.in_cluster, &fit.table, &fit.columns};
+  if (usable == nullptr) return made;
+  std::vector<std::int64_t> largest(fit.largest.size());
+  for (std::size_t i = 0; i < largest.size(); ++i) {
+    for (NodeId node = 0; node < fit.table.row_count() && largest[i] < fit.largest[i]; ++node) {
+      const std::int64_t amount = fit.table.allocatable(i)[node];
+      if (amount > largest[i] && usable->has(cluster_.node(node))) largest[i] = amount;
+    }
+  }
+  if (largest == fit.largest) return made;
+  if (!fit.for_smaller.contains(largest))
+    fit.for_smaller.emplace(largest, with_sizes(fit, largest));
+  made.policy = &fit.for_smaller.at(largest);
+  return made;
 }
 
 void NodeAmounts::update(NodeId node) {
@@ -352,20 +393,21 @@ void NodeAmounts::update(NodeId node) {
 }
 
 // The request can differ by node, so each run of nodes with the same one is a batch.
-void NodeAmounts::score_shares(const Fit& fit, const std::vector<std::int64_t>& request,
+void NodeAmounts::score_shares(const SizedPolicy& fit, const std::vector<std::int64_t>& request,
                                const DeviceColumns& devices, std::span<const NodeId> nodes,
                                std::uint8_t* scores) const {
   std::vector<std::int64_t> of_run = request;
   std::size_t begin = 0;
   const auto end_run = [&](std::size_t end) {
     if (end == begin) return;
-    active_kernel().score({&fit.in_cluster, &fit.table, of_run.data(), nodes.data() + begin,
-                           end - begin, scores + begin});
+    active_kernel().score(
+        {fit.policy, fit.table, of_run.data(), nodes.data() + begin, end - begin, scores + begin});
     begin = end;
   };
   for (std::size_t i = 0; i < nodes.size(); ++i) {
     for (std::size_t j = 0; j < request.size(); ++j) {
-      const std::int64_t amount = devices.request(cluster_, nodes[i], fit.columns[j], request[j]);
+      const std::int64_t amount =
+          devices.request(cluster_, nodes[i], (*fit.columns)[j], request[j]);
       if (amount == of_run[j]) continue;
       end_run(i);
       of_run[j] = amount;
@@ -374,16 +416,14 @@ void NodeAmounts::score_shares(const Fit& fit, const std::vector<std::int64_t>& 
   end_run(nodes.size());
 }
 
-void NodeAmounts::score_fit(const Policy& policy, const std::vector<std::int64_t>& request,
+void NodeAmounts::score_fit(const SizedPolicy& fit, const std::vector<std::int64_t>& request,
                             const DeviceColumns& devices, std::span<const NodeId> nodes,
                             std::uint8_t* scores) const {
-  const auto fit = std::find_if(fits_.begin(), fits_.end(),
-                                [&](const Fit& each) { return &each.policy == &policy; });
   if (counts_shares_ && !profile_.device_classes.empty()) {
-    score_shares(*fit, request, devices, nodes, scores);
+    score_shares(fit, request, devices, nodes, scores);
   } else {
     active_kernel().score(
-        {&fit->in_cluster, &fit->table, request.data(), nodes.data(), nodes.size(), scores});
+        {fit.policy, fit.table, request.data(), nodes.data(), nodes.size(), scores});
   }
   if (!pressure_.is_used()) return;
   for (std::size_t i = 0; i < nodes.size(); ++i) {

@@ -5,16 +5,17 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <optional>
 #include <span>
 #include <vector>
 
 #include "api/profile.hpp"
+#include "core/replica_rule.hpp"
 #include "schedule/plugins/node_pressure.hpp"
 #include "schedule/plugins/plugin.hpp"
 #include "schedule/plugins/plugins.hpp"
-#include "schedule/plugins/replica_counts.hpp"
 #include "schedule/plugins/resource_columns.hpp"
 #include "schedule/state/cluster.hpp"
 #include "schedule/state/selector.hpp"
@@ -104,9 +105,20 @@ class NodeAmounts {
   // Updates the amounts after pods and nodes have come or gone.
   void catch_up();
 
-  // NodeResourcesFit's scores of these nodes by a policy of the profile, see fit_policy().
+  // A policy as by policy_in_cluster(), and the amounts of its resources.
+  struct SizedPolicy {
+    const Policy* policy = nullptr;
+    const NodeTable* table = nullptr;
+    const Columns* columns = nullptr;
+  };
+  // Takes a policy of the profile, see fit_policy(). `usable` is null if all nodes count. The
+  // result is valid while sizes_version() is the same.
+  SizedPolicy sized(const Policy& policy, const UsableNodes* usable) const;
+  std::uint64_t sizes_version() const { return sizes_version_; }
+
+  // NodeResourcesFit's scores of these nodes by such a policy.
   // `request` has an amount for each of its resources, and `devices` are the pod's.
-  void score_fit(const Policy& policy, const std::vector<std::int64_t>& request,
+  void score_fit(const SizedPolicy& fit, const std::vector<std::int64_t>& request,
                  const DeviceColumns& devices, std::span<const NodeId> nodes,
                  std::uint8_t* scores) const;
 
@@ -139,13 +151,16 @@ class NodeAmounts {
     Policy in_cluster;                  // as by policy_in_cluster()
     std::vector<std::int64_t> largest;  // that in_cluster was made for, by column
     bool has_new_sizes = true;          // an allocatable amount has changed since then
+    // The policies of the pods that cannot use the largest nodes, by their largest amounts.
+    mutable std::map<std::vector<std::int64_t>, Policy> for_smaller;
     Columns columns;
     NodeTable table;
   };
 
   void update(NodeId node);
   void follow_sizes(Fit& fit);
-  void score_shares(const Fit& fit, const std::vector<std::int64_t>& request,
+  Policy with_sizes(const Fit& fit, const std::vector<std::int64_t>& largest) const;
+  void score_shares(const SizedPolicy& fit, const std::vector<std::int64_t>& request,
                     const DeviceColumns& devices, std::span<const NodeId> nodes,
                     std::uint8_t* scores) const;
 
@@ -230,9 +245,20 @@ class NodeWorth {
   // adds the weighted scores.
   std::span<NodeId> keep_fitting(std::span<NodeId> nodes) const;
   void add_scores(std::span<const NodeId> nodes, std::int64_t* totals) const;
-  // The same for a pod with replica limits. `replicas` has counted for these nodes.
-  void add_scores(std::span<const NodeId> nodes, const ReplicaCounts& replicas,
-                  std::int64_t* totals) const;
+  // The same, but rank(scores) may first change NodeResourcesFit's scores of all nodes.
+  template <typename Rank>
+  void add_ranked_scores(std::span<const NodeId> nodes, Rank rank, std::int64_t* totals) const {
+    std::vector<std::uint8_t> fit(nodes.size());
+    std::vector<std::uint8_t> balanced(nodes.size());
+    score_batch(nodes, fit.data(), balanced.data());
+    rank(std::span(fit));
+    for (std::size_t i = 0; i < nodes.size(); ++i) {
+      totals[i] += fit[i] * fit_weight_ + balanced[i] * balanced_weight_;
+    }
+  }
+  // Sets is_avoided in the facts of these nodes. Returns false if the pod avoids no node at all.
+  bool mark_avoided(std::span<const NodeId> nodes, std::span<ReplicaNode> facts) const;
+  bool may_avoid_nodes() const { return mark_avoided({}, {}); }
   // Null if NodeResourcesFit does not filter.
   const FitRequest* fit_request() const { return fit_filter_ ? &*fit_filter_ : nullptr; }
 
@@ -244,10 +270,13 @@ class NodeWorth {
 
   void add_filter(Plugin plugin, const Cycle& cycle);
   void add_scorer(const ScorePlugin& plugin, const Cycle& cycle);
+  // REQUIRES: NodeResourcesFit scores.
+  const NodeAmounts::SizedPolicy& sized_policy() const;
   // Leaves the scores of a plugin that does not score as they are.
   void score_batch(std::span<const NodeId> nodes, std::uint8_t* fit, std::uint8_t* balanced) const;
 
   const Cluster& cluster_;
+  const Profile& profile_;
   const NodeAmounts& amounts_;
   const WorthScale& scale_;
   bool is_judge_ = true;
@@ -261,6 +290,9 @@ class NodeWorth {
   const Policy* fit_policy_ = nullptr;  // null: NodeResourcesFit does not score
   std::vector<std::int64_t> fit_request_;
   DeviceColumns fit_devices_;
+  std::optional<UsableNodes> usable_;  // only with ignoreUnusableNodes
+  mutable NodeAmounts::SizedPolicy sized_;
+  mutable std::optional<std::uint64_t> sizes_version_;  // that sized_ is for
   std::int64_t fit_weight_ = 0;
   std::int64_t balanced_weight_ = 0;
   bool scores_balanced_ = false;

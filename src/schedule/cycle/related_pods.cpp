@@ -7,6 +7,7 @@
 
 #include "core/rounding.hpp"
 #include "schedule/plugins/plugins.hpp"
+#include "schedule/plugins/replica_counts.hpp"
 
 namespace tightfit::schedule {
 

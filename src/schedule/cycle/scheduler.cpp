@@ -196,8 +196,8 @@ std::optional<Decision> Scheduler::decide_by_kind(const Pod& pod) {
   Kind* const kind = find_kind(cycle, labels);
   if (kind == nullptr) return std::nullopt;
   amounts_.catch_up();
-  // With replica limits, what a node is worth depends on the other nodes where the pod fits.
-  kind->uses_view = !kind->relations.replicas && can_use_view(pod) && prefers_view(*kind);
+  kind->uses_view = !scan_.ranks_nodes(cycle, {kind->worth, kind->relations, *kind->rules}) &&
+                    can_use_view(pod) && prefers_view(*kind);
   if (!kind->uses_view) {
     kind->rules->catch_up(cluster_, kind->worth);
     // Devices can become free without a change of their node.

@@ -36,7 +36,7 @@ enum class Views : std::uint8_t { kWhereFaster, kAlways, kNever };
 // Decides like decide(), for one pod after another, and reuses results. Pods and nodes may come and
 // go between two decisions.
 //
-// A kind of pod that comes often gets a NodeView. Others, pods with claims or replica limits, and
+// A kind of pod that comes often gets a NodeView. Others, pods with claims or ranked nodes, and
 // all pods while some are nominated, take a NodeScan. A full cycle of decide() is left for pods
 // with devices that are not DeviceNeeds::is_local, for those that a plugin refuses outright, and
 // for profiles that enable a filter plugin at only one of its extension points.

@@ -12,6 +12,7 @@
 #include "schedule/plugins/node_pressure.hpp"
 #include "schedule/plugins/plugins.hpp"
 #include "schedule/plugins/replica_counts.hpp"
+#include "schedule/plugins/replica_facts.hpp"
 #include "schedule/plugins/resource_columns.hpp"
 
 namespace tightfit::schedule {
@@ -33,31 +34,34 @@ class FitFilter : public NodeFilter {
 
 class FitScorer : public NodeScorer {
  public:
-  explicit FitScorer(const Cycle& cycle)
-      : cluster_(cycle.cluster),
-        profile_(cycle.profile),
+  // `counted` is the cycle's pod after count_claimed_devices().
+  FitScorer(const Cycle& cycle, const Pod& counted)
+      : cycle_(cycle),
         replicas_(replica_counter(cycle)),
         pressure_(cycle.cluster, cycle.profile),
-        columns_(cycle.cluster, cycle.profile, cycle.pod) {}
+        columns_(cycle.cluster, cycle.profile, counted) {}
   std::int64_t score(NodeId node) const override {
-    const ResourceColumns::Row row = columns_.row(cluster_, node);
+    const ResourceColumns::Row row = columns_.row(cycle_.cluster, node);
     return under_pressure(
         score_node(columns_.policy(), row.allocatable, row.allocated, row.pod_request),
         pressure_.of(node));
   }
   void normalize(const std::vector<NodeId>& nodes,
                  std::vector<std::int64_t>& scores) const override {
-    if (!replicas_) return;
-    ReplicaCounts counts;
-    counts.count(cluster_, profile_, *replicas_, nodes);
-    std::vector<std::uint8_t> limited(scores.begin(), scores.end());
-    counts.limit(limited);
-    std::copy(limited.begin(), limited.end(), scores.begin());
+    if (!replicas_ && !has_replica_rule(cycle_.profile)) return;
+    std::vector<std::uint8_t> ranked(scores.begin(), scores.end());
+    if (replicas_) {
+      ReplicaCounts counts;
+      counts.count(cycle_.cluster, cycle_.profile, *replicas_, nodes);
+      counts.limit(ranked);
+    }
+    const ReplicaFacts facts(cycle_, nodes);
+    rank_after_preferences(facts.pod(), facts.nodes(), ranked);
+    std::copy(ranked.begin(), ranked.end(), scores.begin());
   }
 
  private:
-  Cluster& cluster_;
-  const Profile& profile_;
+  const Cycle& cycle_;
   std::optional<PodCounters::CounterId> replicas_;
   NodePressure pressure_;
   ResourceColumns columns_;
@@ -138,11 +142,10 @@ FilterPlan filter_node_resources_fit(const Cycle& cycle) {
 }
 
 ScorePlan score_node_resources_fit(const Cycle& cycle) {
-  if (cycle.pod.devices == 0) return {{}, std::make_unique<FitScorer>(cycle)};
+  if (cycle.pod.devices == 0) return {{}, std::make_unique<FitScorer>(cycle, cycle.pod)};
   Pod counted = cycle.pod;  // the scorer does not keep it
   count_claimed_devices(cycle.cluster, cycle.profile, counted);
-  return {{},
-          std::make_unique<FitScorer>(Cycle{cycle.cluster, cycle.profile, counted, cycle.labels})};
+  return {{}, std::make_unique<FitScorer>(cycle, counted)};
 }
 
 // NodeResourcesBalancedAllocation

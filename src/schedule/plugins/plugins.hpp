@@ -80,6 +80,23 @@ class RequiredNodeAffinity {
   std::vector<NodeTerm> terms_;  // one must match
 };
 
+// Tells the nodes that a pod could use if they had room, for ignoreUnusableNodes. The pod must
+// outlive this.
+class UsableNodes {
+ public:
+  UsableNodes(const Pod& pod, Texts& texts)
+      : pod_(pod), texts_(texts), affinity_(pod.node_selector, pod.node_affinity, texts) {}
+  bool has(const NodeState& node) const {
+    return untolerated_taint(node.taints, pod_.tolerations) == nullptr &&
+           affinity_.matches(node, texts_);
+  }
+
+ private:
+  const Pod& pod_;
+  const Texts& texts_;
+  RequiredNodeAffinity affinity_;
+};
+
 // Whether each required term names nodes, so that no others are tried.
 bool names_its_nodes(const NodeAffinity& affinity);
 

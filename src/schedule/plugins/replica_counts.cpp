@@ -9,6 +9,10 @@ std::optional<PodCounters::CounterId> replica_counter(const Cycle& cycle) {
   if (cycle.profile.replica_limits.empty() || !cycle.pod.spread_constraints.empty()) {
     return std::nullopt;
   }
+  return default_spread_counter(cycle);
+}
+
+std::optional<PodCounters::CounterId> default_spread_counter(const Cycle& cycle) {
   const std::optional<Selector> selector = default_spread_selector(cycle);
   if (!selector || selector->is_empty()) return std::nullopt;
   CountedPods counted;

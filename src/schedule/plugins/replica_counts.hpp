@@ -12,8 +12,11 @@
 
 namespace tightfit::schedule {
 
-// Returns the counter of the pods that default spreading would count for this pod. Returns nothing
-// if the profile has no replica limits, or if default spreading would not apply to the pod.
+// Returns the counter of the pods that default spreading would count for this pod, or nothing if
+// the pod has neither a Service nor a known controller.
+std::optional<PodCounters::CounterId> default_spread_counter(const Cycle& cycle);
+
+// Returns that counter if the profile has replica limits, and default spreading would apply.
 std::optional<PodCounters::CounterId> replica_counter(const Cycle& cycle);
 
 // The replicas in the topology domains of some nodes. One object can serve many pods, to reuse its

@@ -6,6 +6,7 @@
 
 #include "core/arithmetic.hpp"
 #include "core/policy.hpp"
+#include "schedule/plugins/plugins.hpp"
 
 namespace tightfit::schedule {
 
@@ -83,14 +84,20 @@ std::int64_t allocated_amount(const Cluster& cluster, NodeId node,
   return sum;
 }
 
-Policy policy_in_cluster(const Cluster& cluster, const Profile& profile, const Policy& policy,
-                         const Columns& columns, const DeviceColumns& devices) {
+Policy policy_in_cluster(Cluster& cluster, const Profile& profile, const Pod* pod,
+                         const Policy& policy, const Columns& columns,
+                         const DeviceColumns& devices) {
+  std::optional<UsableNodes> usable;
+  if (pod != nullptr && profile.ignores_unusable) usable.emplace(*pod, cluster.facts().texts());
   std::vector<std::int64_t> largest(columns.size());
   for (std::size_t i = 0; i < columns.size(); ++i) {
     if (!depends_on_cluster(policy.resources[i], profile.ignores_absent)) continue;
     for (NodeId node = 0; node < cluster.nodes().size(); ++node) {
       if (!cluster.node(node).exists) continue;
-      largest[i] = std::max(largest[i], allocatable_amount(cluster, node, columns[i], devices));
+      const std::int64_t amount = allocatable_amount(cluster, node, columns[i], devices);
+      if (amount > largest[i] && (!usable || usable->has(cluster.node(node)))) {
+        largest[i] = amount;
+      }
     }
   }
   return for_cluster(devices.in_units(cluster, policy, columns), largest, profile.ignores_absent);
@@ -118,7 +125,7 @@ ResourceColumns::ResourceColumns(Cluster& cluster, const Profile& profile, const
     : ResourceColumns(fit_policy(profile, pod), pod.score_request, cluster.facts(),
                       DeviceColumns(cluster, profile, pod)) {
   if (cluster.devices().counts_shares() || depends_on_cluster(*policy_, profile.ignores_absent)) {
-    in_cluster_ = policy_in_cluster(cluster, profile, *policy_, columns_, devices_);
+    in_cluster_ = policy_in_cluster(cluster, profile, &pod, *policy_, columns_, devices_);
   }
 }
 

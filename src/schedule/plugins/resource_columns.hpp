@@ -34,10 +34,11 @@ std::int64_t allocated_amount(const Cluster& cluster, NodeId node,
                               const std::vector<ResourceId>& column, bool non_zero,
                               const DeviceColumns& devices = {});
 
-// Returns a policy of the profile as it scores in this cluster: in the units of its columns, and
-// after for_cluster().
-Policy policy_in_cluster(const Cluster& cluster, const Profile& profile, const Policy& policy,
-                         const Columns& columns, const DeviceColumns& devices);
+// Returns a policy of the profile as it scores the pod in this cluster: in the units of its
+// columns, and after for_cluster(). Without a pod, all nodes count as usable.
+Policy policy_in_cluster(Cluster& cluster, const Profile& profile, const Pod* pod,
+                         const Policy& policy, const Columns& columns,
+                         const DeviceColumns& devices);
 
 // The amounts that the two resource plugins score for one pod.
 // Source: calculateResourceAllocatableRequest of the in-tree noderesources package.
@@ -66,6 +67,7 @@ class ResourceColumns {
   };
   Row row(const Cluster& cluster, NodeId node) const;
   std::size_t size() const { return columns_.size(); }
+  std::int64_t request(std::size_t column) const { return pod_request_[column]; }
   const Columns& columns() const { return columns_; }
   const DeviceColumns& devices() const { return devices_; }
 

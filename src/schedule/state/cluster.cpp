@@ -5,6 +5,7 @@
 #include <iterator>
 #include <utility>
 
+#include "api/workload_kind.hpp"
 #include "schedule/state/node_state.hpp"
 
 namespace tightfit::schedule {
@@ -225,6 +226,15 @@ PodCounters::CounterId Cluster::counter(const CountedPods& counted) {
   return counters_.counter(counted, facts_);
 }
 
+const ReplicaIndex& Cluster::replica_index() {
+  if (replica_index_) return *replica_index_;
+  ReplicaIndex made;
+  for (const NodeState& node : nodes_) {
+    for (const PodId pod : node.pods) made.count(pods_[pod], facts_, 1);
+  }
+  return replica_index_.emplace(std::move(made));
+}
+
 void Cluster::cordon(NodeId node) {
   NodeState& state = nodes_[node];
   const Taint taint{"node.kubernetes.io/unschedulable", "", TaintEffect::kNoSchedule};
@@ -297,6 +307,8 @@ PodState Cluster::state_of(const Pod& pod, TextId node_name) {
   state.terms = facts_.terms_of(pod);
   state.claims = facts_.claims_of(pod);
   state.required_keys = facts_.required_keys_of(pod);
+  state.owner = facts_.owner_of(pod);
+  state.is_of_node = workload_kind_of(pod) == WorkloadKind::kOfNode;
   state.node_name = node_name;
   state.priority = pod.priority;
   state.start_time = pod.start_time;
@@ -361,6 +373,7 @@ void Cluster::put_on_node(PodId pod, NodeId node) {
   const PodState& state = pods_[pod];
   count_load(node, facts_.load(state.load), 1);
   counters_.count(state, facts_, 1);
+  if (replica_index_) replica_index_->count(state, facts_, 1);
   rank(pod, 1);
   changes_.add(node);
   if (is_recording()) undo_.emplace_back([pod](Cluster& cluster) { cluster.take_off_node(pod); });
@@ -376,6 +389,7 @@ void Cluster::take_off_node(PodId pod) {
   }
   count_load(state.node, facts_.load(state.load), -1);
   counters_.count(state, facts_, -1);
+  if (replica_index_) replica_index_->count(state, facts_, -1);
   rank(pod, -1);
   changes_.add(state.node);
   unlist_pod(pod);

@@ -22,6 +22,7 @@
 #include "schedule/state/objects.hpp"
 #include "schedule/state/pod_counters.hpp"
 #include "schedule/state/pod_facts.hpp"
+#include "schedule/state/replica_index.hpp"
 #include "schedule/state/volume_use.hpp"
 
 namespace tightfit::schedule {
@@ -208,6 +209,8 @@ class Cluster {
   PodCounters::CounterId counter(const CountedPods& counted);
   PodCounters& counters() { return counters_; }
   const PodCounters& counters() const { return counters_; }
+  // The index is kept up to date from the first call on. REQUIRES: no pod is hidden.
+  const ReplicaIndex& replica_index();
 
   PodFacts& facts() { return facts_; }
   const PodFacts& facts() const { return facts_; }
@@ -286,6 +289,7 @@ class Cluster {
   std::array<std::int64_t, kCommonResources> least_allocatable_ = {INT64_MAX, INT64_MAX, INT64_MAX};
   std::uint64_t image_version_ = 0;
   PodCounters counters_;
+  std::optional<ReplicaIndex> replica_index_;
 
   std::vector<PodState> pods_;
   std::vector<PodId> free_pods_;

@@ -137,18 +137,20 @@ struct ScalarResource {
 
 struct PodState {
   NodeId node = kNoNode;
-  std::uint32_t labels = 0;  // these five by their numbers in PodFacts
+  std::uint32_t labels = 0;  // these six by their numbers in PodFacts
   std::uint32_t load = 0;
   std::uint32_t terms = PodFacts::kNoTerms;
   std::uint32_t claims = PodFacts::kNoClaims;
   std::uint32_t required_keys = PodFacts::kNoKeys;
+  std::uint32_t owner = PodFacts::kNoOwner;
   TextId node_name = 0;
   std::int32_t priority = 0;
   std::int64_t start_time = 0;
   std::uint32_t position = 0;  // in NodeState::pods
   bool terminating = false;
   bool preempted = false;
-  bool disrupted = false;  // a PodDisruptionBudget counts it as gone
+  bool is_of_node = false;  // It is a static pod, or a pod of a DaemonSet.
+  bool disrupted = false;   // a PodDisruptionBudget counts it as gone
 };
 
 }  // namespace tightfit::schedule

@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "api/workload_kind.hpp"
+
 namespace tightfit::schedule {
 
 bool AffinityTerm::matches(const PodLabels& pod, const LabelSet& namespace_labels,
@@ -77,6 +79,39 @@ PodFacts::PodFacts() {
   pod_terms_.insert(PodTerms{});
   claims_.insert(PodClaims{});
   required_keys_.insert(std::vector<TextId>());
+  add_owner({Texts::kNone});
+}
+
+std::uint32_t PodFacts::add_owner(const ReplicaOwner& owner) {
+  const std::uint32_t id = owners_.insert(owner);
+  if (id == deployments_.size()) deployments_.push_back(id);
+  return id;
+}
+
+std::uint32_t PodFacts::owner_of(const Pod& pod) {
+  // The native cycle names controllers only for a profile that counts by them.
+  if (!pod.controller || pod.controller->name.empty()) return kNoOwner;
+  if (!has_replicas(workload_kind_of(pod))) return kNoOwner;
+  // A virtual cluster makes one Service the controller of all its pods.
+  if (pod.controller->kind == "Service") return kNoOwner;
+  const std::string_view name = pod.controller->name;
+  std::string_view revision;
+  if (pod.controller->kind == "ReplicaSet") {
+    for (const auto& [key, value] : pod.labels) {
+      if (value.empty()) continue;
+      if (key == kRolloutHash || (key == kTemplateHash && revision.empty())) revision = value;
+    }
+  }
+  const ReplicaOwner owner{texts_.insert(pod.namespace_name), texts_.insert(pod.controller->kind),
+                           texts_.insert(name), texts_.insert(revision)};
+  const std::uint32_t id = add_owner(owner);
+  if (!revision.empty() && deployments_[id] == id) {
+    // A ReplicaSet is named after its Deployment and its revision.
+    const std::uint32_t deployment = add_owner(
+        {owner.namespace_name, kEmptyText, texts_.insert(name.substr(0, name.rfind('-')))});
+    deployments_[id] = deployment;
+  }
+  return id;
 }
 
 std::uint32_t PodFacts::labels_of(const Pod& pod) {

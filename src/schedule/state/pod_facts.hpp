@@ -98,6 +98,20 @@ struct PodClaims {
   bool operator==(const PodClaims&) const = default;
 };
 
+// The controller of some replicas.
+struct ReplicaOwner {
+  TextId namespace_name = 0;
+  TextId kind = 0;
+  TextId name = 0;
+  TextId revision = 0;  // A simulated rollout changes only the pod-template-hash.
+  bool operator==(const ReplicaOwner&) const = default;
+};
+
+struct ReplicaOwnerHash {
+  std::uint64_t operator()(const ReplicaOwner& owner) const noexcept {
+    return mix(mix(mix(owner.namespace_name, owner.kind), owner.name), owner.revision);
+  }
+};
 struct PodLoadHash {
   std::uint64_t operator()(const PodLoad& load) const noexcept;
 };
@@ -127,6 +141,7 @@ class PodFacts {
   std::uint32_t terms_of(const Pod& pod);
   std::uint32_t claims_of(const Pod& pod);
   std::uint32_t required_keys_of(const Pod& pod);
+  std::uint32_t owner_of(const Pod& pod);
 
   const PodLabels& labels(std::uint32_t id) const { return labels_[id]; }
   std::size_t labels_count() const { return labels_.size(); }
@@ -146,6 +161,10 @@ class PodFacts {
   const std::vector<TextId>& required_keys(std::uint32_t id) const { return required_keys_[id]; }
   std::size_t required_keys_count() const { return required_keys_.size(); }
   static constexpr std::uint32_t kNoKeys = 0;
+  static constexpr std::uint32_t kNoOwner = 0;  // The pod is no replica, or has no controller.
+  std::size_t owner_count() const { return owners_.size(); }
+  // Returns the number that all ReplicaSets of a Deployment share. Other owners have their own.
+  std::uint32_t deployment_of(std::uint32_t owner) const { return deployments_[owner]; }
 
   // Makes a term as the pod itself has it. Returns nothing if it is invalid.
   std::optional<AffinityTerm> make_term(const PodAffinityTerm& term, TextId own_namespace);
@@ -164,6 +183,8 @@ class PodFacts {
   const Texts& texts() const { return texts_; }
 
  private:
+  std::uint32_t add_owner(const ReplicaOwner& owner);
+
   Texts texts_;
   Distinct<std::string, TextHash> resources_;
   Distinct<PodLabels, PodLabelsHash> labels_;
@@ -171,6 +192,8 @@ class PodFacts {
   Distinct<PodTerms, PodTermsHash> pod_terms_;
   Distinct<PodClaims, PodClaimsHash> claims_;
   Distinct<std::vector<TextId>, LabelKeysHash> required_keys_;
+  Distinct<ReplicaOwner, ReplicaOwnerHash> owners_;
+  std::vector<std::uint32_t> deployments_;  // by owner
   Distinct<AffinityTerm, AffinityTermHash> terms_;
   Distinct<Mark, MarkHash> marks_;                         // of the terms
   std::vector<std::vector<std::uint32_t>> terms_by_mark_;  // numbers of PodTerms, sorted

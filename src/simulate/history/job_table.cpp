@@ -287,7 +287,7 @@ class JobTableReader {
     pod.state = PodState::kTemplate;
     pod.workload_kind = "Job";
     pod.controller = {"batch/v1", "Job", pod.name};
-    pod.is_restarted = false;
+    pod.runs_to_completion = true;
     pod.scheduler_name = scheduler_;
     Container& container = pod.pod.containers.emplace_back();
     for (const RequestColumn& column : columns_->requests) {

@@ -28,6 +28,9 @@ struct TodaysText {
     if (!found.empty()) embedded = std::move(found.front());
     text = embedded ? embedded->text : today.file;
     tree = read_tree(text);
+    // The scoring is changed field by field, so a named policy must be written out.
+    const CheckedConfig checked = check_scheduler_config(text);
+    if (checked.expanded != nullptr) tree = tree_of(*checked.expanded);
     if (tree.is_null()) tree = empty_configuration();
     if (tree.value("kind", Tree()) != "KubeSchedulerConfiguration") wrap_arguments();
     // The text of an installer's file or of EKS's setting was put together by our reader.

@@ -75,14 +75,19 @@ Flat placed_pod(std::int64_t milli_cpu) {
   return flat.add(no_affinity());
 }
 
+Flat owner(std::string_view kind, std::string_view name) {
+  return Flat().byte(1).text(kind).text(name).byte(0).byte(0);
+}
+
 Flat asking_pod() {
   Flat flat = placed_pod(500);
   flat.add(resources(500)).add(resources(500));
   flat.number(1).text("spot").byte(1).text("").byte(0);
   flat.number(0).byte(0).number(0);  // no selector of nodes and no affinity to them
   flat.number(0).byte(1).number(0).number(1).text("app").byte(0).texts({"web"});
-  flat.texts({"web:v1"}).texts({}).texts({}).text("").text("Job").number(0);
-  return flat.int64(0).int64(0).int64(0).number(0);  // no shares of devices
+  flat.texts({"web:v1"}).texts({}).texts({}).text("").number(0);
+  flat.int64(0).int64(0).int64(0).number(0);  // no shares of devices
+  return flat.add(owner("Job", ""));
 }
 
 Flat profile() {
@@ -96,7 +101,7 @@ Flat profile() {
   for (std::size_t i = 0; i < scorers.size(); ++i) flat.int64(1);
   flat.texts({}).texts({}).number(0).texts({"cpu", "memory"});
   flat.byte(0).number(0).byte(1).number(0).number(1).byte(0).number(0).texts({});
-  return flat.number(0).byte(0);  // no replica limits, and absent resources count
+  return flat.number(0).byte(0).byte(0).byte(0).texts({});  // nothing more of TightFitArgs
 }
 
 struct Policy {
@@ -177,6 +182,35 @@ TEST_F(CycleCapi, TakesEqualNodesInTurn) {
     ++chosen[choice.node];
   }
   EXPECT_EQ(chosen, (std::array<int, 4>{3, 3, 3, 3}));
+}
+
+// Zones take turns in the list of nodes, and every third pod would open a node.
+TEST_F(CycleCapi, TiesAfterEvenStepsReachAllZones) {
+  Flat changes;
+  for (std::uint32_t i = 0; i < 36; ++i) changes.add(set_node(i, std::to_string(i), 8000));
+  std::array<int, 3> zones{};
+  for (int i = 0; i < 3 * 300; ++i) {
+    tightfit_choice choice{};
+    ASSERT_TRUE(choose(changes, asking_pod(), choice));
+    if (i % 3 == 0) ++zones[choice.node % 3];
+    changes = Flat().byte(2).number(0).number(choice.node).add(placed_pod(1)).byte(3).number(0);
+  }
+  for (const int pods : zones) EXPECT_GT(pods, 70);
+}
+
+TEST(Mirror, EndsWhenItRemembersTooManyControllers) {
+  tightfit::schedule::Profile protecting;
+  protecting.protects_replicas = true;
+  tightfit::capi::Mirror mirror(protecting, {.kinds = 10});
+  Flat changes = set_node(0, "node", 4000);
+  int rounds = 0;
+  for (; rounds < 1000; ++rounds) {
+    tightfit::capi::FlatReader reader({changes.bytes.data(), changes.bytes.size()});
+    if (!mirror.change(reader).empty()) break;
+    changes = Flat().byte(2).number(0).number(0).add(placed_pod(1));
+    changes.add(owner("StatefulSet", std::to_string(rounds))).byte(3).number(0);
+  }
+  EXPECT_EQ(rounds, 10);
 }
 
 TEST_F(CycleCapi, FollowsTheImagesOfNodes) {

@@ -180,6 +180,23 @@ TEST(Scheduler, DecidesAsTheWholeCycleDoesWithReplicaLimitsAndTheClustersLargest
   }
 }
 
+TEST(Scheduler, DecidesAsTheWholeCycleDoesWithTheReplicaRuleAndUsableNodes) {
+  Profile profile = whole_profile();
+  profile.protects_replicas = profile.ignores_unusable = profile.ignores_absent = true;
+  profile.avoided_resources = {"example.com/gpu"};
+  profile.pre_score.push_back(Plugin::kTightFitReplicas);
+  profile.score.push_back({Plugin::kTightFitReplicas, 2000});
+  std::vector<ResourceSpec> resources = profile.fit.resources;
+  for (ResourceSpec& spec : resources) spec.strategy = ScoringStrategyType::kBestFit;
+  resources.emplace_back().name = "example.com/gpu";
+  resources.back().strategy = ScoringStrategyType::kScarce;
+  profile.fit = make_policy(resources);
+  for (unsigned seed = 500; seed < 516; ++seed) {
+    compare({seed, seed == 500 ? 300 : 7, 150}, profile);
+    if (HasFatalFailure()) return;
+  }
+}
+
 TEST(Scheduler, LeavesRoomForNominatedPods) {
   Cluster cluster;
   cluster.set_node(node("a"));

@@ -38,7 +38,7 @@ goes by the checksum of that profile. */ -}}
 
 {{- /* The file that `policy` names, with the cluster's GPU, sizes and labels. */ -}}
 {{- define "tightfit.policy" -}}
-{{- $text := .Files.Get (printf "policies/%s.yaml" .Values.policy) -}}
+{{- $text := .Files.Get (printf "policies/%s.yaml" .Values.policy) | default (.Files.Get (printf "policies/former/%s.yaml" .Values.policy)) -}}
 {{- if not $text -}}
   {{- $names := list -}}
   {{- range $path, $_ := .Files.Glob "policies/*.yaml" }}{{ $names = append $names (base $path | trimSuffix ".yaml") }}{{ end -}}

@@ -87,7 +87,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: tightfit-scheduler
-          image: REGISTRY/tightfit-scheduler:0.3.0-k8s1.37
+          image: REGISTRY/tightfit-scheduler:0.4.0-k8s1.37
           imagePullPolicy: IfNotPresent
           args:
             - --config=/etc/tightfit/scheduler-config.yaml

@@ -91,7 +91,7 @@ func start(ctx context.Context, s *scene.Scene, replacements ...Replacement) (*r
 	if err != nil {
 		return nil, fmt.Errorf("%w: configuration: %w", ErrRefused, err)
 	}
-	registry := runtime.Registry{tightfit.Name: tightfit.New} // Only a scene that enables it runs it.
+	registry := runtime.Registry{tightfit.Name: tightfit.New, tightfit.ReplicasName: tightfit.NewReplicas} // Only a scene that enables them runs them.
 	for _, replacement := range replacements {
 		replacement.apply(profiles)
 		registry[replacement.Name] = replacement.New

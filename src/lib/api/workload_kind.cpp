@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "api/workload_kind.hpp"
+
+#include <algorithm>
+
+namespace tightfit {
+
+WorkloadKind workload_kind_of(const schedule::Pod& pod) noexcept {
+  const std::string_view owner = pod.controller ? std::string_view(pod.controller->kind) : "";
+  if (owner == "DaemonSet" || owner == "Node") return WorkloadKind::kOfNode;
+  // These operators replace failed members themselves, so their pods have restartPolicy: Never.
+  if (owner == "EtcdCluster" || owner == "ArangoDeployment") return WorkloadKind::kStateful;
+  if (pod.runs_to_completion || pod.is_group_member || owner.ends_with("Job")) {
+    return WorkloadKind::kWorker;
+  }
+  if (owner == "RayCluster") {
+    const bool serves = std::ranges::any_of(pod.labels, [](const schedule::Label& label) {
+      return label.key == "ray.io/serve" && label.value == "true";
+    });
+    return serves ? WorkloadKind::kStateless : WorkloadKind::kWorker;
+  }
+  return owner == "ReplicaSet" || owner == "ReplicationController" ? WorkloadKind::kStateless
+                                                                   : WorkloadKind::kStateful;
+}
+
+bool may_count_by_services(const schedule::Pod& pod) noexcept {
+  return workload_kind_of(pod) == WorkloadKind::kStateful &&
+         (!pod.controller || pod.controller->kind != "StatefulSet");
+}
+
+}  // namespace tightfit
