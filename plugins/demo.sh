@@ -20,8 +20,8 @@ Shows tightfit at work, in five parts:
      with three strategies; both must agree;
   4. tightfit-autoscaler scales a Deployment under a changing load, and
      kube-controller-manager's autoscaler says what it would do;
-  5. Deployments with three stock configurations and our policy pack-gpus:
-     nodes used, large pods Pending, and Deployments that are on one node.
+  5. Deployments and StatefulSets with three stock configurations and our policy
+     pack-gpus: nodes used, large pods Pending, lost workloads and lost quorums.
 
   --quick        stop after part 1, which does not compile kube-scheduler
   --details      also show the arithmetic of scores, and how full the nodes are

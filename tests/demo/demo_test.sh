@@ -96,12 +96,12 @@ done
 expect '^4\. A Deployment under a changing load'
 expect '^ +1\.5 cpu +2 to 5 +cpu is at 150 % +(5|-)$'
 [[ "$(sed '/^5\. /,$d' "$scratch/stdout" | wc -l)" -le 48 ]] || fail "more than two screens before the last part"
-# Nodes used, large pods Pending and Deployments on one node, in both clusters.
-read -r -a default < <(sed -n 's/^ *kube-scheduler, default//p' "$scratch/stdout")
-read -r -a stock < <(sed -n 's/^ *kube-scheduler, zones only//p' "$scratch/stdout")
-read -r -a ours < <(sed -n 's/^ *tightfit-scheduler, pack-gpus//p' "$scratch/stdout")
-for i in 0 3; do
-  ((ours[i] > 0 && ours[i] <= stock[i] + 1 && stock[i] < default[i] && ours[i + 1] + ours[i + 2] == 0)) ||
+# Nodes used, large pods Pending, lost workloads and lost quorums, in both clusters.
+read -r -a default < <(sed -n 's/^ *kube-scheduler, default//p' "$scratch/stdout" | xargs)
+read -r -a stock < <(sed -n 's/^ *kube-scheduler, zones only//p' "$scratch/stdout" | xargs)
+read -r -a ours < <(sed -n 's/^ *tightfit-scheduler, pack-gpus//p' "$scratch/stdout" | xargs)
+for i in 0 4; do
+  ((ours[i] > 0 && ours[i] <= stock[i] + 1 && stock[i] < default[i] && ours[i + 1] + ours[i + 2] + ours[i + 3] == 0)) ||
     fail "the policy gains nothing: ${ours[*]} against ${stock[*]} and ${default[*]}"
 done
 if LC_ALL=C grep -q $'[\r\033]' "$scratch/stdout" "$scratch/stderr"; then fail "control characters outside a terminal"; fi

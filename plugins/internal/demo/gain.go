@@ -23,17 +23,18 @@ var contenders = []contender{
 	{"kube-scheduler, default", "examples/policies/default.yaml", false},
 	{"kube-scheduler, MostAllocated", "examples/policies/most-allocated-gpus.yaml", false},
 	{"kube-scheduler, zones only", "examples/policies/zones-only.yaml", false},
-	{"tightfit-scheduler, pack-gpus", "policies/pack-gpus.yaml", true},
+	{"tightfit-scheduler, pack-gpus", "examples/policies/one-setting.yaml", true},
 }
 
 // packing is what a contender made of the pods.
 type packing struct {
-	nodesUsed        int // by the Deployments
+	nodesUsed        int // by the workloads
 	largePodsPending int
-	onOneNode        int // Deployments that the failure of one node would take down
+	onOneNode        int // workloads that the failure of one node would take down
+	quorums          int // StatefulSets that would lose their majority with one node
 }
 
-// showGain lets each contender place the same Deployments on nodes in one zone, and in three.
+// showGain lets each contender place the same workloads on nodes in one zone, and in three.
 func (d *demo) showGain(ctx context.Context) error {
 	packings := make([][2]packing, len(contenders))
 	for k, c := range contenders {
@@ -52,7 +53,7 @@ func (d *demo) showGain(ctx context.Context) error {
 
 // pack places all pods. With keep, the scheduler and all objects stay.
 func (d *demo) pack(ctx context.Context, c contender, zones int, keep bool) (packing, error) {
-	d.progress.begin("%s: placing Deployments", c.name)
+	d.progress.begin("%s: placing workloads", c.name)
 	binary := d.InTree
 	if c.ours {
 		binary = d.Scheduler
@@ -81,17 +82,27 @@ func (d *demo) pack(ctx context.Context, c contender, zones int, keep bool) (pac
 
 func packingOf(pods []v1.Pod) (made packing) {
 	used, byOwner := sets.New[string](), map[string][]string{}
+	stateful := map[string]bool{}
 	for _, pod := range pods {
 		if owner := metav1.GetControllerOf(&pod); owner != nil {
 			used.Insert(pod.Spec.NodeName)
+			stateful[owner.Name] = owner.Kind == "StatefulSet"
 			byOwner[owner.Name] = append(byOwner[owner.Name], pod.Spec.NodeName)
 		} else if !bound(pod) {
 			made.largePodsPending++
 		}
 	}
-	for _, nodes := range byOwner {
-		if sets.New(nodes...).Len() == 1 {
+	for owner, nodes := range byOwner {
+		onNode, most := map[string]int{}, 0
+		for _, node := range nodes {
+			onNode[node]++
+			most = max(most, onNode[node])
+		}
+		if most == len(nodes) {
 			made.onOneNode++
+		}
+		if stateful[owner] && 2*most >= len(nodes) {
+			made.quorums++
 		}
 	}
 	made.nodesUsed = used.Len()
@@ -99,20 +110,21 @@ func packingOf(pods []v1.Pod) (made packing) {
 }
 
 func (s screen) printGain(packings [][2]packing) {
-	const row = "   %-29s %7v %7v %6v %9v %7v %6v\n"
-	fmt.Fprintf(s, "\n5. What a policy gains: %d Deployments on %d nodes with 8 GPUs each,\n   and then %d pods that need a whole node\n\n",
-		len(replicasOfDeployments), gpuNodes, largePods)
-	fmt.Fprintf(s, "%55s%25s\n", "in one zone", "in three zones")
-	fmt.Fprintf(s, row, "", "nodes", "large", "on one", "nodes", "large", "on one")
-	fmt.Fprintf(s, row, "", "used", "Pending", "node", "used", "Pending", "node")
-	for i, c := range contenders {
-		one, three := packings[i][0], packings[i][1]
-		fmt.Fprintf(s, row, c.name, one.nodesUsed, one.largePodsPending, one.onOneNode, three.nodesUsed, three.largePodsPending, three.onOneNode)
+	const row = "   %-29s %7v %11v %11v %9v\n"
+	fmt.Fprintf(s, "\n5. What a policy gains: %d Deployments and %d StatefulSets on %d nodes with\n   8 GPUs each, and then %d pods that need a whole node\n",
+		len(replicasOfDeployments), len(replicasOfStatefulSets), gpuNodes, largePods)
+	for k, zones := range []string{"in one zone", "in three zones"} {
+		fmt.Fprintf(s, "\n"+row, "", "nodes", "large pods", "lost", "lost")
+		fmt.Fprintf(s, row, zones, "used", "Pending", "workloads", "quorums")
+		for i, c := range contenders {
+			p := packings[i][k]
+			fmt.Fprintf(s, row, c.name, p.nodesUsed, p.largePodsPending, p.onOneNode, p.quorums)
+		}
 	}
 	fmt.Fprint(s, `
-   "on one node" counts the Deployments that one node's failure takes down.
-   "zones only" is MostAllocated with default spreading over zones alone. Where
-   there are several zones, it does about as well as pack-gpus. This is one run
-   each. docs/results.md has more workloads and more rivals.
+   A workload or a quorum counts as lost if the failure of one node can end it.
+   Our scheduler has one setting, "policy: pack-gpus". "zones only" is
+   MostAllocated with default spreading over zones alone. This is one run each.
+   docs/results.md has more workloads and stronger rivals.
 `)
 }

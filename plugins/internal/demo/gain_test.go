@@ -12,11 +12,12 @@ import (
 func TestPackingCountsNodesLargePodsAndDeployments(t *testing.T) {
 	pod := func(owner, node string) (made v1.Pod) {
 		made.Spec.NodeName = node
-		made.OwnerReferences = []metav1.OwnerReference{{Name: owner, Controller: new(owner != "")}}
+		made.OwnerReferences = []metav1.OwnerReference{{Kind: map[string]string{"c": "StatefulSet"}[owner], Name: owner, Controller: new(owner != "")}}
 		return made
 	}
-	pods := []v1.Pod{pod("a", "one"), pod("a", "one"), pod("b", "one"), pod("b", "two"), pod("", "three"), pod("", "")}
-	if got := packingOf(pods); got != (packing{nodesUsed: 2, largePodsPending: 1, onOneNode: 1}) {
+	pods := []v1.Pod{pod("a", "one"), pod("a", "one"), pod("b", "one"), pod("b", "two"), pod("", "three"), pod("", ""),
+		pod("c", "one"), pod("c", "one"), pod("c", "two")}
+	if got := packingOf(pods); got != (packing{nodesUsed: 2, largePodsPending: 1, onOneNode: 1, quorums: 1}) {
 		t.Errorf("%+v", got)
 	}
 }

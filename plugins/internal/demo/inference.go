@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
 	v1 "k8s.io/api/core/v1"
@@ -13,6 +14,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/informers"
+	"k8s.io/kubernetes/pkg/controller/statefulset"
 
 	"tightfit.dev/plugins/internal/controlplane/deployments"
 )
@@ -20,14 +22,17 @@ import (
 // The invented cluster on which the policies are compared. Each replica has one GPU.
 const gpuNodes, largePods = 18, 8
 
-var replicasOfDeployments = []int32{2, 3, 8, 2, 4, 16, 2, 6, 3, 8, 2, 4}
+var (
+	replicasOfDeployments  = []int32{2, 8, 2, 4, 16, 2, 6, 8, 2}
+	replicasOfStatefulSets = []int32{3, 5, 3}
+)
 
 func withGPUs(gpus int64) v1.ResourceList {
 	return v1.ResourceList{"nvidia.com/gpu": *resource.NewQuantity(gpus, resource.DecimalSI),
 		v1.ResourceCPU: *resource.NewQuantity(12*gpus, resource.DecimalSI), v1.ResourceMemory: *resource.NewQuantity(96*gpus<<30, resource.BinarySI)}
 }
 
-// createInference creates the nodes, the Deployments and the large pods, and waits for the scheduler's decisions.
+// createInference creates the nodes, the workloads and the large pods, and waits for the scheduler's decisions.
 func (c cluster) createInference(ctx context.Context, zones int) error {
 	for i := range gpuNodes {
 		node := newNode(item{fmt.Sprint("gpu-", i), withGPUs(8)})
@@ -41,7 +46,7 @@ func (c cluster) createInference(ctx context.Context, zones int) error {
 	if err := errors.Join(c.createNodes(ctx, nil), c.removeBarrier(ctx)); err != nil {
 		return err
 	}
-	if err := c.createDeployments(ctx); err != nil {
+	if err := c.createWorkloads(ctx); err != nil {
 		return err
 	}
 	for i := range largePods {
@@ -53,8 +58,8 @@ func (c cluster) createInference(ctx context.Context, zones int) error {
 	return err
 }
 
-// createDeployments lets Kubernetes' own controllers create the pods, for one Deployment after another.
-func (c cluster) createDeployments(ctx context.Context) error {
+// createWorkloads lets Kubernetes' own controllers create the pods, for one workload after another.
+func (c cluster) createWorkloads(ctx context.Context) error {
 	ctx, stopControllers := context.WithCancel(ctx)
 	defer stopControllers()
 	factory := informers.NewSharedInformerFactoryWithOptions(c.client, 0, informers.WithNamespace(namespace))
@@ -62,16 +67,25 @@ func (c cluster) createDeployments(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	core, apps := factory.Core().V1(), factory.Apps().V1()
+	statefulSets := statefulset.NewStatefulSetController(ctx, core.Pods(), apps.StatefulSets(), core.PersistentVolumeClaims(),
+		apps.ControllerRevisions(), c.client)
 	factory.Start(ctx.Done())
 	start(1)
-	for i, replicas := range replicasOfDeployments {
+	go statefulSets.Run(ctx, 1)
+	for i, replicas := range slices.Concat(replicasOfStatefulSets, replicasOfDeployments) {
 		name := fmt.Sprint("model-", i)
 		labels := map[string]string{"app": name}
-		_, err := c.client.AppsV1().Deployments(namespace).Create(ctx, &appsv1.Deployment{
-			ObjectMeta: metav1.ObjectMeta{Name: name},
-			Spec: appsv1.DeploymentSpec{Replicas: &replicas, Selector: &metav1.LabelSelector{MatchLabels: labels},
-				Template: v1.PodTemplateSpec{ObjectMeta: metav1.ObjectMeta{Labels: labels}, Spec: newPod(item{name, withGPUs(1)}).Spec}},
-		}, metav1.CreateOptions{})
+		meta, selector := metav1.ObjectMeta{Name: name}, &metav1.LabelSelector{MatchLabels: labels}
+		template := v1.PodTemplateSpec{ObjectMeta: metav1.ObjectMeta{Labels: labels}, Spec: newPod(item{name, withGPUs(1)}).Spec}
+		if i < len(replicasOfStatefulSets) {
+			// No kubelet makes a member Ready, so the next one must not wait for that.
+			_, err = c.client.AppsV1().StatefulSets(namespace).Create(ctx, &appsv1.StatefulSet{ObjectMeta: meta, Spec: appsv1.StatefulSetSpec{
+				Replicas: &replicas, Selector: selector, Template: template, PodManagementPolicy: appsv1.ParallelPodManagement}}, metav1.CreateOptions{})
+		} else {
+			_, err = c.client.AppsV1().Deployments(namespace).Create(ctx, &appsv1.Deployment{ObjectMeta: meta,
+				Spec: appsv1.DeploymentSpec{Replicas: &replicas, Selector: selector, Template: template}}, metav1.CreateOptions{})
+		}
 		if err != nil {
 			return err
 		}
@@ -89,5 +103,7 @@ func (c cluster) createDeployments(ctx context.Context) error {
 func (c cluster) clearInference(ctx context.Context) error {
 	apps := c.client.AppsV1()
 	return errors.Join(apps.Deployments(namespace).DeleteCollection(ctx, metav1.DeleteOptions{}, metav1.ListOptions{}),
+		apps.StatefulSets(namespace).DeleteCollection(ctx, metav1.DeleteOptions{}, metav1.ListOptions{}),
+		apps.ControllerRevisions(namespace).DeleteCollection(ctx, metav1.DeleteOptions{}, metav1.ListOptions{}),
 		apps.ReplicaSets(namespace).DeleteCollection(ctx, metav1.DeleteOptions{}, metav1.ListOptions{}), c.clear(ctx))
 }
