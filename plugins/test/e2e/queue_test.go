@@ -22,6 +22,7 @@ import (
 	resourceapi "k8s.io/api/resource/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 
 	"tightfit.dev/plugins/test/benchcluster"
 	"tightfit.dev/plugins/test/timing"
@@ -48,7 +49,7 @@ const (
 	floor        = "floor"
 
 	nativePackGPUs = "native, pack-gpus"
-	nativeLimits   = "native, replica limits of pack-gpus"
+	nativeLimits   = "native, replica limits of pack-gpus-0.3"
 )
 
 // floorProfile neither filters nor scores. It has the native cycle's bound on bindings in flight, without which it would
@@ -115,11 +116,33 @@ func TestQueueIsDrained(t *testing.T) {
 			must(t, client.CoreV1().Services(namespace).Delete(context.WithoutCancel(t.Context()), s.Name, metav1.DeleteOptions{}))
 		})
 	}
-	compareQueues(t, "behind Services", queue{pods: waiting}, append(all[:4:4], contender{nativeLimits, ours, packGPUsProfile(t), "--tightfit-cycle=native"}))
+	limits := contender{nativeLimits, ours, policyProfile(t, "former/pack-gpus-0.3"), "--tightfit-cycle=native"}
+	compareQueues(t, "behind Services", queue{pods: waiting}, append(all[:4:4], limits))
+	compareQueues(t, "replicas", queue{pods: asReplicas(waiting)}, []contender{limits, {nativePackGPUs, ours, packGPUsProfile(t), limits.flags}})
 }
 
-func packGPUsProfile(t *testing.T) string {
-	_, profiles, _ := strings.Cut(textOf(t, filepath.Join(root, "configs/policies/pack-gpus.yaml")), "\nprofiles:")
+// asReplicas gives the pods of each template a controller. Of ten templates, three get a soft anti-affinity, and two are stateful.
+func asReplicas(pods []*v1.Pod) (made []*v1.Pod) {
+	for _, p := range pods {
+		p, app, kind := p.DeepCopy(), p.Labels["app"], "ReplicaSet"
+		if app >= "app-8" {
+			kind = "StatefulSet"
+		}
+		p.OwnerReferences = []metav1.OwnerReference{{APIVersion: "apps/v1", Kind: kind, Name: app, UID: types.UID(app), Controller: new(true)}}
+		if app < "app-3" {
+			term := v1.PodAffinityTerm{TopologyKey: v1.LabelHostname, LabelSelector: &metav1.LabelSelector{MatchLabels: p.Labels}}
+			p.Spec.Affinity = &v1.Affinity{PodAntiAffinity: &v1.PodAntiAffinity{
+				PreferredDuringSchedulingIgnoredDuringExecution: []v1.WeightedPodAffinityTerm{{Weight: 1, PodAffinityTerm: term}}}}
+		}
+		made = append(made, p)
+	}
+	return made
+}
+
+func packGPUsProfile(t *testing.T) string { return policyProfile(t, "pack-gpus") }
+
+func policyProfile(t *testing.T, name string) string {
+	_, profiles, _ := strings.Cut(textOf(t, filepath.Join(root, "configs/policies", name+".yaml")), "\nprofiles:")
 	return "profiles:" + profiles
 }
 
@@ -168,6 +191,7 @@ func reportRatios(t *testing.T, kind string, isFull bool, made map[string]draine
 		ClaimsFaster float64 `json:"claims_faster"`
 		PoolFaster   float64 `json:"pool_faster"`
 		OfSpreading  float64 `json:"limits_of_spreading"`
+		OfLimits     float64 `json:"rule_of_limits"`
 	}
 	if *queueGates != "" {
 		must(t, timing.ReadGates(*queueGates, "queue", &gates))
@@ -182,7 +206,8 @@ func reportRatios(t *testing.T, kind string, isFull bool, made map[string]draine
 		over, under string
 		least, most float64 // 0: no gate
 	}{{oursSample, inTreeSample, 0, gates.OfInTree}, {inTreeAll, nativeCycle, gates.FullFaster, 0}, {nativeCycle, floor, 0, gates.OfFloor},
-		{inTreeSample, nativePackGPUs, gates.ClaimsFaster, 0}, {nativeLimits, nativeCycle, 0, gates.OfSpreading}} {
+		{inTreeSample, nativePackGPUs, gates.ClaimsFaster, 0}, {nativeLimits, nativeCycle, 0, gates.OfSpreading},
+		{nativePackGPUs, nativeLimits, 0, gates.OfLimits}} {
 		over, under := made[ratio.over].cpuMillis, made[ratio.under].cpuMillis
 		if over == nil || under == nil {
 			continue
