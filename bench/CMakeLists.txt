@@ -11,7 +11,7 @@ tightfit_bench(instructions instructions.cpp)
 target_link_libraries(instructions PRIVATE tightfit)
 set_target_properties(instructions PROPERTIES EXCLUDE_FROM_ALL ON)
 
-# For policies.py.
+# For policies.py and tests/cli/situations_test.py.
 add_executable(packing_replay EXCLUDE_FROM_ALL packing/replay.cpp)
 tightfit_flags(packing_replay)
 target_link_libraries(packing_replay PRIVATE tightfit_schedule)

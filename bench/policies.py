@@ -4,145 +4,170 @@
 
 The simulator's scheduler places the pods: cmake --build --preset release --target packing_replay
 The public traces are read from the folder that TIGHTFIT_DATA names; see docs/results.md.
-It names each goal of that page that a policy misses. It exits with 1 unless the page publishes that miss.
+It names each goal of that page that a policy misses, and then exits with 1.
 """
 import argparse
-import concurrent.futures
-import json
-import os
+import dataclasses
 import pathlib
-import statistics
-import subprocess
 import sys
-import tempfile
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from typing import NamedTuple
 
 import public_data
 from packing import workloads
-from packing.rivals import RIVALS, UNSPREAD
+from packing.rivals import LESS_SAFE, RIVALS, SAFE, TUNED, UNSPREAD, Json
+from packing.runs import ALONE, FORMER, OURS, Config, Outcome, Outcomes, measure
+from packing.workloads import CPU_20, CPU_60, GPU_18, Cluster
 
-POLICIES = pathlib.Path(__file__).resolve().parents[1] / "configs/policies"
-OURS = ("pack-gpus", "pack-gpus-spread-cpu", "best-fit", "pack-gpus-0.2")
-SAFE_PERCENT = 0.5
-# How many percent more nodes than without spreading: the goal, and the bound where the page publishes a miss.
-NODES_GOAL = 5
-NODES_BOUNDS = {"inference, 18 nodes in 3 zones": 7}
-
-
-class Outcome(NamedTuple):
-    gpu_percent: float
-    nodes: float
-    large_pods_pending: float
-    percent_on_one_node: float
-
-
-Outcomes = dict[str, Outcome]  # by configuration
-
-
-def measure(program: pathlib.Path, workload: workloads.Workload, seeds: range) -> Outcomes:
-    """Returns the means of all seeds. Every configuration gets the same pods."""
-    with tempfile.TemporaryDirectory() as folder:
-        files = {name: pathlib.Path(folder, name) for name in RIVALS}
-        for name, file in files.items():
-            file.write_text(json.dumps(RIVALS[name]))
-        files |= {name: POLICIES / f"{name}.yaml" for name in OURS}
-
-        def replay(seed: int) -> list[Outcome]:
-            script = workload.script(seed)
-            answer = subprocess.run([program, *files.values()], input="\n".join(script.lines), stdout=subprocess.PIPE, text=True, check=True)
-            rows = [[float(word) for word in line.split()] for line in answer.stdout.splitlines()]
-            return [Outcome(100 * gpus / max(script.gpus, 1), *rest) for gpus, *rest in rows]
-
-        with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
-            runs = list(pool.map(replay, seeds))
-    return {name: Outcome(*map(statistics.fmean, zip(*(run[i] for run in runs), strict=True))) for i, name in enumerate(files)}
-
-
-def fullest_rival(outcomes: Outcomes) -> str:
-    return max(RIVALS, key=lambda name: outcomes[name].gpu_percent)
-
-
-def smallest_safe_rival(outcomes: Outcomes) -> str:
-    return min((name for name in RIVALS if outcomes[name].percent_on_one_node < SAFE_PERCENT), key=lambda name: outcomes[name].nodes)
+# The heading and the decimals of each measure.
+COLUMNS = {
+    "nodes": ("nodes", 1),
+    "large_pods_pending": ("large pods Pending", 1),
+    "all_on_node": ("all on a node", 2),
+    "majority_on_node": ("majority on a node", 2),
+    "quorum_on_node": ("quorum on a node", 2),
+    "all_in_zone": ("all in a zone", 1),
+    "majority_in_zone": ("majority in a zone", 1),
+    "quorum_in_zone": ("quorum in a zone", 1),
+}
+ZONAL = ("all_in_zone", "majority_in_zone", "quorum_in_zone")
+MOST_PERCENT = {
+    "all_on_node": 0.05, "majority_on_node": 1, "quorum_on_node": 0.1, "all_in_zone": 3.5, "quorum_in_zone": 0.5}
+# A rival counts as equally safe by these alone. Each further measure would make it easier to dismiss a rival.
+OUTAGES = ("all_on_node", "quorum_on_node", "quorum_in_zone")
+PACKING = ("pack-gpus", "best-fit")
+IN_FULL_CLUSTERS = ("pack-gpus", "pack-gpus-spread-cpu", "best-fit", FORMER)
 
 
 def row(*cells: str) -> str:
     return f"| {' | '.join(cells)} |"
 
 
-def deployment_row(name: str, outcomes: Outcomes) -> str:
-    def cell(config: str) -> str:
-        return "{0.nodes:.1f} / {0.large_pods_pending:.1f} / {0.percent_on_one_node:.2f}".format(outcomes[config])
+def heading(*cells: str) -> str:
+    return f"{row(*cells)}\n{'|---' * len(cells)}|"
 
-    rival = smallest_safe_rival(outcomes)
-    return row(name, cell("default"), cell(UNSPREAD), f"{cell(rival)} ({rival})", cell("pack-gpus"), cell("best-fit"))
+
+class Table(NamedTuple):
+    """A cluster with Deployments, and a row for each configuration that is shown."""
+
+    title: str
+    cluster: Cluster
+    rivals: dict[str, Json]
+    shown: tuple[str, ...]
+    most_nodes: float | None = None  # None: the table has no goals
+
+    def configs(self) -> dict[str, Config]:
+        return {**self.rivals, **{name: OURS[name] for name in self.shown if name in OURS}}
+
+    def measures(self) -> list[str]:
+        hidden = [] if self.cluster.zones else list(ZONAL)
+        if self.cluster.has_autoscaler:
+            hidden.append("large_pods_pending")
+        return [name for name in COLUMNS if name not in hidden]
+
+    def row(self, config: str, outcome: Outcome) -> str:
+        return row(config, *(f"{outcome[name]:.{COLUMNS[name][1]}f}" for name in self.measures()))
+
+    def misses(self, policy: str, outcomes: Outcomes) -> Iterator[str]:
+        if self.most_nodes is None:
+            return
+        ours = outcomes[policy]
+        for name, limit in {"nodes": self.most_nodes, **MOST_PERCENT}.items():
+            if name in self.measures() and ours[name] > limit:
+                yield f"{policy} has {ours[name]:.2f} for {COLUMNS[name][0]!r}, and the limit is {limit}"
+        for config, other in outcomes.items():
+            is_as_safe = all(other[name] <= ours[name] for name in OUTAGES)
+            if config in self.rivals and is_as_safe and other["nodes"] < ours["nodes"]:
+                yield f"{policy} uses more nodes than the rival {config!r}, and is no safer"
+
+
+def with_goals(title: str, cluster: Cluster, most_nodes: float) -> Table:
+    shown = ("default", UNSPREAD, *TUNED[cluster], *PACKING, ALONE, FORMER)
+    return Table(title, cluster, RIVALS | TUNED[cluster], shown, most_nodes)
+
+
+def variant_of_gpu_18(title: str, cluster: Cluster) -> Table:
+    rivals = {"default": RIVALS["default"], **{name: TUNED[GPU_18][name] for name in (SAFE, LESS_SAFE)}}
+    return Table(title, cluster, rivals, (*rivals, "pack-gpus", FORMER))
+
+
+DEPLOYMENTS = (
+    with_goals("18 GPU nodes, 3 zones", GPU_18, most_nodes=9.7),
+    with_goals("20 CPU nodes, no zones", CPU_20, most_nodes=11.4),
+    with_goals("60 CPU nodes, 3 zones", CPU_60, most_nodes=28.4),
+    variant_of_gpu_18("18 GPU nodes, no anti-affinity", dataclasses.replace(GPU_18, anti_affinity=0)),
+    variant_of_gpu_18("up to 18 GPU nodes, autoscaled", dataclasses.replace(GPU_18, has_autoscaler=True)),
+)
+
+
+def fullest_rival(outcomes: Outcomes) -> str:
+    return max(RIVALS, key=lambda name: outcomes[name]["gpu_percent"])
 
 
 def full_cluster_row(name: str, outcomes: Outcomes) -> str:
     def cell(config: str) -> str:
-        return f"{outcomes[config].gpu_percent:.1f}"
+        return f"{outcomes[config]['gpu_percent']:.1f}"
 
     rival = fullest_rival(outcomes)
-    return row(name, cell("default"), f"{cell(rival)} ({rival})", *map(cell, OURS[:3]))
+    return row(name, cell("default"), f"{cell(rival)} ({rival})", *map(cell, IN_FULL_CLUSTERS))
 
 
-def deployment_misses(workload: str, outcomes: Outcomes) -> Iterator[str]:
-    for policy in "pack-gpus", "best-fit":
-        ours = outcomes[policy]
-        more = 100 * (ours.nodes / min(outcomes[name].nodes for name in RIVALS) - 1)
-        miss = f"{policy} uses {more:.1f} % more nodes than packing without spreading, and the goal is {NODES_GOAL} %"
-        if more > NODES_BOUNDS.get(workload, NODES_GOAL):
-            yield miss
-        elif more > NODES_GOAL:
-            print(f"goal missed: {workload}: {miss}", file=sys.stderr)
-        if ours.percent_on_one_node >= SAFE_PERCENT:
-            yield f"{policy} has {ours.percent_on_one_node:.2f} % of the workloads on one node"
-        for name in RIVALS:
-            if outcomes[name].nodes < ours.nodes and outcomes[name].percent_on_one_node <= ours.percent_on_one_node:
-                yield f"{policy} uses more nodes than the rival {name!r}, and is no safer"
+def full_cluster_misses(outcomes: Outcomes) -> Iterator[str]:
+    for other, limit in ("default", 0), (FORMER, 1), (fullest_rival(outcomes), 2):
+        behind = outcomes[other]["gpu_percent"] - outcomes["pack-gpus"]["gpu_percent"]
+        if behind > limit:
+            yield f"pack-gpus is {behind:.2f} points behind {other!r}, and the limit is {limit}"
 
 
-def full_cluster_misses(_workload: str, outcomes: Outcomes) -> Iterator[str]:
-    for rival, points in ("default", 0), (fullest_rival(outcomes), 2):
-        if outcomes["pack-gpus"].gpu_percent < outcomes[rival].gpu_percent - points:
-            yield f"pack-gpus is more than {points} points behind the rival {rival!r}"
+def print_figures(title: str, outcomes: Outcomes) -> None:
+    for config, outcome in outcomes.items():
+        print(f"{title}: {config}:", *(f"{name} {value:.2f}" for name, value in outcome.items()), file=sys.stderr)
 
 
-class Table(NamedTuple):
-    heading: tuple[str, ...]
-    listed: dict[str, workloads.Workload]
-    row_of: Callable[[str, Outcomes], str]
-    misses_of: Callable[[str, Outcomes], Iterator[str]]
+def print_deployments(options: argparse.Namespace) -> list[str]:
+    """Returns the missed goals."""
+    missed: list[str] = []
+    for table in DEPLOYMENTS:
+        outcomes = measure(options.program, table.cluster.script, table.cluster.seeds(options.tuning), table.configs())
+        print(heading(table.title, *(COLUMNS[name][0] for name in table.measures())))
+        print(*(table.row(config, outcomes[config]) for config in table.shown), sep="\n", end="\n\n", flush=True)
+        missed += (f"{table.title}: {miss}" for policy in PACKING for miss in table.misses(policy, outcomes))
+        if options.all:
+            print_figures(table.title, outcomes)
+    return missed
 
 
-TABLES = (
-    Table(("Deployments", "default", UNSPREAD, "best safe stock rival", "pack-gpus", "best-fit"),
-          workloads.DEPLOYMENTS, deployment_row, deployment_misses),
-    Table(("% of GPUs allocated", "default", "best stock rival", *OURS[:3]), workloads.FULL_CLUSTERS, full_cluster_row, full_cluster_misses),
-)
+def print_full_clusters(options: argparse.Namespace) -> list[str]:
+    """Returns the missed goals."""
+    seeds = workloads.TUNING_SEEDS if options.tuning else workloads.REPORTED_SEEDS
+    has_data = not public_data.skips("the policies on OpenB and Philly")
+    configs = {**RIVALS, **{name: OURS[name] for name in IN_FULL_CLUSTERS}}
+    missed: list[str] = []
+    print(heading("% of GPUs allocated", "default", "best stock rival", *IN_FULL_CLUSTERS))
+    for name, workload in workloads.FULL_CLUSTERS.items():
+        if workload.needs_data and not has_data:
+            continue
+        outcomes = measure(options.program, workload.script, seeds, configs)
+        print(full_cluster_row(name, outcomes), flush=True)
+        missed += (f"{name}: {miss}" for miss in full_cluster_misses(outcomes))
+        if options.all:
+            print_figures(name, outcomes)
+    print()
+    return missed
 
 
 def main() -> int:
+    sections = {"deployments": print_deployments, "full-clusters": print_full_clusters}
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("program", type=pathlib.Path, help="packing_replay")
-    parser.add_argument("--tuning", action="store_true", help="use the half of the seeds and of Philly that is for tuning")
+    parser.add_argument("program", type=lambda path: pathlib.Path(path).resolve(), help="packing_replay")
+    parser.add_argument("--tuning", action="store_true", help="use the seeds and the half of Philly for tuning")
     parser.add_argument("--all", action="store_true", help="print all figures of every configuration to stderr")
+    parser.add_argument("--only", choices=sections, help="print only the tables of one section")
     options = parser.parse_args()
-    seeds = workloads.TUNING_SEEDS if options.tuning else workloads.REPORTED_SEEDS
-    has_data = not public_data.skips("the policies on OpenB and Philly")
-    missed: list[str] = []
-    for heading, listed, row_of, misses_of in TABLES:
-        print(row(*heading), "|---" * len(heading) + "|", sep="\n")
-        for name, workload in listed.items():
-            if workload.needs_data and not has_data:
-                continue
-            outcomes = measure(options.program.resolve(), workload, seeds)
-            print(row_of(name, outcomes), flush=True)
-            missed += (f"{name}: {miss}" for miss in misses_of(name, outcomes))
-            for config, outcome in outcomes.items() if options.all else ():
-                print(f"{name}: {config}:", *(f"{field} {value:.2f}" for field, value in outcome._asdict().items()), file=sys.stderr)
-        print()
+    missed = []
+    for name, print_section in sections.items():
+        if options.only in (None, name):
+            missed += print_section(options)
     for miss in missed:
         print("error:", miss, file=sys.stderr)
     return 1 if missed else 0

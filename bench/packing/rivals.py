@@ -2,11 +2,11 @@
 """The strongest configurations that we know for the stock kube-scheduler. All but the default score every node."""
 from typing import Any
 
-from packing.workloads import DOMAIN
+from packing.workloads import CPU_20, CPU_60, DOMAIN, GPU_18, HOST, ZONE
 
 Json = dict[str, Any]
 GPU, COUNT, MODEL = "nvidia.com/gpu", "nvidia.com/gpu.count", "nvidia.com/gpu.product"
-DEFAULT = {"apiVersion": "kubescheduler.config.k8s.io/v1", "kind": "KubeSchedulerConfiguration"}
+DEFAULT: Json = {"apiVersion": "kubescheduler.config.k8s.io/v1", "kind": "KubeSchedulerConfiguration"}
 
 
 def weighted(weights: dict[str, int]) -> list[Json]:
@@ -33,7 +33,12 @@ def balance(weight: int, *resources: str) -> tuple[str, int, Json]:
 
 
 def spread(weight: int, *keys: str) -> tuple[str, int, Json]:
-    constraints = [{"maxSkew": 1, "topologyKey": key, "whenUnsatisfiable": "ScheduleAnyway"} for key in keys]
+    return skew(weight, dict.fromkeys(keys, 1))
+
+
+def skew(weight: int, max_skews: dict[str, int]) -> tuple[str, int, Json]:
+    constraints = [{"maxSkew": most, "topologyKey": key, "whenUnsatisfiable": "ScheduleAnyway"}
+                   for key, most in max_skews.items()]
     return "PodTopologySpread", weight, {"defaultingType": "List", "defaultConstraints": constraints}
 
 
@@ -42,6 +47,16 @@ def prefer(weight: int, *terms: tuple[int, str, str]) -> tuple[str, int, Json]:
     preferred = [{"weight": points, "preference": {"matchExpressions": [{"key": key, "operator": test.split()[0], "values": test.split()[1:]}]}}
                  for points, key, test in terms]
     return "NodeAffinity", weight, {"addedAffinity": {"preferredDuringSchedulingIgnoredDuringExecution": preferred}}
+
+
+def pool(weight: int, *sizes: int) -> tuple[str, int, Json]:
+    """Prefers the first nodes, in a step for each size. That needs an operator who knows the load in advance."""
+    return prefer(weight, *((10, "index", f"Lt {size}") for size in sizes))
+
+
+def tuned(*plugins: tuple[str, int, Json], balanced: int = 0, pod_affinity: int = 0) -> Json:
+    """Without a weight for pod affinity, the rival ignores soft anti-affinity."""
+    return stock(*plugins, balance(balanced, "cpu", GPU), ("InterPodAffinity", pod_affinity, {}))
 
 
 ALL = {"cpu": 1, "memory": 1, GPU: 10}
@@ -65,4 +80,35 @@ RIVALS = {
                                       prefer(2, (100, COUNT, "DoesNotExist"), (30, COUNT, "In 1"), (100, COUNT, "In 2"))),
     "preferred models": stock(fit(1, {"cpu": 3, "memory": 1}, {0: 2, 50: 10, 88: 2, 100: 3}), balance(100, "cpu", GPU),
                               prefer(20, (60, COUNT, "DoesNotExist"), (60, COUNT, "In 1"), (60, MODEL, "DoesNotExist"), (10, MODEL, "In m1 m2 m7"))),
+}
+
+SAFE, LESS_SAFE = "stock, safe", "stock, less safe"
+SAFE_POOL, LESS_SAFE_POOL = "stock, safe, sized pool", "stock, less safe, sized pool"
+# For each cluster, the configurations with the fewest nodes that a random search found on the seeds 1 to 60.
+# The percentages of workloads with all replicas, a majority or a quorum on one node had to be at most 0.1, 1.5 and 0.5
+# for a safe rival, and at most 1, 3 and 3 for a less safe one.
+TUNED = {
+    GPU_18: {
+        SAFE: tuned(fit(20, ALL, {0: 1, 50: 9, 100: 10}), skew(25, {ZONE: 1, HOST: 3})),
+        SAFE_POOL: tuned(fit(36, ALL, {0: 2, 13: 2, 25: 7, 100: 10}), skew(76, {"first-third": 1, HOST: 3}),
+                         pool(49, 6, 9, 12, 15), balanced=47),
+        LESS_SAFE: tuned(fit(8, ALL, {0: 1, 13: 1, 25: 7, 100: 10}), skew(10, {ZONE: 1})),
+        LESS_SAFE_POOL: tuned(fit(10, ALL), skew(10, {"first-third": 1, HOST: 1}), pool(20, 10, 11, 12), balanced=5),
+    },
+    CPU_20: {
+        SAFE: tuned(fit(49, ALL), skew(48, {"first-third": 1, HOST: 1})),
+        SAFE_POOL: tuned(fit(28, ALL, {0: 2, 5: 1, 20: 9, 100: 9}), skew(34, {"first-third": 2, HOST: 1}),
+                         pool(74, 11), pod_affinity=12),
+        LESS_SAFE: tuned(fit(8, ALL), skew(10, {"third": 1})),
+        LESS_SAFE_POOL: tuned(fit(2, ALL, {0: 1, 13: 1, 25: 7, 100: 10}), skew(10, {"third": 1, HOST: 3}),
+                              pool(20, 9, 10, 11, 12), balanced=5, pod_affinity=3),
+    },
+    CPU_60: {
+        SAFE: tuned(fit(30, ALL, {0: 1, 50: 8, 100: 10}), skew(40, {ZONE: 2, HOST: 4}), balanced=18, pod_affinity=5),
+        SAFE_POOL: tuned(fit(43, ALL, {0: 1, 13: 1, 30: 9, 100: 8}), skew(50, {"quarter": 1, HOST: 1}),
+                         pool(46, 22, 31, 40, 49)),
+        LESS_SAFE: tuned(fit(7, ALL), skew(10, {ZONE: 1}), balanced=5),
+        LESS_SAFE_POOL: tuned(fit(12, ALL), skew(10, {"quarter": 2, HOST: 2}),
+                              pool(40, 26, 29, 32, 35), pod_affinity=1),
+    },
 }

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Writes the clusters and the pods of the benchmark, as the lines that replay.cpp reads.
+"""Writes the clusters and the pods of the benchmark, as the lines that script.hpp describes.
 
 The policies were tuned on TUNING_SEEDS, which use the first half of Philly's time. REPORTED_SEEDS use the second half.
 """
@@ -7,7 +7,7 @@ import dataclasses
 import datetime
 import functools
 import random
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from typing import NamedTuple
 
 import public_data
@@ -15,6 +15,7 @@ import public_data
 TUNING_SEEDS, REPORTED_SEEDS = range(1, 11), range(11, 21)
 # The node's zone. In a cluster without zones, it marks two halves, so that stock spreading has something to go by.
 DOMAIN = "example.com/domain"
+ZONE, HOST = "topology.kubernetes.io/zone", "kubernetes.io/hostname"
 HOUR = 3600
 
 
@@ -29,26 +30,38 @@ def size(cores: float, gibibytes: float, gpus: int = 0) -> Size:
 
 
 GPU_NODE, CPU_NODE = size(96, 768, 8), size(32, 128)
+DAEMON = Size(200, 256, 0)
 
 
 class Script:
     def __init__(self, nodes: list[tuple[Size, str]], zones: int = 0) -> None:
         """Each node is given by its size and its GPU model."""
         self.lines: list[str] = []
-        self.gpus = sum(node.gpus for node, _ in nodes)
+        self.gpus = 0
         self.workloads: dict[object, int] = {}
         for i, (node, model) in enumerate(nodes):
-            self.add("node", *node, DOMAIN, i % (zones or 2), f"topology.kubernetes.io/zone {i % zones}" if zones else "",
-                     f"nvidia.com/gpu.count {node.gpus} nvidia.com/gpu.product {model}" if node.gpus else "")
+            labels: dict[str, object] = {DOMAIN: i % (zones or 2)}
+            # Tuned rivals spread by these groups of nodes, or prefer the nodes with a low index.
+            labels |= {"first-third": i % 3 == 0, "third": i % 3, "quarter": i % 4, "index": i}
+            if zones:
+                labels[ZONE] = i % zones
+            self.node(node, model, labels)
+
+    def node(self, node: Size, model: str, labels: dict[str, object]) -> None:
+        if node.gpus:
+            labels = labels | {"nvidia.com/gpu.count": node.gpus, "nvidia.com/gpu.product": model}
+        self.gpus += node.gpus
+        self.add("node", *node, *(f"{key} {value}" for key, value in labels.items()))
 
     def add(self, *words: object) -> None:
         self.lines.append(" ".join(map(str, words)))
 
-    def workload(self, request: Size, kind: str = "Job", models: str = "", name: int = 0) -> int:
-        key = request, kind, models, name
+    def workload(self, request: Size, kind: str = "Job", models: str = "", name: int = 0,
+                 traits: Sequence[str] = ()) -> int:
+        key = request, kind, models, name, tuple(traits)
         if key not in self.workloads:
             self.workloads[key] = len(self.workloads)
-            self.add("workload", *request, kind, models)
+            self.add("workload", *request, kind, *traits, *(f"model={model}" for model in models.split()))
         return self.workloads[key]
 
     def run(self, pods: list[tuple[int, float]]) -> "Script":
@@ -110,42 +123,94 @@ def large_cpu_pods(seed: int) -> Script:
     return script.run([(script.workload(request), draw.expovariate(1 / HOUR)) for request in draw.choices(requests, k=8000)])
 
 
-def changing_deployments(script: Script, draw: random.Random, requests: list[Size], room: Size) -> Iterator[None]:
-    """Creates Deployments for 45 % of the room. Then it scales or updates one of them before each item."""
-    usual: dict[int, int] = {}
+class Change(NamedTuple):
+    workload: int  # its place in the list of draw_workloads()
+    rolls: bool = False
+    replicas: int = 0  # 0: it does not scale
+
+
+def draw_workloads(draw: random.Random, requests: list[Size], room: Size) -> list[tuple[Size, int]]:
+    """Returns the requests and the usual replicas of workloads for 45 % of the room."""
+    drawn = []
     used = 0.0
     while used < 0.45:
         request, replicas = draw.choice(requests), draw.choice([1, 2, 2, 2, 3, 3, 4, 6, 8, 16])
-        workload = script.workload(request, "ReplicaSet", name=len(usual))
-        usual[workload] = replicas
-        script.add("scale", workload, replicas)
+        drawn.append((request, replicas))
         used += replicas * (request.gpus / room.gpus if room.gpus else request.milli_cpu / room.milli_cpu)
-    for workload, replicas in draw.choices(list(usual.items()), k=30 * len(usual)):
+    return drawn
+
+
+def draw_changes(draw: random.Random, drawn: list[tuple[Size, int]]) -> Iterator[Change]:
+    for workload, (_, usual) in draw.choices(list(enumerate(drawn)), k=30 * len(drawn)):
         if draw.randrange(4) == 0:
-            script.add("roll", workload, 0)
-        elif replicas > 2:
-            script.add("scale", workload, max(2, replicas // 2 + draw.randint(0, replicas)))
-        yield
+            yield Change(workload, rolls=True)
+        else:
+            yield Change(workload, replicas=max(2, usual // 2 + draw.randint(0, usual)) if usual > 2 else 0)
 
 
 INFERENCE = [size(cores * gpus, memory * gpus, gpus) for cores in (4, 8, 12) for memory in (32, 64, 96) for gpus in (1, 1, 1, 2)]
 SERVICES = [size(cores, cores * memory) for cores in (0.5, 0.5, 1, 2, 4) for memory in (2, 4, 6)]
 
 
-def deployments(seed: int, node: Size, count: int, zones: int, idle_gpu_nodes: int = 0) -> Script:
-    """After every tenth change, a third as many pods as there are nodes ask for a whole node each."""
-    script = Script([(node, "m1")] * count + [(GPU_NODE, "m1")] * idle_gpu_nodes, zones)
-    changes = changing_deployments(script, random.Random(seed), INFERENCE if node.gpus else SERVICES, Size(*(count * each for each in node)))
-    for step, _ in enumerate(changes):
-        if step % 10 == 0:
-            script.add("probe", script.workload(node), count // 3)
-    return script
+@dataclasses.dataclass(frozen=True)
+class Cluster:
+    """Deployments and StatefulSets that scale and roll out, beside a DaemonSet."""
+
+    node: Size  # what the DaemonSet leaves
+    count: int
+    zones: int
+    seed_count: int
+    anti_affinity: float = 0.3  # the share of the workloads that have it
+    has_autoscaler: bool = False
+
+    def seeds(self, tuning: bool = False) -> range:
+        first = 1 if tuning else 1001
+        return range(first, first + self.seed_count)
+
+    def empty(self) -> Script:
+        script = Script([(Size(*map(int.__add__, self.node, DAEMON)), "m1")] * self.count, self.zones)
+        if self.has_autoscaler:
+            script.add("autoscaler")
+        for node in range(self.count):
+            script.add("put", script.workload(DAEMON, "DaemonSet"), node)
+        return script
+
+    def script(self, seed: int) -> Script:
+        """After every tenth change, a third as many pods as there are nodes ask for a whole node each."""
+        script, draw, mix = self.empty(), random.Random(seed), random.Random(f"mix {seed}")
+        room = Size(*(self.count * each for each in self.node))
+        drawn = draw_workloads(draw, INFERENCE if self.node.gpus else SERVICES, room)
+        created = []
+        for name, (request, replicas) in enumerate(drawn):
+            # The limits and the rivals belong to this exact sequence, so the unused numbers must be drawn.
+            _, for_wish, for_kind, _ = (mix.random() for _ in range(4))
+            is_stateful = replicas in (3, 4) and for_kind < 0.5
+            workload = script.workload(request, "StatefulSet" if is_stateful else "ReplicaSet", name=name,
+                                       traits=["anti-affinity"] if for_wish < self.anti_affinity else [])
+            script.add("scale", workload, 5 if is_stateful and replicas == 4 else replicas)
+            created.append((workload, is_stateful))
+        for step, change in enumerate(draw_changes(draw, drawn)):
+            workload, is_stateful = created[change.workload]
+            if change.rolls:
+                script.add("roll", workload, 0)
+            elif change.replicas and not is_stateful:
+                script.add("scale", workload, 2 if mix.random() < 0.5 else change.replicas)
+            if step % 10 == 0:
+                script.add("probe", script.workload(self.node), self.count // 3)
+        return script
 
 
 def inference_and_training(seed: int) -> Script:
     """Jobs with 4 or 8 GPUs ask for all GPUs that the Deployments leave."""
     draw, script = random.Random(seed), Script([(GPU_NODE, "m1")] * 48, zones=3)
-    for _ in changing_deployments(script, draw, INFERENCE, Size(0, 0, script.gpus)):
+    drawn = draw_workloads(draw, INFERENCE, Size(0, 0, script.gpus))
+    for name, (request, replicas) in enumerate(drawn):
+        script.add("scale", script.workload(request, "ReplicaSet", name=name), replicas)
+    for change in draw_changes(draw, drawn):
+        if change.rolls:
+            script.add("roll", change.workload, 0)
+        elif change.replicas:
+            script.add("scale", change.workload, change.replicas)
         gpus = draw.choice([4, 8, 8])
         script.add("run", script.workload(size(10 * gpus, 80 * gpus, gpus)), 1 + int(draw.expovariate(1 / HOUR)))
     return script
@@ -167,11 +232,6 @@ FULL_CLUSTERS = {
     "large CPU pods": Workload(large_cpu_pods),
     "inference and training": Workload(inference_and_training),
 }
-DEPLOYMENTS = {
-    "inference, 16 nodes": Workload(lambda seed: deployments(seed, GPU_NODE, 16, 0)),
-    "inference, 18 nodes in 3 zones": Workload(lambda seed: deployments(seed, GPU_NODE, 18, 3)),
-    "inference, 64 nodes": Workload(lambda seed: deployments(seed, GPU_NODE, 64, 0)),
-    "services, 20 nodes": Workload(lambda seed: deployments(seed, CPU_NODE, 20, 0)),
-    "services, 60 nodes in 3 zones": Workload(lambda seed: deployments(seed, CPU_NODE, 60, 3)),
-    "services, 60 small nodes beside 3 with GPUs": Workload(lambda seed: deployments(seed, size(8, 32), 60, 3, 3)),
-}
+GPU_18 = Cluster(GPU_NODE, 18, zones=3, seed_count=100)
+CPU_20 = Cluster(CPU_NODE, 20, zones=0, seed_count=30)
+CPU_60 = Cluster(CPU_NODE, 60, zones=3, seed_count=10)

@@ -5,6 +5,7 @@ import pathlib
 import re
 import sys
 import unittest
+from collections.abc import Callable
 
 from launcher import main, program
 from small_cluster import document
@@ -13,14 +14,20 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "bench"))
 import policies
 import public_data
-from packing import workloads
+from packing import rivals, runs, workloads
 
 GPU = "alibabacloud.com/gpu-milli"
 PAGE = (ROOT / "docs/results.md").read_text()
 
 
-def measure(workload, seeds=workloads.REPORTED_SEEDS):
-    return policies.measure(program().parents[1] / "packing_replay", workload, seeds)
+def measure(script_of: Callable[[int], workloads.Script], seeds: range, *names: str) -> runs.Outcomes:
+    configs = {**rivals.RIVALS, **rivals.TUNED[workloads.GPU_18], **runs.OURS}
+    replay = program().parents[1] / "packing_replay"
+    return runs.measure(replay, script_of, seeds, {name: configs[name] for name in names})
+
+
+def published_rows(table: policies.Table) -> list[str]:
+    return PAGE.split(f"\n| {table.title} |")[1].split("\n\n")[0].splitlines()[2:]
 
 
 def sample(name, step):
@@ -29,18 +36,34 @@ def sample(name, step):
 
 
 class Deployments(unittest.TestCase):
-    def test_the_published_rows_of_small_clusters(self):
-        for name in "inference, 16 nodes", "inference, 18 nodes in 3 zones", "services, 20 nodes":
-            outcomes = measure(workloads.DEPLOYMENTS[name])
-            self.assertIn(policies.deployment_row(name, outcomes) + "\n", PAGE)
-            self.assertEqual(list(policies.deployment_misses(name, outcomes)), [])
-            self.assertTrue(list(policies.deployment_misses(name, {**outcomes, "pack-gpus": outcomes["pack-gpus-0.2"]})))
+    def repeat(self, table: policies.Table, *others: str) -> runs.Outcomes:
+        outcomes = measure(table.cluster.script, table.cluster.seeds(), "pack-gpus", *others)
+        for config, outcome in outcomes.items():
+            self.assertIn(table.row(config, outcome), published_rows(table))
+        self.assertEqual(list(table.misses("pack-gpus", outcomes)), [])
+        return outcomes
 
-    def test_the_readme_repeats_a_published_row(self):
-        rows = re.findall(r"\| ([0-9.]+) \| ([0-9.]+) \| ([0-9.]+) % \|", (ROOT / "README.md").read_text().replace("*", ""))
-        self.assertEqual(len(rows), 4)
+    def test_the_published_rows_of_gpu_nodes(self) -> None:
+        table = policies.DEPLOYMENTS[0]
+        outcomes = self.repeat(table, rivals.SAFE, runs.FORMER)
+        self.assertIn("'quorum on a node'", " ".join(table.misses(runs.FORMER, outcomes)))
+        outcomes[rivals.SAFE] = {**outcomes["pack-gpus"], "nodes": outcomes["pack-gpus"]["nodes"] - 0.01}
+        self.assertIn("is no safer", " ".join(table.misses("pack-gpus", outcomes)))
+
+    def test_the_published_row_without_zones(self) -> None:
+        self.repeat(policies.DEPLOYMENTS[1])
+
+    def test_the_published_row_under_an_autoscaler(self) -> None:
+        self.repeat(policies.DEPLOYMENTS[-1])
+
+    def test_the_readme_repeats_published_rows(self) -> None:
+        """The README may leave out rows and columns."""
+        lines = (ROOT / "README.md").read_text().replace("*", "").splitlines()
+        rows = [cells for line in lines if len(cells := re.findall(r"\| (\d+\.\d+)(?: %)? (?=\|)", line)) >= 3]
+        self.assertGreaterEqual(len(rows), 4)
+        published = "\n".join(published_rows(policies.DEPLOYMENTS[0]))
         for cells in rows:
-            self.assertRegex(PAGE, "inference, 18 nodes in 3 zones .* " + " / ".join(cells))
+            self.assertRegex(published, ".*".join(re.escape(f"| {cell} ") for cell in cells))
 
 
 @unittest.skipIf(public_data.folder() is None, f"TIGHTFIT_DATA is not set; {public_data.HELP}")
@@ -57,8 +80,9 @@ class PublicTraces(unittest.TestCase):
 
     def test_pack_gpus_beats_the_default(self):
         for name in "OpenB, models required", "Philly":
-            outcomes = measure(workloads.FULL_CLUSTERS[name], workloads.REPORTED_SEEDS[:1])
-            self.assertGreaterEqual(outcomes["pack-gpus"].gpu_percent, outcomes["default"].gpu_percent + 3, name)
+            script_of = workloads.FULL_CLUSTERS[name].script
+            outcomes = measure(script_of, workloads.REPORTED_SEEDS[:1], "pack-gpus", "default")
+            self.assertGreaterEqual(outcomes["pack-gpus"]["gpu_percent"], outcomes["default"]["gpu_percent"] + 3, name)
 
 
 if __name__ == "__main__":
