@@ -110,7 +110,8 @@ class CompareCommand final : public Command {
       }
       adopt_all_pods(scene->snapshot(), configurations);
       if (!study_.is_forecast()) RETURN_IF_FAILED(study_.forecast.check_unused());
-      return study_.answer(Measurer(*scene, prices), std::move(configurations), invocation);
+      return study_.answer(Measurer(*scene, prices, /*with_risks=*/true), std::move(configurations),
+                           invocation);
     };
     Outcome current = answer();
     if (current.ok() || study_.merged.empty()) return current;

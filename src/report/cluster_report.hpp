@@ -126,7 +126,7 @@ Answer timeline_report(const Measurer& measurer, const Timeline& timeline,
 
 // Measures of placements, for people and for programs.
 
-// Whether it counts pods, rollouts or workloads that find no room.
+// Whether it counts pods, rollouts or workloads that find no room, or quorums at risk.
 bool is_harm(const Measure& measure);
 
 // "12", "61.4%", "1562.20", "1.5Gi". In kCsv plain numbers.

@@ -17,6 +17,7 @@
 #include "report/cluster_report.hpp"
 #include "report/crowding_text.hpp"
 #include "report/explain_words.hpp"
+#include "report/saving_words.hpp"
 
 namespace tightfit {
 namespace {
@@ -68,6 +69,16 @@ std::string exposure_text(const Scene& scene, const ComparedConfiguration& first
                      counted(after, "workload"), first.name, before);
 }
 
+std::string added_risks_text(const AddedRisks& added, const std::string& name) {
+  if (added.is_unknown) return fmt::format(" {}", kRisksUnknown);
+  std::string text;
+  if (added.quorums.excess.exists()) {
+    text += fmt::format(" With {}, {}.", name, quorum_text(added.quorums));
+  }
+  if (added.memory) text += fmt::format(" With {}, {}.", name, overcommitment_text(*added.memory));
+  return text;
+}
+
 // The sentences that follow the verdict, each after a space.
 std::string consequences(const Measurer& measurer, const ComparedConfiguration& first,
                          const ComparedConfiguration& other) {
@@ -114,13 +125,19 @@ Statement comparison_verdict(const Measurer& measurer, const Comparison& compari
   if (other.median(lost) > 0 || other.median(waiting) > first.median(waiting)) {
     harm = " but leaves pods Pending";
   }
+  const bool is_first_worse = harm.empty() && first.median(waiting) > other.median(waiting);
+  const AddedRisks added = find_added_risks(measurer.measures(), first, other);
+  // The sentence has room for one "but", and Pending pods matter more.
+  if (harm.empty() && !is_first_worse && added.quorums.excess.is_frequent()) {
+    harm = " but risks a quorum";
+  }
   const std::string outcome = fmt::format(
       "If all pods are placed again, {} uses {} of {}{}", other.name, other.median(used),
       counted(static_cast<std::int64_t>(measurer.scene().node_count()), "node"), harm);
   if (configuration == 0) return {outcome + "."};
-  const std::string rest =
-      consequences(measurer, first, other) + crowding_text(measurer.scene(), first, other);
-  const bool is_first_worse = harm.empty() && first.median(waiting) > other.median(waiting);
+  const std::string rest = consequences(measurer, first, other) +
+                           crowding_text(measurer.scene(), first, other) +
+                           added_risks_text(added, other.name);
   return {.sentence = fmt::format("{}; {} uses {}{}.", outcome, first.name, first.median(used),
                                   is_first_worse ? " but leaves pods Pending" : ""),
           .rest = std::string(trimmed(rest))};

@@ -19,6 +19,8 @@ std::string tenths_text(std::int64_t tenths) {
 // Whether to show the row to people even if nothing changes in it.
 bool is_shown(const Measure& measure, const std::vector<MeasureColumn>& columns, std::size_t row) {
   if (measure.id == MeasureId::kPodsPlaced) return false;
+  // A sentence gives the memory limits where they are a risk.
+  if (measure.id == MeasureId::kMemoryLimits) return false;
   if (measure.name.starts_with("nodes") || measure.id == MeasureId::kPodsWaiting) return true;
   return std::any_of(columns.begin(), columns.end(), [&](const MeasureColumn& column) {
     return column.values[row] != 0 || (!column.highest.empty() && column.highest[row] != 0);
@@ -48,10 +50,12 @@ void add_price_note(Json& json, const Measurer& measurer, const Comparison& comp
 
 bool is_harm(const Measure& measure) {
   return measure.id == MeasureId::kPodsLost || measure.id == MeasureId::kPodsWaiting ||
-         measure.id == MeasureId::kRolloutsStalled || measure.id == MeasureId::kWorkloadsDown;
+         measure.id == MeasureId::kRolloutsStalled || measure.id == MeasureId::kWorkloadsDown ||
+         counts_quorums(measure.id);
 }
 
 std::string measure_text(const Measure& measure, std::int64_t value, OutputFormat format) {
+  if (value == kUnknownValue) return format == OutputFormat::kCsv ? "" : "unknown";
   switch (measure.unit) {
     case MeasureUnit::kCount:
       break;
@@ -73,6 +77,7 @@ Json measures_json(const std::vector<Measure>& measures, const std::vector<std::
     if (measure.unit == MeasureUnit::kPercent) value = static_cast<double>(values[i]) / 10;
     if (measure.unit == MeasureUnit::kMoney) value = money_text(values[i]);
     if (measure.unit == MeasureUnit::kAmount) value = amount_json(measure.resource(), values[i]);
+    if (values[i] == kUnknownValue) value = nullptr;
     if (measure.resource().empty()) {
       json[measure.name] = std::move(value);
     } else {

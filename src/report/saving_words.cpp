@@ -39,7 +39,25 @@ std::string rough_money(double money, const std::string& currency) {
                      currency.empty() ? "" : " ", currency);
 }
 
+std::string quorum_text(const QuorumHarm& harm) {
+  const Excess& excess = harm.excess;
+  std::string text =
+      fmt::format("{} can lose {} quorum with one {}", counted(excess.most, "more workload"),
+                  excess.most == 1 ? "its" : "their",
+                  harm.measure == MeasureId::kQuorumsOnOneNode ? "node" : "zone");
+  if (excess.runs == 1) return text;
+  return fmt::format("{}{}, in {} of {} runs", excess.most > 1 ? "up to " : "", text, excess.higher,
+                     excess.runs);
+}
+
+std::string overcommitment_text(const Overcommitment& limits) {
+  return fmt::format(
+      "the worst node's memory limits rise from {}% to {}% of its memory, which risks OOM kills",
+      limits.before / 10, limits.after / 10);
+}
+
 std::string harm_text(const Recommendation& verdict) {
+  if (verdict.risks_quorums()) return quorum_text({verdict.harmed, verdict.harm});
   const std::int64_t most = verdict.harm.most;
   const auto up_to = [&](const std::string& what, const char* one, const char* many) {
     return fmt::format("up to {} {}, in {} of {}", counted(most, "more " + what),

@@ -24,6 +24,16 @@ std::string rough_money(double money, const std::string& currency = "");
 // "up to 2 more rollouts stall, in 3 of 11 runs". REQUIRES: the harm exists.
 std::string harm_text(const Recommendation& verdict);
 
+// "up to 2 more workloads can lose their quorum with one node, in 3 of 11 runs"
+std::string quorum_text(const QuorumHarm& harm);
+inline constexpr char kQuorumRemedy[] = "A topology spread constraint keeps the members apart.";
+
+// "the worst node's memory limits rise from 87% to 136% of its memory, which risks OOM kills"
+std::string overcommitment_text(const Overcommitment& limits);
+
+inline constexpr char kRisksUnknown[] =
+    "Quorums and memory limits are not judged, because parts of an older release lack them.";
+
 // "with all pods placed again, Pending pods go from 4 to 1 (today: 3)"
 // REQUIRES: it places more.
 std::string gain_text(const PlacementVerdict& placement);

@@ -10,6 +10,7 @@
 #include "report/cluster_report.hpp"
 #include "report/explain_words.hpp"
 #include "report/node_map.hpp"
+#include "simulate/added_risks.hpp"
 
 namespace tightfit {
 namespace {
@@ -46,13 +47,16 @@ Table runs_csv(const StudyView& study) {
   return table;
 }
 
-// The verdict is about the alternative that places the most pods, on the fewest nodes.
+// The verdict is about the alternative that places the most pods, keeps the quorums, and uses the
+// fewest nodes.
 std::size_t best_alternative(const StudyView& study) {
   const std::vector<ComparedConfiguration>& all = study.comparison.configurations;
   if (all.size() == 1) return 0;
   const auto rank = [&](const ComparedConfiguration& each) {
+    const AddedRisks added = find_added_risks(study.measures, all.front(), each);
     return std::tuple(each.highest(study.measurer.place(MeasureId::kPodsLost)),
                       each.median(study.measurer.place(MeasureId::kPodsWaiting)),
+                      added.quorums.excess.is_frequent(),
                       each.median(study.measurer.place(MeasureId::kNodesUsed)));
   };
   return static_cast<std::size_t>(std::ranges::min_element(all.begin() + 1, all.end(), {}, rank) -

@@ -18,6 +18,7 @@ std::vector<std::int64_t> ComparedConfiguration::column(std::size_t measure) con
 }
 
 std::int64_t ComparedConfiguration::median(std::size_t measure) const {
+  if (!knows(measure)) return kUnknownValue;
   std::vector<std::int64_t> values = column(measure);
   std::ranges::sort(values);
   return values[(runs.size() - 1) / 2];
@@ -28,7 +29,7 @@ std::int64_t ComparedConfiguration::lowest(std::size_t measure) const {
 }
 
 std::int64_t ComparedConfiguration::highest(std::size_t measure) const {
-  return std::ranges::max(column(measure));
+  return knows(measure) ? std::ranges::max(column(measure)) : kUnknownValue;
 }
 
 std::vector<ComparedConfiguration> run_study(

@@ -23,6 +23,8 @@ struct ComparedConfiguration {
   bool drain_suffices = false;  // see check_drains()
 
   std::vector<std::int64_t> column(std::size_t measure) const;  // by run
+  // Whether no run has kUnknownValue. Otherwise the next three return that value.
+  bool knows(std::size_t measure) const { return lowest(measure) != kUnknownValue; }
   // The median of all runs; of two middle values the lower one.
   std::int64_t median(std::size_t measure) const;
   std::int64_t lowest(std::size_t measure) const;

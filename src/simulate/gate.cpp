@@ -128,6 +128,11 @@ std::vector<Breach> judge(const std::vector<Condition>& conditions, const Compar
         breach.value = compared.median(measure);
         breach.fails = holds(breach.value, condition.op, bound);
       }
+      // A gate must not pass on a value that nobody has measured.
+      if (bound == kUnknownValue || !compared.knows(measure)) {
+        breach.value = kUnknownValue;
+        breach.fails = true;
+      }
       if (all.size() > 1 && &compared == &other) {
         if (breach.fails && !is_paired) first_too = breach.value;
         continue;

@@ -12,7 +12,7 @@ namespace tightfit {
 struct Recommendation {
   enum class Reason : std::uint8_t {
     kCrowdsOut,  // placed afresh, pods lose their node
-    kHarms,      // in the forecast, pods lose their node or rollouts stall
+    kHarms,      // in the forecast, pods lose their node, rollouts stall or quorums are at risk
     kNoGain,
     kUnclear,
     kEvictsFewer,  // Karpenter does, and the bill stays
@@ -21,12 +21,14 @@ struct Recommendation {
   };
   Reason reason = Reason::kNoGain;
   Saving saving{};
-  // The worst of podsLost, rolloutsStalled and podsWaiting, also if it is too rare to decide.
+  // The worst of podsLost, rolloutsStalled, podsWaiting and the quorums, also if it is too rare to
+  // decide.
   MeasureId harmed = MeasureId::kPodsLost;
   Excess harm{};
 
   bool is_chosen() const { return reason >= Reason::kEvictsFewer; }
   bool is_harmful() const { return reason <= Reason::kHarms; }
+  bool risks_quorums() const { return counts_quorums(harmed); }
 };
 
 // How long the pods of a history wait for a node, in seconds.

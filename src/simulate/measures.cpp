@@ -7,6 +7,7 @@
 #include <cstddef>
 #include <numeric>
 #include <optional>
+#include <set>
 #include <utility>
 
 #include "base/text.hpp"
@@ -58,8 +59,11 @@ constexpr MeasureTraits kMeasureTraits[] = {
     {"longestWaitSeconds", "longest wait in seconds"},
     {"meanJobWaitSeconds", "mean wait of jobs in seconds"},
     {"p95JobWaitSeconds", "95th percentile of that wait"},
+    {"quorumsOnOneNode", "quorums at risk on one node"},
+    {"quorumsInOneZone", "quorums at risk in one zone"},
+    {"memoryLimits", "memory limits of worst node", MeasureUnit::kPercent},
 };
-static_assert(std::ssize(kMeasureTraits) == static_cast<int>(MeasureId::kP95JobWaitSeconds) + 1);
+static_assert(std::ssize(kMeasureTraits) == static_cast<int>(MeasureId::kMemoryLimits) + 1);
 
 }  // namespace
 
@@ -70,7 +74,7 @@ Measure::Measure(MeasureId which, std::string_view of_resource) : id(which) {
   unit = traits.unit;
 }
 
-Measurer::Measurer(const Scene& scene, const Prices& prices)
+Measurer::Measurer(const Scene& scene, const Prices& prices, bool with_risks)
     : scene_(scene),
       prices_(prices),
       total_cpu_(scene.mix().total(schedule::kMilliCpu)),
@@ -114,6 +118,36 @@ Measurer::Measurer(const Scene& scene, const Prices& prices)
   }
   for (const char* resource : {"cpu", "memory"}) measures_.emplace_back(kLargestPod, resource);
   fitting_.emplace(scene.mix(), resources_);
+  if (!with_risks) return;
+  add_risk_measures(scene.snapshot(), measures_);
+  risks_.emplace(scene);
+}
+
+bool has_several_zones(const Snapshot& snapshot) {
+  std::set<std::string_view> zones;
+  for (const SnapshotNode& node : snapshot.nodes) zones.insert(zone_name(node));
+  zones.erase("");
+  return zones.size() > 1;
+}
+
+void add_risk_measures(const Snapshot& snapshot, std::vector<Measure>& measures) {
+  measures.emplace_back(MeasureId::kQuorumsOnOneNode);
+  if (has_several_zones(snapshot)) measures.emplace_back(MeasureId::kQuorumsInOneZone);
+  measures.emplace_back(MeasureId::kMemoryLimits);
+}
+
+std::size_t first_risk(const std::vector<Measure>& measures) {
+  return find_measure(measures, MeasureId::kQuorumsOnOneNode).value_or(measures.size());
+}
+
+void set_risks(const std::vector<Measure>& measures, const RiskTotals& totals,
+               std::vector<std::int64_t>& values) {
+  const auto set = [&](MeasureId id, std::int64_t value) {
+    if (const auto place = find_measure(measures, id)) values[*place] = value;
+  };
+  set(MeasureId::kQuorumsOnOneNode, totals.quorums_on_one_node());
+  set(MeasureId::kQuorumsInOneZone, totals.quorums_in_one_zone());
+  set(MeasureId::kMemoryLimits, totals.memory_limits().value_or(kUnknownValue));
 }
 
 std::optional<std::size_t> find_measure(const std::vector<Measure>& measures, MeasureId id) {
@@ -188,6 +222,7 @@ std::vector<std::int64_t> Measurer::measure(const std::vector<NodeId>& nodes) co
     ++values[place(placed ? MeasureId::kPodsMoved : MeasureId::kPodsLost)];
   }
   add_capacity(nodes, values);
+  if (risks_) set_risks(measures_, risks_->totals(nodes), values);
   return values;
 }
 

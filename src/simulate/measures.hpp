@@ -5,6 +5,7 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <limits>
 #include <map>
 #include <optional>
 #include <string>
@@ -15,6 +16,7 @@
 #include "cluster/scene.hpp"
 #include "kube/objects/snapshot.hpp"
 #include "prices/prices.hpp"
+#include "simulate/exposure.hpp"
 #include "simulate/fitting_pods.hpp"
 
 namespace tightfit {
@@ -39,7 +41,7 @@ enum class MeasureId : std::uint8_t {
   kRequested,     // of a resource: the share of the used nodes' capacity
   kStranded,      // the share that is free but that the cluster's mix of pods cannot use
   kLargestPod,    // that still fits somewhere, shaped as all pods together
-  kNodes,         // all of them. From here on, only forecasts have the measures
+  kNodes,         // all of them. From here up to the risks, only forecasts have the measures
   kPodsPreempted,
   kRolloutsStalled,  // they are not complete in the end
   kWorkloadsDown,    // they lose all running pods with the lost nodes
@@ -54,7 +56,18 @@ enum class MeasureId : std::uint8_t {
   kLongestWaitSeconds,
   kMeanJobWaitSeconds,  // of the pods of a history, for a node
   kP95JobWaitSeconds,
+  // The risks end every list of measures, so that the columns of CSV keep their places.
+  kQuorumsOnOneNode,
+  kQuorumsInOneZone,
+  kMemoryLimits,
 };
+
+constexpr bool counts_quorums(MeasureId id) {
+  return id == MeasureId::kQuorumsOnOneNode || id == MeasureId::kQuorumsInOneZone;
+}
+
+// The value of a risk that the input or a stored run does not tell.
+inline constexpr std::int64_t kUnknownValue = std::numeric_limits<std::int64_t>::min();
 
 // A number by which placements are compared.
 struct Measure {
@@ -76,6 +89,16 @@ struct Measure {
 
 // The index of the first such measure.
 std::optional<std::size_t> find_measure(const std::vector<Measure>& measures, MeasureId id);
+
+bool has_several_zones(const Snapshot& snapshot);
+
+// Appends the measures of the risks.
+void add_risk_measures(const Snapshot& snapshot, std::vector<Measure>& measures);
+// Returns the index of the first of them, or the size if there are none.
+std::size_t first_risk(const std::vector<Measure>& measures);
+// Sets their values.
+void set_risks(const std::vector<Measure>& measures, const RiskTotals& totals,
+               std::vector<std::int64_t>& values);
 
 // How full a node is.
 struct NodeFill {
@@ -125,11 +148,12 @@ struct CapacitySums {
 class Measurer {
  public:
   // The scene must outlive this.
-  Measurer(const Scene& scene, const Prices& prices);
+  Measurer(const Scene& scene, const Prices& prices, bool with_risks = false);
 
   const Scene& scene() const { return scene_; }
   const std::vector<Measure>& measures() const { return measures_; }
   const Prices& prices() const { return prices_; }
+  bool has_risks() const { return risks_.has_value(); }
   // The index of a measure that all scenes have.
   std::size_t place(MeasureId id) const { return *find_measure(measures_, id); }
 
@@ -166,6 +190,7 @@ class Measurer {
   std::vector<schedule::ResourceId> resources_;
   std::optional<FittingPods> fitting_;  // set once the resources are known
   std::vector<Money> monthly_;          // prices, by node
+  std::optional<SceneRisks> risks_;
   Prices prices_;
   std::int64_t total_cpu_ = 0;  // of the mix of pods
   std::int64_t total_memory_ = 0;

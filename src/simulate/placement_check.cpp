@@ -65,7 +65,7 @@ std::optional<Crowding> find_crowding(const Scene& scene, const std::vector<Requ
 
 PlacementCheck::PlacementCheck(const Snapshot& snapshot)
     : scene_(snapshot, all_pods_afresh()),
-      measurer_(scene_, {}),
+      measurer_(scene_, {}, /*with_risks=*/true),
       sets_(find_required_nodes(scene_)),
       device_(suggest_policy(snapshot).device) {}
 
@@ -135,6 +135,8 @@ PlacementVerdict PlacementCheck::judge(const Placements& before, const Placement
                                        bool nodes_grow) const {
   PlacementVerdict verdict{.is_checked = true, .device = device_};
   find_gains(before, after, verdict);
+  const AddedRisks added = find_added_risks(measurer_.measures(), before.measured, after.measured);
+  if (added.quorums.excess.is_frequent()) verdict.quorums = added.quorums;
   for (const MeasureId id : {MeasureId::kPodsWaiting, MeasureId::kPodsLost}) {
     const std::size_t place = measurer_.place(id);
     const std::vector<std::int64_t> earlier = before.measured.column(place);

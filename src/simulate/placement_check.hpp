@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "simulate/added_risks.hpp"
 #include "simulate/comparison.hpp"
 #include "simulate/paired_runs.hpp"
 #include "simulate/required_nodes.hpp"
@@ -56,6 +57,9 @@ struct PlacementVerdict {
   std::optional<Gain> devices{};  // that are allocated
   std::string device{};
   bool may_place_more = false;  // the means show such a gain, significant or not
+  // Only a frequent harm. It also covers the workloads that no forecast restarts, such as those of
+  // operators.
+  std::optional<QuorumHarm> quorums{};
 
   bool places_more() const { return pending || devices; }
 };

@@ -46,10 +46,10 @@ std::string comparison_key(const Measurer& measurer,
     key += ", " + name_in_shards(configuration.name);
     fingerprint = schedule::mix(fingerprint, configuration.fingerprint);
   }
-  for (const Measure& measure : measurer.measures()) key += ", " + measure.name;
-  for (const std::int64_t value : measurer.measure(nodes_now(measurer.scene()))) {
-    key += ", " + std::to_string(value);
-  }
+  std::vector<std::int64_t> now = measurer.measure(nodes_now(measurer.scene()));
+  now.resize(first_risk(measurer.measures()));
+  for (std::size_t i = 0; i < now.size(); ++i) key += ", " + measurer.measures()[i].name;
+  for (const std::int64_t value : now) key += ", " + std::to_string(value);
   return key + ", fingerprint " + std::to_string(fingerprint);
 }
 
@@ -92,6 +92,30 @@ std::vector<std::int64_t> numbers_of(const Value* list) {
     if (item->integral) numbers.push_back(item->integer);
   }
   return numbers;
+}
+
+RiskPlaces risk_places(const Measurer& measurer, const ScenarioKey& scenario) {
+  return scenario.text.empty() ? RiskPlaces(measurer.measures()) : scenario.risks;
+}
+
+// Returns the members "values" and "risks" of a run. An unknown risk is -1 there.
+std::string run_members(std::vector<std::int64_t> values, const RiskPlaces& places) {
+  const auto begin = values.begin() + places.first;
+  const auto end = begin + static_cast<std::ptrdiff_t>(places.count);
+  std::vector<std::int64_t> risks(begin, end);
+  std::ranges::replace(risks, kUnknownValue, -1);
+  values.erase(begin, end);
+  return fmt::format(R"("values": [{}], "risks": [{}])", fmt::join(values, ","),
+                     fmt::join(risks, ","));
+}
+
+std::vector<std::int64_t> stored_risks(const Value& run, const RiskPlaces& places) {
+  const Value* const list = run.find("risks");
+  std::vector<std::int64_t> risks = numbers_of(list);
+  if (list == nullptr) risks.assign(places.count, kUnknownValue);
+  std::ranges::replace_if(
+      risks, [](std::int64_t value) { return value < 0; }, kUnknownValue);
+  return risks;
 }
 
 // How many bytes at the start of a line are not part of a shard: a message from stderr, or what
@@ -162,7 +186,9 @@ Status add_part(std::string_view text, std::size_t begin, const std::string& key
   }
   const std::size_t kept = measurer.place(MeasureId::kRequested) + 2;
   const bool has_other_mix = comparison->text != key;
-  const std::size_t count = scenario.text.empty() ? measurer.measures().size() : scenario.values;
+  const RiskPlaces places = risk_places(measurer, scenario);
+  const std::size_t count =
+      (scenario.text.empty() ? measurer.measures().size() : scenario.values) - places.count;
   if (key_without_mix(comparison->text, kept) != key_without_mix(key, kept) ||
       (has_other_mix && !scenario.text.empty())) {
     return fail(comparison->offset,
@@ -180,6 +206,7 @@ Status add_part(std::string_view text, std::size_t begin, const std::string& key
     const Value* const place = run->find("configuration");
     const Value* const order = run->find("order");
     std::vector<std::int64_t> values = numbers_of(run->find("values"));
+    const std::vector<std::int64_t> risks = stored_risks(*run, places);
     // A stored run without its capacity is made again.
     if (!scenario.text.empty() && measurer.prices().empty() && values.size() + 1 == count) continue;
     const auto is_below = [](const Value* number, std::size_t limit) {
@@ -187,7 +214,7 @@ Status add_part(std::string_view text, std::size_t begin, const std::string& key
              static_cast<std::size_t>(number->integer) < limit;
     };
     if (!is_below(place, known.size()) || !is_below(order, known.front().size()) ||
-        (!has_other_mix && values.size() != count)) {
+        (!has_other_mix && values.size() != count) || risks.size() != places.count) {
       return fail(run->offset, "expected a run of the comparison, got " + describe(*run));
     }
     // Such a run has another price, and is made again.
@@ -199,6 +226,8 @@ Status add_part(std::string_view text, std::size_t begin, const std::string& key
       const Configuration& configuration = configurations[static_cast<std::size_t>(place->integer)];
       const auto seed = static_cast<std::uint64_t>(order->integer);
       values = measurer.measure(run_simulation(measurer.scene(), configuration, seed).nodes);
+    } else {
+      values.insert(values.begin() + places.first, risks.begin(), risks.end());
     }
     known[static_cast<std::size_t>(place->integer)][static_cast<std::size_t>(order->integer)] =
         std::move(values);
@@ -233,8 +262,8 @@ std::string shard_text(const Measurer& measurer, const std::vector<Configuration
     for (std::size_t order = 0; order < orders; ++order) {
       const std::vector<std::int64_t>& run = comparison.configurations[place].runs[order];
       if (run.empty()) continue;
-      text += fmt::format(R"({}  {{"configuration": {}, "order": {}, "values": [{}]}})", separator,
-                          place, order, fmt::join(run, ","));
+      text += fmt::format(R"({}  {{"configuration": {}, "order": {}, {}}})", separator, place,
+                          order, run_members(run, risk_places(measurer, scenario)));
       separator = ",\n";
     }
   }

@@ -16,12 +16,24 @@ namespace tightfit {
 // "3/64": the fourth of 64 shards.
 std::optional<Shard> parse_shard(std::string_view text);
 
+// Where a run has the values of the risks. A part keeps them apart, because stored parts lack them.
+struct RiskPlaces {
+  RiskPlaces() = default;
+  explicit RiskPlaces(const std::vector<Measure>& measures)
+      : first(static_cast<std::ptrdiff_t>(first_risk(measures))),
+        count(measures.size() - first_risk(measures)) {}
+
+  std::ptrdiff_t first = 0;
+  std::size_t count = 0;
+};
+
 // What sets the runs of a forecast apart from those of other comparisons; empty for a placement.
 struct ScenarioKey {
   std::string text{};
   std::size_t values = 0;         // of a run
   bool pays_empty_nodes = false;  // monthlyPrice counts them, as not all stored parts do
   std::uint64_t node_groups = 0;  // a digest of their manifests
+  RiskPlaces risks{};
 };
 
 // The finished runs of a comparison, with a text that identifies the comparison.

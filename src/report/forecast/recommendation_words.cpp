@@ -8,6 +8,7 @@
 #include <cmath>
 #include <numeric>
 #include <tuple>
+#include <utility>
 
 #include "report/crowding_text.hpp"
 #include "report/explain_words.hpp"
@@ -86,6 +87,29 @@ std::vector<Statement> choice_sentences(const ForecastView& view, std::size_t ch
   if (placement.loss.exists()) {
     sentences.push_back({fmt::format("{} {}.", name, loss_text(placement)), true});
   }
+  if (placement.quorums && !verdict.risks_quorums()) {
+    sentences.push_back(
+        {fmt::format("If {} places all pods again, {}.", name, quorum_text(*placement.quorums)),
+         true});
+  }
+  return sentences;
+}
+
+// `told`: the configuration whose quorums the sentences name already, or 0.
+std::vector<Statement> with_added_risks(std::vector<Statement> sentences, const ForecastView& view,
+                                        std::size_t told) {
+  bool is_unknown = false;
+  for (std::size_t i = 1; i < view.count(); ++i) {
+    const auto warn = [&](const std::string& clause) {
+      sentences.push_back({fmt::format("With {}, {}.", view.compared(i).name, clause), true});
+    };
+    const AddedRisks added =
+        find_added_risks(view.forecaster.measures(), view.compared(0), view.compared(i));
+    if (i != told && added.quorums.excess.exists()) warn(quorum_text(added.quorums));
+    if (added.memory) warn(overcommitment_text(*added.memory));
+    is_unknown = is_unknown || added.is_unknown;
+  }
+  if (is_unknown) sentences.front().add(kRisksUnknown);
   return sentences;
 }
 
@@ -131,7 +155,9 @@ std::vector<Statement> recommendation_sentences(const ForecastView& view) {
 
   if (lacks_history(forecaster) && !verdicts[best].is_harmful() &&
       !placements[best].places_more()) {
-    return {Statement{"No configuration is recommended without a full history of the jobs."}};
+    return with_added_risks(
+        {Statement{"No configuration is recommended without a full history of the jobs."}}, view,
+        0);
   }
   std::vector<Statement> sentences;
   if (verdicts[best].is_chosen()) sentences = choice_sentences(view, best, verdicts[best]);
@@ -149,6 +175,7 @@ std::vector<Statement> recommendation_sentences(const ForecastView& view) {
                      name),
          true, fmt::format("{} {} {}.", kSeparateCheck, name, loss_text(placements[best]))});
   }
+  const bool tells_harm = verdicts[best].is_chosen() || sentences.empty();
   if (sentences.empty()) {
     const Recommendation& verdict = verdicts[best];
     const std::string& name = view.compared(best).name;
@@ -161,13 +188,15 @@ std::vector<Statement> recommendation_sentences(const ForecastView& view) {
     }
     sentences.push_back(with_reason("Keep " + first.name, why));
     sentences.back().is_risk = verdict.is_harmful() || verdict.harm.exists();
+    if (verdict.risks_quorums()) sentences.back().add(kQuorumRemedy);
   }
   for (std::size_t i = 1; i < view.count(); ++i) {
     if (!placements[i].loses_pods || !placements[i].crowding) continue;
     sentences.front().add(fmt::format("If all pods are placed again, {} {}", view.compared(i).name,
                                       crowding_advice(*placements[i].crowding)));
   }
-  return sentences;
+  return with_added_risks(std::move(sentences), view,
+                          tells_harm && verdicts[best].risks_quorums() ? best : 0);
 }
 
 }  // namespace tightfit

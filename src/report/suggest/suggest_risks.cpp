@@ -2,6 +2,8 @@
 // The risks of an option, each with its remedy.
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "report/crowding_text.hpp"
 #include "report/explain_words.hpp"
 #include "report/render/amount_text.hpp"
@@ -13,16 +15,21 @@ namespace {
 
 constexpr std::size_t kNamedAtRisk = 3;
 
-std::string trouble_sentence(const SuggestView& view, const Risk& risk, std::size_t runs) {
+std::string trouble_clause(const Risk& risk) {
   using enum Risk::Kind;
   const std::string workloads =
       (risk.most > 1 ? "up to " : "") + counted(static_cast<std::int64_t>(risk.most), "workload");
-  const std::string what = risk.kind == kShortOfPods ? "Pods of " + workloads + " stay Pending"
-                           : risk.kind == kStalled
-                               ? "The rollout of " + workloads + " stalls"
-                               : fmt::format("All replicas of {} come to share one {}", workloads,
-                                             risk.kind == kOnOneNode ? "node" : "zone");
-  return fmt::format("{}, in {} of {}{}{} {}. {}", what, risk.runs,
+  if (risk.kind == kShortOfPods) return "Pods of " + workloads + " stay Pending";
+  if (risk.kind == kStalled) return "The rollout of " + workloads + " stalls";
+  const char* const host =
+      risk.kind == kOnOneNode || risk.kind == kQuorumOnOneNode ? "node" : "zone";
+  return risk.is_of_quorums()
+             ? fmt::format("The quorum of {} comes to depend on one {}", workloads, host)
+             : fmt::format("All replicas of {} come to share one {}", workloads, host);
+}
+
+std::string trouble_sentence(const SuggestView& view, const Risk& risk, std::size_t runs) {
+  return fmt::format("{}, in {} of {}{}{} {}. {}", trouble_clause(risk), risk.runs,
                      counted(static_cast<std::int64_t>(runs), "run"),
                      risk.unchanged_runs == 0 ? ""
                      : risk.unchanged_runs < risk.runs
@@ -30,7 +37,7 @@ std::string trouble_sentence(const SuggestView& view, const Risk& risk, std::siz
                          : " (fewer workloads if you change nothing)",
                      risk.workloads.size() > risk.most ? ". Over all runs, this happens to" : ":",
                      listed_names(risk.workloads, kNamedAtRisk),
-                     risk.kind >= kOnOneNode
+                     risk.kind > Risk::Kind::kStalled
                          ? "A topology spread constraint keeps replicas apart."
                          : fmt::format("`{} compare` shows the cause.", view.question.program));
 }
@@ -59,6 +66,16 @@ void add_packing_risks(const PackingRisks& risks, std::vector<std::string>& all)
 
 }  // namespace
 
+std::string quorum_remedy(const Option& option) {
+  const bool by_node = option.verdict.harmed == MeasureId::kQuorumsOnOneNode;
+  const std::vector<Risk>& troubles = option.risks.troubles;
+  const auto risk = std::ranges::find(
+      troubles, by_node ? Risk::Kind::kQuorumOnOneNode : Risk::Kind::kQuorumInOneZone, &Risk::kind);
+  if (risk == troubles.end()) return kQuorumRemedy;
+  return fmt::format("Give {} a topology spread constraint.",
+                     listed_names(risk->workloads, kNamedAtRisk));
+}
+
 std::vector<std::string> risk_sentences(const SuggestView& view, const Option& option) {
   std::vector<std::string> all;
   const OptionRisks& risks = option.risks;
@@ -67,18 +84,31 @@ std::vector<std::string> risk_sentences(const SuggestView& view, const Option& o
   if (tried.placement.loss.exists() && !tried.placement.is_too_full) {
     all.push_back(fmt::format("{} {}.", tried.candidate.short_name(), loss_text(tried.placement)));
   }
+  const bool names_quorums = std::ranges::any_of(risks.troubles, &Risk::is_of_quorums);
   const bool names_workloads =
-      !risks.troubles.empty() && risks.troubles.front().kind <= Risk::Kind::kStalled;
+      option.verdict.risks_quorums()
+          ? names_quorums
+          : !risks.troubles.empty() && risks.troubles.front().kind <= Risk::Kind::kStalled;
   if (risks.may_harm && !names_workloads) {
     all.push_back(fmt::format("The runs do not rule out harm: {}. --runs makes more runs.",
                               harm_text(option.verdict)));
   }
-  bool has_node_risk = false;
+  const auto has = [&](Risk::Kind kind) {
+    return std::ranges::count(risks.troubles, kind, &Risk::kind) > 0;
+  };
   for (const Risk& risk : risks.troubles) {
     // Who may lose a node may lose a zone all the more, and one remedy serves both.
-    if (risk.kind == Risk::Kind::kInOneZone && has_node_risk) continue;
-    has_node_risk = risk.kind == Risk::Kind::kOnOneNode;
+    if (risk.kind == Risk::Kind::kInOneZone && has(Risk::Kind::kOnOneNode)) continue;
+    if (risk.kind == Risk::Kind::kQuorumInOneZone && has(Risk::Kind::kQuorumOnOneNode)) continue;
     all.push_back(trouble_sentence(view, risk, risks.runs));
+  }
+  if (tried.placement.quorums && !names_quorums) {
+    all.push_back(fmt::format("If all pods are placed again, {}. {}",
+                              quorum_text(*tried.placement.quorums), kQuorumRemedy));
+  }
+  if (risks.memory) {
+    all.push_back(with_capital(overcommitment_text(*risks.memory)) +
+                  ". Bring memory requests closer to the limits.");
   }
   for (const PlannedChange* each : option.changes.list) {
     if (!each->traits.risk.empty()) all.push_back(each->traits.risk);

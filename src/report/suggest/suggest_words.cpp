@@ -366,8 +366,9 @@ std::string OptionWriter::row_detail(std::size_t option) const {
                        named(own.harmful_part));
   }
   if (own.verdict.is_harmful()) {
-    return fmt::format("The {} is ruled out, because it does harm: {}.", named(option),
-                       harm_text(own.verdict));
+    return fmt::format("The {} is ruled out, because it does harm: {}.{}", named(option),
+                       harm_text(own.verdict),
+                       own.verdict.risks_quorums() ? " " + quorum_remedy(own) : "");
   }
   if (own.changes.candidate() == 0) return "";
   const bool is_offered = option == choice_.chosen || (option == choice_.alternative &&

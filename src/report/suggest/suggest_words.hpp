@@ -56,6 +56,9 @@ std::vector<std::string> node_pool_sentences(const SuggestView& view);
 // Each risk with its remedy. In suggest_risks.cpp.
 std::vector<std::string> risk_sentences(const SuggestView& view, const Option& option);
 
+// Returns a sentence that says which workloads to spread. REQUIRES: the option risks quorums.
+std::string quorum_remedy(const Option& option);
+
 // In suggest_document.cpp.
 Json suggestion_json(const SuggestView& view, const SuggestWords& words);
 

@@ -57,6 +57,7 @@ Table candidates_table(const Measurer& measurer, const Suggestion& suggestion) {
                range(MeasureId::kPodsWaiting),
                range(MeasureId::kPodsLost),
                {&one == &written                        ? "suggested"
+                : one.risks_quorums                     ? "risks a quorum"
                 : one.placement.loses_pods || one.harms ? "loses pods"
                 : is_default                            ? "no clear gain"
                                                         : "-"}});
@@ -80,9 +81,11 @@ Answer suggested_configuration(const PlacementCheck& check, const TodaysSchedule
     return out;
   }
   if (!is_simulated) out.say("Not simulated: the input has no pods to place.");
+  const bool risks_quorums = std::ranges::any_of(suggestion.tried, &TriedCandidate::risks_quorums);
   out.say(is_simulated && written == 0
               ? candidate.name() +
-                    ": no policy does clearly better on this cluster without losing pods"
+                    ": no policy does clearly better on this cluster without losing pods" +
+                    (risks_quorums ? " or risking a quorum" : "")
               : candidate.name() + ": " + suggestion.by_nodes.reason);
   if (is_simulated) {
     if (!check.sets().empty()) out.put("\n");

@@ -148,11 +148,9 @@ Forecaster::Forecaster(const Measurer& measurer, const loop::LoadedCluster& clus
   }
   std::ranges::copy_if(changes_, std::back_inserter(updates_), &Change::is_update);
 
-  std::set<std::string_view> zones;
-  for (const SnapshotNode& node : measurer.scene().snapshot().nodes) {
-    zones.insert(zone_name(node));
-  }
-  zones.erase("");
+  const Snapshot& snapshot = measurer.scene().snapshot();
+  // The risks are added again at the end.
+  measures_.erase(measures_.begin() + RiskPlaces(measures_).first, measures_.end());
   const bool has_prices = !measurer.prices().empty();
   const bool moves_all = moves_all_pods(scenario_);
   const bool adds = scenario_.finds_additions || !scenario_.additions.empty();
@@ -165,13 +163,14 @@ Forecaster::Forecaster(const Measurer& measurer, const loop::LoadedCluster& clus
   add(true, {kNodes, kPodsPreempted, kRolloutsStalled});
   add(scenario_.loss.kind != NodeLoss::Kind::kNone, {kWorkloadsDown});
   add(moves_all, {kDownIfNodeFails});
-  add(moves_all && zones.size() > 1, {kDownIfZoneFails});
+  add(moves_all && has_several_zones(snapshot), {kDownIfZoneFails});
   add(adds, {kNodesAdded});
   add(adds && has_prices, {kAddedPrice});
   add(period.has_value(), {kNodeHours});
   add(period && has_prices, {kTotalPrice});
   add(period.has_value(), {kEvictions, kWaitMinutes, kLongestWaitSeconds});
   add(period && period->history() != nullptr, {kMeanJobWaitSeconds, kP95JobWaitSeconds});
+  if (moves_all || measurer.has_risks()) add_risk_measures(snapshot, measures_);
 }
 
 std::set<std::size_t> Forecaster::alike_manifests() const {

@@ -87,6 +87,11 @@ Recommendation recommend(const Forecaster& forecaster, const ComparedConfigurati
     made.harmed = id;
     made.harm = excess;
   }
+  const QuorumHarm quorums = find_added_risks(forecaster.measures(), before, after).quorums;
+  if (gravity(quorums.excess) > gravity(made.harm)) {
+    made.harmed = quorums.measure;
+    made.harm = quorums.excess;
+  }
   bool costs_more = false;
   if (const auto cost = cost_place(forecaster)) {
     const std::size_t nodes = forecaster.measurer().scene().node_count();

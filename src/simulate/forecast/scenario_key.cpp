@@ -116,7 +116,7 @@ ScenarioKey scenario_key(const Forecaster& forecaster) {
   if (scenario.period) add_period(digest, *scenario.period);
   return {fmt::format(", scenario {}", digest.value()), forecaster.value_count(),
           scenario.pays_empty_nodes() && !forecaster.measurer().prices().empty(),
-          groups_digest(forecaster.groups())};
+          groups_digest(forecaster.groups()), RiskPlaces(forecaster.measures())};
 }
 
 }  // namespace tightfit

@@ -46,6 +46,9 @@ class ValueSetter {
     set(MeasureId::kNodes, state.cluster().node_count());
     set(MeasureId::kDownIfNodeFails, exposure.node);
     set(MeasureId::kDownIfZoneFails, exposure.zone);
+    if (forecaster.find(MeasureId::kQuorumsOnOneNode)) {
+      set_risks(forecaster.measures(), loop::live_risks(state), values_);
+    }
     if (pays_empty_nodes) set(MeasureId::kMonthlyPrice, hourly_price(state) * kHoursAMonth);
   }
 

@@ -42,6 +42,31 @@ std::vector<std::int64_t> LiveMeasurer::measure(const ClusterState& state) {
   return values;
 }
 
+Quorum live_quorum(const ClusterState& state, const LiveWorkload& workload) {
+  if (workload.pods.empty() || !is_stateful_member(*state.pod(workload.pods.front()).source)) {
+    return Quorum();
+  }
+  Quorum quorum(std::max(workload.replicas, workload.running));
+  for (const PodIndex index : workload.pods) {
+    const LivePod& pod = state.pod(index);
+    if (pod.is_running()) quorum.add(pod.node, *state.nodes()[pod.node].source);
+  }
+  return quorum;
+}
+
+RiskTotals live_risks(const ClusterState& state) {
+  RiskTotals totals;
+  for (const LiveWorkload& workload : state.workloads()) totals.add(live_quorum(state, workload));
+  std::vector<MemoryLimit> by_node(state.nodes().size());
+  for (const LivePod& pod : state.pods()) {
+    if (pod.is_running()) by_node[pod.node].add({*pod.source, state.semantics()});
+  }
+  for (schedule::NodeId id = 0; id < by_node.size(); ++id) {
+    if (const SnapshotNode* const node = state.nodes()[id].source) totals.add(*node, by_node[id]);
+  }
+  return totals;
+}
+
 std::vector<NodeFill> live_fill(const ClusterState& state) {
   std::vector<NodeFill> all;
   for (schedule::NodeId id = 0; id < state.nodes().size(); ++id) {

@@ -26,6 +26,12 @@ class LiveMeasurer {
   CapacitySums all_;
 };
 
+// Returns a quorum without members if the workload is not stateful.
+Quorum live_quorum(const ClusterState& state, const LiveWorkload& workload);
+
+// Looks at every pod, so LiveMeasurer leaves the risks out.
+RiskTotals live_risks(const ClusterState& state);
+
 // Of the nodes that exist.
 std::vector<NodeFill> live_fill(const ClusterState& state);
 

@@ -91,13 +91,17 @@ OptionRisks find_forecast_risks(const Plan& unchanged, const Plan& plan, bool st
   const loop::ClusterState& state = plan.forecaster->cluster().state;
   OptionRisks risks{.runs = std::min(unchanged.runs(), plan.runs()),
                     .stopping = usually_troubled(plan, &Troubles::short_of_pods)};
-  for (const auto& [kind, member] : {std::pair(Risk::Kind::kShortOfPods, &Troubles::short_of_pods),
-                                     std::pair(Risk::Kind::kStalled, &Troubles::stalled),
-                                     std::pair(Risk::Kind::kOnOneNode, &Troubles::on_one_node),
-                                     std::pair(Risk::Kind::kInOneZone, &Troubles::in_one_zone)}) {
+  for (const auto& [kind, member] :
+       {std::pair(Risk::Kind::kShortOfPods, &Troubles::short_of_pods),
+        std::pair(Risk::Kind::kStalled, &Troubles::stalled),
+        std::pair(Risk::Kind::kQuorumOnOneNode, &Troubles::quorum_on_one_node),
+        std::pair(Risk::Kind::kQuorumInOneZone, &Troubles::quorum_in_one_zone),
+        std::pair(Risk::Kind::kOnOneNode, &Troubles::on_one_node),
+        std::pair(Risk::Kind::kInOneZone, &Troubles::in_one_zone)}) {
     Risk risk = added_trouble(unchanged, plan, kind, member);
     if (risk.runs > 0) risks.troubles.push_back(std::move(risk));
   }
+  risks.memory = find_added_risks(plan.forecaster->measures(), unchanged.made, plan.made).memory;
   if (!plan.forecaster->scenario().period) return risks;
   const auto adds = [&](MeasureId id) {
     return excess_of(unchanged.values(id), plan.values(id)).is_added();

@@ -17,12 +17,23 @@ namespace tightfit {
 
 // Trouble that workloads have at the end of more runs than if nothing is changed.
 struct Risk {
-  enum class Kind : std::uint8_t { kShortOfPods, kStalled, kOnOneNode, kInOneZone };
+  enum class Kind : std::uint8_t {
+    kShortOfPods,
+    kStalled,
+    kQuorumOnOneNode,
+    kQuorumInOneZone,
+    kOnOneNode,
+    kInOneZone
+  };
   Kind kind = Kind::kShortOfPods;
   std::vector<std::string> workloads;  // titles, the most frequent first
   std::size_t most = 0;                // in one run
   std::size_t runs = 0;
   std::size_t unchanged_runs = 0;  // in which these workloads have it anyway
+
+  bool is_of_quorums() const {
+    return kind == Kind::kQuorumOnOneNode || kind == Kind::kQuorumInOneZone;
+  }
 };
 
 struct OptionRisks {
@@ -34,6 +45,7 @@ struct OptionRisks {
   // Workloads that lose pods in most runs, also if they would without the option.
   std::vector<std::string> stopping{};
   PackingRisks packing{};  // only if the scheduler changes
+  std::optional<Overcommitment> memory{};
 };
 
 struct Option {
@@ -55,7 +67,7 @@ struct Option {
   double evictions = 0;
   std::optional<JobWait> job_wait{};  // only with a history
   std::int64_t unplaced_jobs = 0;     // its pods that never get a node, in the best run
-  OptionRisks risks{};                // only of the options that are offered
+  OptionRisks risks{};                // only if it is offered, or puts quorums at risk
 };
 
 // Places in a list of options, whose first one is the baseline.

@@ -6,6 +6,7 @@
 
 #include "simulate/forecast/node_addition.hpp"
 #include "simulate/forecast/scenario_run.hpp"
+#include "simulate/loop/live_measures.hpp"
 
 namespace tightfit {
 
@@ -15,6 +16,9 @@ Troubles::Troubles(const loop::ClusterState& state) {
     if (workload.kind == loop::WorkloadKind::kDaemonSet) continue;
     if (workload.rolling) stalled.insert(index);
     if (loop::lost_pods(workload) > 0) short_of_pods.insert(index);
+    const Quorum quorum = loop::live_quorum(state, workload);
+    if (quorum.depends_on_one_node()) quorum_on_one_node.insert(index);
+    if (quorum.depends_on_one_zone()) quorum_in_one_zone.insert(index);
     if (workload.running < 2) continue;
     std::set<schedule::NodeId> nodes;
     std::set<std::string_view> zones;

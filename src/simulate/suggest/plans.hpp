@@ -25,6 +25,8 @@ struct Troubles {
   using Workloads = std::set<loop::WorkloadIndex>;
   Workloads on_one_node;  // with all of their several replicas
   Workloads in_one_zone;  // the same
+  Workloads quorum_on_one_node;
+  Workloads quorum_in_one_zone;
   Workloads stalled;
   Workloads short_of_pods;
 };

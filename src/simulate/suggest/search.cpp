@@ -71,6 +71,13 @@ class Search {
     summarize(baselines.unchanged);
     bound_gke_profile();
     if (options_.wants_one_file) return;
+    // Whoever learns which workloads rule an option out can spread them, and then take the option.
+    for (std::size_t i = 1; i < made_.options.size(); ++i) {
+      Option& option = made_.options[i];
+      if (!option.verdict.is_harmful() || !option.verdict.risks_quorums()) continue;
+      option.risks =
+          find_forecast_risks(baselines.unchanged, judge.plan(i), /*starts_evicting=*/false);
+    }
     for (const std::size_t option : made_.offered()) {
       examine(baselines.unchanged, judge.plan(option), made_.options[option]);
     }
@@ -191,6 +198,7 @@ class Search {
     TriedCandidate& tried = made_.tried[candidate];
     const Recommendation verdict = plans_.judge(plan_of(0), plan_of(candidate), tried.placement);
     tried.harms = verdict.reason == Recommendation::Reason::kHarms;
+    tried.risks_quorums = tried.harms && verdict.risks_quorums();
     return verdict;
   }
 

@@ -30,6 +30,7 @@ struct TriedCandidate {
   ComparedConfiguration placed{};
   PlacementVerdict placement{};  // against today's configuration
   bool harms = false;            // in the forecast
+  bool risks_quorums = false;    // that is its harm
   RestartList restarts{};
 };
 

@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+// What a placement puts at risk although its pods have nodes. Placements at one moment and
+// forecasts both count with these types, so that they agree.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string_view>
+#include <vector>
+
+#include "cluster/scene.hpp"
+
+namespace tightfit {
+
+// Whether the pod's workload is taken to need a majority of its members. No manifest says that.
+bool is_stateful_member(const SnapshotPod& pod);
+
+// Where the members of one stateful workload run.
+class Quorum {
+ public:
+  // `members` includes those without a node. They count as lost already, so that giving one of them
+  // a node does not look like a new risk.
+  explicit Quorum(std::int64_t members = 0) : members_(members) {}
+
+  // Adds a running member. The node must outlive this.
+  void add(schedule::NodeId id, const SnapshotNode& node);
+
+  // Whether some node, or some zone, cannot fail without leaving half of the members or fewer.
+  bool depends_on_one_node() const { return is_lost_without(most_on_node_); }
+  bool depends_on_one_zone() const { return is_lost_without(most_in_zone_); }
+
+ private:
+  bool is_lost_without(std::int64_t failed) const;
+
+  std::int64_t members_;
+  std::int64_t running_ = 0;
+  std::int64_t most_on_node_ = 0;
+  std::int64_t most_in_zone_ = 0;
+  std::map<schedule::NodeId, std::int64_t> by_node_;
+  std::map<std::string_view, std::int64_t> by_zone_;
+};
+
+// The memory that a pod may use, or all pods of a node.
+struct MemoryLimit {
+  MemoryLimit() = default;
+  // A pod without a limit counts with its request, which is the least that it may use.
+  MemoryLimit(const SnapshotPod& pod, Semantics semantics);
+
+  void add(const MemoryLimit& other);
+
+  std::int64_t bytes = 0;
+  bool is_stated = false;  // by at least one pod
+};
+
+// The totals of one placement.
+class RiskTotals {
+ public:
+  void add(const Quorum& quorum);
+  void add(const SnapshotNode& node, const MemoryLimit& of_its_pods);
+
+  std::int64_t quorums_on_one_node() const { return on_one_node_; }
+  std::int64_t quorums_in_one_zone() const { return in_one_zone_; }
+  // Returns the highest share of a node's memory, in tenths of a percent. Returns nothing if no pod
+  // has a limit, because requests alone would always look safe.
+  std::optional<std::int64_t> memory_limits() const;
+
+ private:
+  std::int64_t on_one_node_ = 0;
+  std::int64_t in_one_zone_ = 0;
+  std::int64_t highest_share_ = 0;
+  bool has_limits_ = false;
+};
+
+// Finds the totals for placements of a scene, which must outlive this. Thread-safe.
+// Only the pods that the scene places count as members, so it should place all of them.
+class SceneRisks {
+ public:
+  explicit SceneRisks(const Scene& scene);
+
+  RiskTotals totals(const std::vector<schedule::NodeId>& nodes) const;
+
+ private:
+  const Scene& scene_;
+  std::vector<std::vector<std::size_t>> members_;  // by stateful workload: places in Scene::pods()
+  std::vector<MemoryLimit> limits_;                // by place in Scene::pods()
+  std::vector<MemoryLimit> staying_;               // by node: of all other pods
+};
+
+}  // namespace tightfit
