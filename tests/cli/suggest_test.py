@@ -73,11 +73,16 @@ class Suggest(unittest.TestCase):
             self.assertNotIn("profiles", text)
 
     def test_writes_terms_that_keep_required_nodes_free(self):
+        self.assertRegex(suggest(SSD), r"pack-nodes \+ addedAffinity .* risks a quorum")
+        spread = {"maxSkew": 1, "minDomains": 3, "topologyKey": "topology.kubernetes.io/zone", "whenUnsatisfiable": "DoNotSchedule",
+                  "labelSelector": {"matchLabels": {"app": "search"}}}
+        items = [each | {"spec": each["spec"] | {"topologySpreadConstraints": [spread]}}
+                 if each["metadata"]["name"].startswith("search-") else each for each in SSD]
         for target in TARGETS[:3]:
-            text = self.check(SSD, target)
+            text = self.check(items, target)
             self.assertEqual(chosen(text), "pack-nodes + addedAffinity")
             self.assertIn("key: disk operator: NotIn values: [ssd]", " ".join(text.split()))
-        self.assertRegex(said(SSD, "compare", "config", "--orders", "11", config=suggest(SSD)), "pods without a node 0 0 pods")
+        self.assertRegex(said(items, "compare", "config", "--orders", "11", config=suggest(items)), "pods without a node 0 0 pods")
 
     def test_every_target_accepts_its_suggestion(self):
         for target in TARGETS:

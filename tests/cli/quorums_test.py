@@ -1,0 +1,135 @@
+# SPDX-License-Identifier: Apache-2.0
+"""What packing risks although every pod has a node: quorums, and the worst node's memory limits."""
+import json
+import unittest
+from typing import Any
+
+from launcher import main
+from small_cluster import Object, document, node, owned, pod, run, said, scheduler_config
+
+ZONE = "topology.kubernetes.io/zone"
+# Packs, and keeps no replicas apart.
+PACK = scheduler_config(profiles=[{
+    "plugins": {"score": {"disabled": [{"name": "*"}], "enabled": [{"name": "NodeResourcesFit"}]}},
+    "pluginConfig": [{"name": "NodeResourcesFit", "args": {"scoringStrategy": {"type": "MostAllocated"}}}]}])
+COMPARE = ("compare", "default", "pack", "--assume-complete")
+ROLLOUTS = ("--rollouts", "1", "--runs", "3")
+MODES = ((), ROLLOUTS)
+SUGGEST = ("suggest", "--assume-complete", "--no-files", "--fixed-nodes", "--target", "upstream-1.37")
+
+
+def cluster(hosts: str, kind: str = "StatefulSet", zones: str = "", **spec: Any) -> list[Object]:
+    """Four nodes, and a member of one workload on each of `hosts`. A dash stands for a Pending member."""
+    nodes = [node(name, {ZONE: zones[i]} if zones else {}) for i, name in enumerate("abcd")]
+    version = {"Job": "batch/v1", "Cluster": "db.test/v1"}.get(kind, "apps/v1")
+    return nodes + [owned(pod(f"db-{i}", host.strip("-"), cpu="500m", **spec), kind, "db", version) for i, host in enumerate(hosts)]
+
+
+def limited(memory: str) -> list[Object]:
+    return cluster("") + [pod(f"{host}-0", host, cpu="500m", limits={"memory": memory}) for host in "abc"] + [pod("big-0", "a")]
+
+
+class Measures(unittest.TestCase):
+    def now(self, items, measure):
+        placed, forecast = (document(items, *COMPARE, *mode, pack=PACK)["now"][measure] for mode in MODES)
+        self.assertEqual(placed, forecast)
+        return placed
+
+    def test_half_of_three_or_more_members(self):
+        for hosts, count in {"aa": 0, "abc": 0, "aab": 1, "aabc": 1, "aabbc": 0, "aaabc": 1, "ab-": 1, "abcd-": 0}.items():
+            with self.subTest(hosts):
+                self.assertEqual(self.now(cluster(hosts), "quorumsOnOneNode"), count)
+
+    def test_only_stateful_workloads(self):
+        for kind, count in {"Cluster": 1, "ReplicaSet": 0, "ReplicationController": 0, "DaemonSet": 0, "Job": 0}.items():
+            with self.subTest(kind):
+                self.assertEqual(self.now(cluster("aab", kind), "quorumsOnOneNode"), count)
+        self.assertEqual(self.now(cluster("aab", "Cluster", restartPolicy="Never"), "quorumsOnOneNode"), 0)
+
+    def test_zones(self):
+        self.assertEqual(self.now(cluster("abc", zones="xxyz"), "quorumsInOneZone"), 1)
+        self.assertEqual(self.now(cluster("bcd", zones="xxyz"), "quorumsInOneZone"), 0)
+        self.assertNotIn("quorumsInOneZone", document(cluster("abc", zones="xxxx"), *COMPARE, pack=PACK)["now"])
+
+    def test_memory_counts_daemons_and_the_requests_of_pods_without_a_limit(self):
+        items = [*limited("8Gi"), pod("agent-0", "a", "DaemonSet", limits={"memory": "3Gi"})]
+        self.assertEqual(self.now(items, "memoryLimits"), 75)
+
+    def test_memory_is_unknown_without_limits(self):
+        self.assertIsNone(self.now(cluster("abc"), "memoryLimits"))
+        self.assertIn("memory limits of worst node unknown", said(cluster("abc"), *COMPARE, "-o", "wide", pack=PACK))
+
+
+class Compare(unittest.TestCase):
+    def test_a_placement_names_the_quorum(self):
+        self.assertRegex(said(cluster("abc"), *COMPARE, pack=PACK),
+                         "pack uses 1 of 4 nodes but risks a quorum; .* With pack, 1 more workload can lose its quorum with one node")
+
+    def test_a_quorum_outweighs_a_saving(self):
+        self.assertRegex(said(cluster("abc", "ReplicaSet"), *COMPARE, pack=PACK), "pack uses 1 of 4 nodes;")
+        for mode in ROLLOUTS, ("--duration", "3d", "--autoscaler-flag", "scale-down-utilization-threshold=0.1"):
+            answer = said(cluster("abc"), *COMPARE, *mode, pack=PACK)
+            self.assertIn("Keep default", answer)
+            self.assertEqual(answer.count("1 more workload can lose its quorum with one node"), 1)
+
+    def test_a_workload_that_no_forecast_restarts(self):
+        items = [*cluster("abc", "Cluster"), pod("web-0", "d", cpu="100m")]
+        self.assertRegex(said(items, *COMPARE, "--rollouts", "2", pack=PACK), "Choose pack.* If pack places all pods again, 1 more workload can lose")
+
+    def test_memory_is_a_risk_but_no_harm(self):
+        for mode in MODES:
+            self.assertRegex(said(limited("8Gi"), *COMPARE, *mode, pack=PACK), r"With pack, the worst node's memory limits rise from \d+% to 156%")
+        self.assertIn("Choose pack", said(limited("8Gi"), *COMPARE, *ROLLOUTS, pack=PACK))
+
+    def test_nothing_is_said_without_an_added_risk(self):
+        overcommitted = [*limited("1Gi"), pod("huge-0", "a", limits={"memory": "64Gi"})]
+        for items in limited("5Gi"), overcommitted, cluster("abc", "ReplicaSet"):
+            for mode in MODES:
+                self.assertNotRegex(said(items, *COMPARE, *mode, pack=PACK), "quorum|limits")
+
+    def test_only_a_condition_on_a_risk_fails(self):
+        items = cluster("abc", limits={"memory": "8Gi"})
+        for mode in MODES:
+            for condition, status in {"": 0, "podsLost > 0": 0, "podsWaiting > default in any run": 0, "nodesUsed > now": 0,
+                                      "quorumsOnOneNode > default": 1, "memoryLimits > 100%": 1, "memoryLimits > 150%": 0}.items():
+                with self.subTest(condition, mode=mode):
+                    gate = ("--fail-on", condition) if condition else ()
+                    self.assertEqual(run(items, *COMPARE, *mode, *gate, pack=PACK).returncode, status)
+
+    def test_parts_with_and_without_the_risks(self):
+        for items, mode in (cluster("abc"), ("--runs", "3")), (cluster("abc", limits={"memory": "8Gi"}), ROLLOUTS):
+            part = json.loads(said(items, *COMPARE, *mode, "--shard", "0/1", pack=PACK))
+            merge = (*COMPARE, *mode, "--merge", "part")
+            self.assertEqual(document(items, *merge, pack=PACK, part=json.dumps(part)), document(items, *COMPARE, *mode, pack=PACK))
+
+            part["runs"][1]["risks"].pop()
+            self.assertEqual(run(items, *merge, pack=PACK, part=json.dumps(part)).returncode, 3)
+
+            for each in part["runs"]:
+                del each["risks"]
+            files = {"pack": PACK, "part": json.dumps(part)}
+            self.assertIsNone(document(items, *merge, **files)["configurations"][1]["runs"][1]["quorumsOnOneNode"])
+            self.assertRegex(said(items, *merge, "--fail-on", "podsLost > 0", **files), "are not judged.* on one node 0 unknown unknown")
+            done = run(items, *merge, "--fail-on", "quorumsOnOneNode > 5", **files)
+            self.assertEqual(done.returncode, 1)
+            self.assertIn("quorumsOnOneNode is unknown", done.stderr)
+
+
+class Suggest(unittest.TestCase):
+    def test_a_quorum_rules_an_option_out(self):
+        answer = document(cluster("abcd", zones="xxyz"), *SUGGEST)
+        self.assertEqual(answer["outcome"], "ChangeNothing")
+        details = [each["detail"] for each in answer["options"] if each["standing"] == "Harmful"]
+        self.assertRegex(details[0], "can lose its quorum with one node.* Give team/statefulset/db a topology spread constraint")
+
+    def test_a_workload_that_no_forecast_restarts(self):
+        answer = document([*cluster("abc", "Cluster"), pod("web-0", "d", cpu="100m")], *SUGGEST)
+        self.assertIn("If all pods are placed again, 1 more workload can lose its quorum", " ".join(answer["risks"]))
+
+    def test_memory_is_a_risk_of_the_chosen_option(self):
+        answer = document(limited("8Gi"), *SUGGEST)
+        self.assertEqual(answer["outcome"], "Change")
+        self.assertIn("memory limits rise from 56% to 156%", " ".join(answer["risks"]))
+
+
+main()
