@@ -26,7 +26,8 @@ std::string harm_text(const Recommendation& verdict);
 
 // "up to 2 more workloads can lose their quorum with one node, in 3 of 11 runs"
 std::string quorum_text(const QuorumHarm& harm);
-inline constexpr char kQuorumRemedy[] = "A topology spread constraint keeps the members apart.";
+inline constexpr char kQuorumRemedy[] =
+    "A topology spread constraint with DoNotSchedule and minDomains: 3 keeps the members apart.";
 
 // "the worst node's memory limits rise from 87% to 136% of its memory, which risks OOM kills"
 std::string overcommitment_text(const Overcommitment& limits);

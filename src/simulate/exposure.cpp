@@ -6,15 +6,14 @@
 #include <utility>
 
 #include "api/pod_request.hpp"
+#include "api/workload_kind.hpp"
 #include "cluster/predicates.hpp"
 #include "kube/objects/workload_name.hpp"
 
 namespace tightfit {
 
 bool is_stateful_member(const SnapshotPod& pod) {
-  const std::string_view kind = controller_name(pod).kind;
-  return !kind.empty() && kind != "ReplicaSet" && kind != "ReplicationController" &&
-         !has_replica_sets(kind) && !belongs_to_node(pod) && !ends_by_itself(pod);
+  return pod.controller && workload_kind_of(pod) == WorkloadKind::kStateful;
 }
 
 void Quorum::add(schedule::NodeId id, const SnapshotNode& node) {

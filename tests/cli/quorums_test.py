@@ -44,7 +44,7 @@ class Measures(unittest.TestCase):
         for kind, count in {"Cluster": 1, "ReplicaSet": 0, "ReplicationController": 0, "DaemonSet": 0, "Job": 0}.items():
             with self.subTest(kind):
                 self.assertEqual(self.now(cluster("aab", kind), "quorumsOnOneNode"), count)
-        self.assertEqual(self.now(cluster("aab", "Cluster", restartPolicy="Never"), "quorumsOnOneNode"), 0)
+        self.assertEqual(self.now(cluster("aab", "Workflow", restartPolicy="Never"), "quorumsOnOneNode"), 0)
 
     def test_zones(self):
         self.assertEqual(self.now(cluster("abc", zones="xxyz"), "quorumsInOneZone"), 1)

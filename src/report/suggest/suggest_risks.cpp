@@ -72,8 +72,9 @@ std::string quorum_remedy(const Option& option) {
   const auto risk = std::ranges::find(
       troubles, by_node ? Risk::Kind::kQuorumOnOneNode : Risk::Kind::kQuorumInOneZone, &Risk::kind);
   if (risk == troubles.end()) return kQuorumRemedy;
-  return fmt::format("Give {} a topology spread constraint.",
-                     listed_names(risk->workloads, kNamedAtRisk));
+  return fmt::format(
+      "Give {} a topology spread constraint over {}, with DoNotSchedule and minDomains: 3.",
+      listed_names(risk->workloads, kNamedAtRisk), by_node ? "nodes" : "zones");
 }
 
 std::vector<std::string> risk_sentences(const SuggestView& view, const Option& option) {
