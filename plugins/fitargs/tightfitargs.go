@@ -92,11 +92,14 @@ type RuleArgs struct {
 	ScarceResources *[]configv1.ResourceSpec `json:"scarceResources,omitempty"`
 }
 
-// IsOwn reports whether raw arguments are TightFitArgs, by their kind.
+// IsOwn reports whether raw arguments are TightFitArgs, by their kind or by the field policy.
 func IsOwn(text []byte) bool {
-	var identity metav1.TypeMeta
+	var identity struct {
+		metav1.TypeMeta
+		Policy any `json:"policy"`
+	}
 	return kjson.UnmarshalCaseSensitivePreserveInts(text, &identity) == nil &&
-		(identity.Kind == OwnKind || strings.HasPrefix(identity.APIVersion, "tightfit.dev/"))
+		(identity.Kind == OwnKind || strings.HasPrefix(identity.APIVersion, "tightfit.dev/") || identity.Policy != nil)
 }
 
 // DecodeOwn reads TightFitArgs, strictly.

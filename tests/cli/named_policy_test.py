@@ -41,7 +41,7 @@ class NamedPolicy(unittest.TestCase):
         for file in FILES:
             for text in config(profile(file.stem)), json.dumps(arguments(file.stem)):
                 got = [line for line in lines(text) if line != "plugins: null"]
-                self.assertEqual(got, lines(file.read_text()), f"{file.stem}: run configs/policies/embed.py")
+                self.assertEqual(got, lines(file.read_text()), f"{file.stem}: run configs/release/embed_policies.py")
                 self.assertEqual(scores(text), scores(file.read_text()), file.stem)
 
     def test_our_policies_are_strictly_valid_on_every_minor(self):
@@ -83,6 +83,16 @@ class NamedPolicy(unittest.TestCase):
                 done = run(ITEMS, "validate", "c", *flags, c=text)
                 self.assertEqual(done.returncode, 4)
                 self.assertRegex(done.stdout, rf"c:{line}:\d+: error: \S+{field}: {message}")
+
+    def test_a_missing_kind_is_named(self):
+        text = config({"pluginConfig": [{"name": "TightFit", "args": {"policy": "pack-gpus"}}]})
+        self.assertIn('kind: must be "TightFitArgs", got nothing', launch("validate", "-", input=text).stdout)
+
+    def test_the_stock_scheduler_ignores_a_policy(self):
+        for name in "pack-nodes", "pack-gpus":
+            done = launch("validate", "--strict", "--target", "upstream-1.37", "-", input=config(profile(name)))
+            self.assertEqual(done.returncode, 1, done.stdout)
+            self.assertRegex(done.stdout, r"warning: \S+pluginConfig\[0\].*TightFit")
 
     def test_suggest_starts_from_a_named_policy(self):
         text = config(profile("pack-gpus"), clientConnection={"kubeconfig": "scheduler.conf"})

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The policies pack pods with owners, keep their replicas apart, and need no editing for any kind of GPU."""
 import collections
+import json
 import unittest
 
 from launcher import ROOT, main
@@ -86,7 +87,7 @@ class Policies(unittest.TestCase):
         nodes = gpu_nodes(8, zones=2) + replicas("b", 1, ["g0"], GPU, "6")
         tainted = gpu_nodes(2) + replicas("b", 1, ["g0"], GPU, "6")
         tainted[0]["spec"]["taints"] = [{"key": "leaving", "effect": "PreferNoSchedule"}]
-        for policy, in_preferred, spread, beside_taint in [(each, [1, 1, 2], 3, {"g0": 1, "g1": 1}) for each in POLICIES] + [
+        for policy, in_preferred, spread, beside_taint in [(each, [1, 1, 2], 4, {"g0": 1, "g1": 1}) for each in POLICIES] + [
                 (each + "-0.3", [2, 2], 8, {"g1": 2}) for each in POLICIES]:
             in_zone = placed(nodes + replicas("a", 4, device=GPU, affinity=zone), policy)["a"]
             self.assertEqual(sorted(count for name, count in in_zone.items() if int(name[1]) % 2), in_preferred, policy)
@@ -144,19 +145,30 @@ class ReplicaRule(unittest.TestCase):
         size = "leaderworkerset.sigs.k8s.io/size"
         for kind, restart, fields, nodes in (
                 ("StrimziPodSet", "Always", {}, 4), ("Cluster", "Always", {}, 4), ("EtcdCluster", "Never", {}, 4),
-                ("ArangoDeployment", "Never", {}, 4), ("Pod", "Never", {}, 1), ("PyTorchJob", "OnFailure", {}, 1),
+                ("CouchbaseCluster", "Never", {}, 4), ("ArangoDeployment", "Never", {}, 4), ("Pod", "Never", {}, 1), ("PyTorchJob", "OnFailure", {}, 1),
                 ("PyTorchJob", "Always", {}, 1), ("RayCluster", "Always", {}, 1),
                 ("RayCluster", "Always", {"labels": {"ray.io/serve": "true"}}, 3),
                 ("StatefulSet", "Always", {"annotations": {size: "4"}}, 1),
                 ("StatefulSet", "Always", {"annotations": {size: "1"}}, 4)):
             items = gpu_nodes(6) + [meta(pod(f"a-{i}", owner=kind, cpu="8", restartPolicy=restart), **fields) for i in range(4)]
             self.assertEqual(len(placed(items, "pack-gpus")["a"]), nodes, (kind, fields))
+            redacted = json.loads(run(items, "snapshot", "--redact").stdout)["items"]
+            self.assertEqual([len(on) for on in placed(redacted, "pack-gpus").values()], [nodes], (kind, fields))
 
     def test_members_with_an_owner_each_count_by_their_service(self):
         items = gpu_nodes(6) + [owned(pod(f"a-{i}", cpu="8"), "PD", f"a-{i}", "core.pingcap.com/v1alpha1") for i in range(3)]
         self.assertEqual(len(placed(items, "pack-gpus")["a"]), 1)
         service = thing("v1", "Service", "a", spec={"selector": {"app": "a"}, "ports": [{"port": 80}]})
         self.assertEqual(len(placed([*items, service], "pack-gpus")["a"]), 3)
+
+    def test_a_deployment_of_one_keeps_its_anti_affinity_in_a_rollout(self):
+        term = {"topologyKey": "kubernetes.io/hostname", "labelSelector": {"matchLabels": {"app": "mon"}}}
+        apart = {"podAntiAffinity": {"preferredDuringSchedulingIgnoredDuringExecution": [{"weight": 1, "podAffinityTerm": term}]}}
+        items = [node(name) for name in "wxyz"]
+        for member, revision, on in ("a", "1", "w"), ("b", "1", "x"), ("c", "1", "y"), ("a", "2", ""):
+            made = meta(pod(f"mon-{member}{revision}", on, affinity=apart), labels={"app": "mon", "pod-template-hash": revision})
+            items.append(owned(made, "ReplicaSet", f"mon-{member}-{revision}"))
+        self.assertEqual(placed(items, "pack-gpus")["mon"], {"z": 1})
 
     def test_a_node_that_the_pod_cannot_use_sets_no_size(self):
         items = gpu_nodes(6) + replicas("a", 12, device=GPU, owner="Job")[1:]

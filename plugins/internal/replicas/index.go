@@ -108,7 +108,7 @@ func (x *Index) Facts(pod *v1.Pod, all []fwk.NodeInfo, byServices func() (map[st
 			replica.LoneNodes++
 		}
 	}
-	if replica.IsStateful = kind == stateful; !replica.IsStateful && x.deployments[own.deployment()] > 0 {
+	if replica.IsStateful = kind == stateful; !replica.IsStateful && (replica.Placed > 0 || x.deployments[own.deployment()] > 1) {
 		replica.OnlySpreadsItself, replica.SpreadsOverZones = preferences(pod)
 	}
 	if replica.Placed == 0 && !replica.OnlySpreadsItself {

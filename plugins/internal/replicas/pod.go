@@ -41,7 +41,7 @@ func kindOf(pod *v1.Pod) workloadKind {
 	switch owner := fitargs.OwnerKind(pod); {
 	case owner == "DaemonSet" || owner == "Node":
 		return ofNode
-	case owner == "EtcdCluster" || owner == "ArangoDeployment":
+	case strings.HasSuffix(owner, "Cluster") && owner != "RayCluster" || owner == "ArangoDeployment":
 		return stateful
 	case RunsToCompletion(pod) || IsGroupMember(pod) || strings.HasSuffix(owner, "Job"),
 		owner == "RayCluster" && pod.Labels["ray.io/serve"] != "true":

@@ -41,6 +41,10 @@ void Pseudonyms::assign_words() {
     // The first letter keeps the word's place among the namespaces default and kube-system.
     const char first = word < kDefaultWord ? 'b' : word <= "kube" ? 'j' : 'x';
     made_up = first + letter_code(number++, words_.size());
+    // The end of a controller's kind tells workers from replicas.
+    for (const std::string_view end : {"Job", "Cluster"}) {
+      if (word.ends_with(end)) made_up += end;
+    }
   }
 }
 

@@ -8,8 +8,11 @@ namespace tightfit {
 WorkloadKind workload_kind_of(const schedule::Pod& pod) noexcept {
   const std::string_view owner = pod.controller ? std::string_view(pod.controller->kind) : "";
   if (owner == "DaemonSet" || owner == "Node") return WorkloadKind::kOfNode;
-  // These operators replace failed members themselves, so their pods have restartPolicy: Never.
-  if (owner == "EtcdCluster" || owner == "ArangoDeployment") return WorkloadKind::kStateful;
+  // Some operators of databases replace failed members themselves, so their pods have
+  // restartPolicy: Never. Most have a kind such as EtcdCluster or CouchbaseCluster.
+  if ((owner.ends_with("Cluster") && owner != "RayCluster") || owner == "ArangoDeployment") {
+    return WorkloadKind::kStateful;
+  }
   if (pod.runs_to_completion || pod.is_group_member || owner.ends_with("Job")) {
     return WorkloadKind::kWorker;
   }

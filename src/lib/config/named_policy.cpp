@@ -15,6 +15,7 @@ namespace {
 
 struct NamedPolicy {
   std::string_view name;
+  std::array<std::string_view, 4> silenced;  // the lint rules that a comment in its file turns off
   std::string_view json;
 };
 
@@ -277,6 +278,13 @@ const Value* expand_bare_policy(const Value& args, std::deque<Value>& store, Fin
   PolicyExpander expander(args, store);
   const Value* const policy = expander.load(FieldPath(), findings);
   return policy == nullptr ? nullptr : expander.expand_bare(*policy);
+}
+
+bool policy_silences(std::string_view rest, std::string_view rule) {
+  if (rest.starts_with('"') || rest.starts_with('\'')) rest.remove_prefix(1);
+  return std::ranges::any_of(kNamedPolicies, [&](const NamedPolicy& each) {
+    return rest.starts_with(each.name) && std::ranges::count(each.silenced, rule) > 0;
+  });
 }
 
 Result<std::string> expanded_json(std::string_view text) {

@@ -23,7 +23,11 @@ const Value* expand_policies(const Value& root, std::deque<Value>& store, Findin
 // The profile's first entry of pluginConfig is the one that scores.
 const Value* expand_bare_policy(const Value& args, std::deque<Value>& store, Findings& findings);
 
-// Returns the result of one of these for a text, as JSON. Fails with kInvalidConfig if the text
+// Whether `rest` begins with the name of a policy whose file silences this lint rule. Pass the text
+// from a finding's position on.
+bool policy_silences(std::string_view rest, std::string_view rule);
+
+// Returns the result of an expansion for a text, as JSON. Fails with kInvalidConfig if the text
 // cannot be parsed or a name cannot be expanded. It checks nothing else.
 Result<std::string> expanded_json(std::string_view text);
 

@@ -182,7 +182,8 @@ const Value* check_plugin_args(std::string_view plugin, const Value& args, const
   Identity identity;
   if (!read_identity(args, path, source.json, findings, identity)) return nullptr;
   const bool own = plugin == "TightFit" && (identity.kind == kTightFitArgsKind ||
-                                            identity.api_version == kTightFitGroupVersion);
+                                            identity.api_version == kTightFitGroupVersion ||
+                                            args.find("policy") != nullptr);
   if (own) return check_tightfit_args(args, identity, path, source, findings) ? &args : nullptr;
   const std::string kind =
       (plugin == "TightFit" ? "NodeResourcesFit" : std::string(plugin)) + "Args";

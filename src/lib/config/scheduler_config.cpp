@@ -329,19 +329,13 @@ void check_bare_args(const Value& root, const Source& source, CheckedConfig& con
 void check_configuration(const Value* root, const Source& source, CheckedConfig& config) {
   config.decoded = true;
   const FieldPath top;
-  if (root != nullptr) {
-    config.expanded = expand_policies(*root, config.document.values, config.findings);
-    if (config.expanded != nullptr) config.document.root = root = config.expanded;
-    check_type(*root, kConfigurationType, top, source, config.findings);
-  }
+  if (root != nullptr) check_type(*root, kConfigurationType, top, source, config.findings);
   config.profiles = read_profiles(root, source, config.document.values, config.findings);
   validate_configuration(root, config.profiles, source, config.findings);
 }
 
-}  // namespace
-
-CheckedConfig check_scheduler_config(std::string_view text, Semantics semantics,
-                                     bool past_versions) {
+CheckedConfig check_text(std::string_view text, Semantics semantics, bool past_versions,
+                         bool expands) {
   CheckedConfig config(text);
   if (text.empty()) {
     check_configuration(nullptr, {text, false, semantics, false}, config);
@@ -368,8 +362,22 @@ CheckedConfig check_scheduler_config(std::string_view text, Semantics semantics,
   const bool go_on = findings.empty() && past_versions && is_old_version(identity.api_version);
   check_identity(root, "apiVersion", kGroupVersion, identity.api_version,
                  identity.api_version_value, findings);
-  if (findings.empty() || go_on) check_configuration(&root, source, config);
+  if (!findings.empty() && !go_on) return config;
+  if (expands) config.expanded = expand_policies(root, config.document.values, findings);
+  if (config.expanded != nullptr) config.document.root = config.expanded;
+  check_configuration(document.root, source, config);
   return config;
+}
+
+}  // namespace
+
+CheckedConfig check_scheduler_config(std::string_view text, Semantics semantics,
+                                     bool past_versions) {
+  return check_text(text, semantics, past_versions, /*expands=*/true);
+}
+
+CheckedConfig check_stock_scheduler_config(std::string_view text, Semantics semantics) {
+  return check_text(text, semantics, /*past_versions=*/true, /*expands=*/false);
 }
 
 }  // namespace tightfit

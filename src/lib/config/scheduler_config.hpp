@@ -32,6 +32,10 @@ struct CheckedConfig {
 CheckedConfig check_scheduler_config(std::string_view text, Semantics semantics = kDefaultSemantics,
                                      bool past_versions = false);
 
+// The same with `past_versions`, for a scheduler without TightFit. Such a scheduler expands no
+// policy.
+CheckedConfig check_stock_scheduler_config(std::string_view text, Semantics semantics);
+
 struct SchedulerConfig {
   // Why kube-scheduler would refuse it, in the order of the text. If there are any, ignore the
   // rest.

@@ -5,6 +5,7 @@
 #include <iterator>
 #include <utility>
 
+#include "config/named_policy.hpp"
 #include "rules/rules.hpp"
 #include "rules/templates.hpp"
 
@@ -27,7 +28,9 @@ void apply_rules(const RuleInput& input) {
 LintReport judge_text(std::string_view file, const EmbeddedConfig* embedded,
                       const LintOptions& options, MoreRules* more) {
   const std::string_view text = embedded != nullptr ? std::string_view(embedded->text) : file;
-  CheckedConfig config = check_scheduler_config(text, options.target.semantics, true);
+  CheckedConfig config = has_plugin(options, kTightFit)
+                             ? check_scheduler_config(text, options.target.semantics, true)
+                             : check_stock_scheduler_config(text, options.target.semantics);
   Problems problems(text);
   const RuleInput input{text, config, options, problems};
   lint_verdict(input, config.findings.take());
@@ -42,6 +45,10 @@ LintReport judge_text(std::string_view file, const EmbeddedConfig* embedded,
   report.silenced = apply_ignores(input, report.problems);
   if (more != nullptr) std::ranges::move(problems.take(), std::back_inserter(report.problems));
   if (config.expanded != nullptr) {
+    std::erase_if(report.problems, [&](const Finding& problem) {
+      return policy_silences(text.substr(std::min(problem.offset, text.size())),
+                             problem.rule->name);
+    });
     // An edit could be meant for a value of the policy, which is not in the text.
     for (Finding& problem : report.problems) problem.fix.clear();
   }

@@ -101,9 +101,11 @@ bool ReplicaFacts::read_pod(const Cycle& cycle) {
     pod_.lone_nodes += pods == 1 ? 1 : 0;
   }
   pod_.is_stateful = kind == WorkloadKind::kStateful;
-  // Some operators give each member a Deployment of its own. Its first pod keeps its preferences.
+  // Some operators give each member a Deployment of one replica. Its anti-affinity is meant for the
+  // other members, so it keeps its preferences, also beside the pod that it replaces.
+  const std::uint32_t deployment = cluster.facts().deployment_of(owner_);
   if (!pod_.is_stateful &&
-      cluster.replica_index().has_pods(cluster.facts().deployment_of(owner_))) {
+      (pod_.placed > 0 || cluster.replica_index().pods_of_all_revisions(deployment) > 1)) {
     read_preferences(cycle.pod, pod_);
   }
   return pod_.placed > 0 || pod_.only_spreads_itself;

@@ -31,8 +31,8 @@ class ReplicaIndex {
     return owner < owners_.size() ? owners_[owner].pods : kNone;
   }
   // Takes the result of PodFacts::deployment_of().
-  bool has_pods(std::uint32_t deployment) const {
-    return deployment < owners_.size() && owners_[deployment].pods_of_all_revisions > 0;
+  std::int32_t pods_of_all_revisions(std::uint32_t deployment) const {
+    return deployment < owners_.size() ? owners_[deployment].pods_of_all_revisions : 0;
   }
   bool is_empty(NodeId node) const {
     return node >= pods_on_node_.size() || pods_on_node_[node] == 0;
