@@ -28,11 +28,14 @@ import (
 // startedBy makes a scheduler as a main would, and begins two cycles. It returns the weights and the log.
 func startedBy(t *testing.T, main func(runtime.Registry) error, text string) (map[string]int32, string, error) {
 	t.Helper()
+	// TestMain has called Install, on which the other tests rely.
+	installed = nil
+	scheme.Scheme.AddTypeDefaultingFunc(&configv1.KubeSchedulerConfiguration{}, func(object any) {
+		schedv1.SetObjectDefaults_KubeSchedulerConfiguration(object.(*configv1.KubeSchedulerConfiguration))
+	})
 	defer func() {
 		installed = nil
-		scheme.Scheme.AddTypeDefaultingFunc(&configv1.KubeSchedulerConfiguration{}, func(object any) {
-			schedv1.SetObjectDefaults_KubeSchedulerConfiguration(object.(*configv1.KubeSchedulerConfiguration))
-		})
+		Install()
 	}()
 	registry := runtime.Registry{}
 	if err := main(registry); err != nil {

@@ -177,7 +177,7 @@ func sceneWithReplicas(random *rand.Rand) *scene.Scene {
 		switch hash := pick(random, "a1", "a1", "b2"); {
 		case fitargs.OwnerKind(&pod.Pod) == "PD":
 			pod.OwnerReferences[0].Name = name
-		case fitargs.OwnerKind(&pod.Pod) == "ReplicaSet" && pod.Namespace == "team-0":
+		case fitargs.OwnerKind(&pod.Pod) == "ReplicaSet" && pod.Obj().Namespace == "team-0":
 			pod.Label(appsv1.DefaultDeploymentUniqueLabelKey, hash).OwnerReferences[0].Name += "-" + hash
 		}
 		if i >= 30 {
@@ -197,7 +197,7 @@ func addTraits(random *rand.Rand, pod *st.PodWrapper, own *metav1.LabelSelector)
 	terms := func() []v1.WeightedPodAffinityTerm {
 		return []v1.WeightedPodAffinityTerm{{Weight: 1, PodAffinityTerm: v1.PodAffinityTerm{
 			LabelSelector: pick(random, own, own, own, &metav1.LabelSelector{MatchLabels: map[string]string{"app": "app-0"}}),
-			Namespaces:    pick(random, nil, nil, []string{pod.Namespace}, []string{"team-0", "team-1"}),
+			Namespaces:    pick(random, nil, nil, []string{pod.Obj().Namespace}, []string{"team-0", "team-1"}),
 			TopologyKey:   pick(random, v1.LabelHostname, v1.LabelHostname, v1.LabelHostname, v1.LabelTopologyZone, "rack")}}}
 	}
 	affinity := &v1.Affinity{}

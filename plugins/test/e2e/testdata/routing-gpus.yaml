@@ -38,12 +38,9 @@ data:
           - name: gpu.amd.com
             resource: amd.com/gpu
           ignoreAbsentResources: true
+          ignoreUnusableNodes: true
           kind: TightFitArgs
-          replicaLimits:
-          - maxPercent: 50
-            topologyKey: kubernetes.io/hostname
-          - maxPercent: 50
-            topologyKey: topology.kubernetes.io/zone
+          protectReplicas: true
           rules:
           - requests: nvidia.com/gpu
             scarceResources: []
@@ -104,9 +101,11 @@ data:
           - k8s.amazonaws.com/accelerator
           - karpenter.k8s.aws/instance-gpu-name
           scarceResources:
-          - name: nvidia.com/*
+          - avoidNodes: true
+            name: nvidia.com/*
             weight: 12
-          - name: amd.com/gpu
+          - avoidNodes: true
+            name: amd.com/gpu
             weight: 12
           scoringStrategy:
             resources:
