@@ -12,6 +12,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"tightfit.dev/plugins/cycleargs"
+	"tightfit.dev/plugins/internal/policies"
 )
 
 // InstallCycle does the same as Install with RewriteCycle, in the mode that the flag --tightfit-cycle has when a
@@ -45,6 +46,7 @@ func RewriteCycle(in *configv1.KubeSchedulerProfile, mode cycleargs.Mode) *confi
 	if !mentions(out, cycleargs.Name) {
 		place(out.Plugins, mode)
 	}
+	policies.AddTexts(out.PluginConfig)
 	text, err := json.Marshal(cycleargs.Args{Mode: mode, PluginConfig: out.PluginConfig})
 	if err != nil {
 		return in.DeepCopy()

@@ -22,6 +22,8 @@ import (
 	schedprofile "k8s.io/kubernetes/pkg/scheduler/profile"
 	st "k8s.io/kubernetes/pkg/scheduler/testing"
 
+	"tightfit.dev/plugins/cycleargs"
+	"tightfit.dev/plugins/fitargs"
 	"tightfit.dev/plugins/tightfit"
 )
 
@@ -100,5 +102,14 @@ func TestEveryKindOfMainStartsWithThePolicies(t *testing.T) {
 	}
 	if _, _, err := startedBy(t, withInstall, strings.Replace(named, "pack-gpus", "pack", 1)); err == nil {
 		t.Error("a scheduler starts with an unknown policy")
+	}
+}
+
+func TestNativeCycleGetsAvoidNodesOfTypedArguments(t *testing.T) {
+	entry := configv1.PluginConfig{Name: tightfit.Name}
+	entry.Args.Object = &fitargs.TightFitArgs{ScarceResources: []configv1.ResourceSpec{{Name: "a.io/b"}}, AvoidNodes: []string{"a.io/b"}}
+	profile := RewriteCycle(&configv1.KubeSchedulerProfile{Plugins: &configv1.Plugins{}, PluginConfig: []configv1.PluginConfig{entry}}, cycleargs.Native)
+	if got := string(profile.PluginConfig[1].Args.Raw); !strings.Contains(got, `{"name":"a.io/b","avoidNodes":true}`) {
+		t.Errorf("the cycle gets %s", got)
 	}
 }

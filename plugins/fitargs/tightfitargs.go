@@ -48,8 +48,8 @@ type TightFitArgs struct {
 	IgnoreAbsentResources bool                    `json:"ignoreAbsentResources,omitempty"`
 	IgnoreUnusableNodes   bool                    `json:"ignoreUnusableNodes,omitempty"`
 	ProtectReplicas       bool                    `json:"protectReplicas,omitempty"`
-	// AvoidNodes names the ScarceResources that have avoidNodes. DecodeOwn reads it from their entries, and MarshalJSON
-	// writes it there.
+	// AvoidNodes names the ScarceResources that have avoidNodes. DecodeOwn reads it from their entries, and Written
+	// puts it there. Without that call, json.Marshal leaves it out.
 	AvoidNodes []string `json:"-"`
 	// Policy names a ready-made policy. dropin.Install replaces it by that policy's settings, and Load refuses it.
 	Policy string `json:"policy,omitempty"`

@@ -3,7 +3,6 @@
 package fitargs
 
 import (
-	"encoding/json"
 	"slices"
 
 	configv1 "k8s.io/kube-scheduler/config/v1"
@@ -34,11 +33,12 @@ func (w *WrittenArgs) typed() *TightFitArgs {
 	return &args
 }
 
-// MarshalJSON writes the arguments as DecodeOwn reads them. It is safe for concurrent use.
-func (a TightFitArgs) MarshalJSON() ([]byte, error) {
-	written := WrittenArgs{plainArgs: plainArgs(a)}
+// Written returns the arguments in the form that DecodeOwn reads, for json.Marshal. It is safe for concurrent use.
+// TightFitArgs has no MarshalJSON, because a struct that embeds the type would inherit it and lose its own fields.
+func (a *TightFitArgs) Written() *WrittenArgs {
+	written := &WrittenArgs{plainArgs: plainArgs(*a)}
 	for _, each := range a.ScarceResources {
 		written.ScarceResources = append(written.ScarceResources, scarceResource{each, slices.Contains(a.AvoidNodes, each.Name)})
 	}
-	return json.Marshal(written)
+	return written
 }

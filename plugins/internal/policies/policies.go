@@ -11,6 +11,7 @@ import (
 	configv1 "k8s.io/kube-scheduler/config/v1"
 	"k8s.io/kubernetes/pkg/scheduler/apis/config/scheme"
 
+	"tightfit.dev/plugins/fitargs"
 	"tightfit.dev/plugins/internal/library"
 	"tightfit.dev/plugins/tightfit"
 )
@@ -50,7 +51,19 @@ func Expand(configuration *configv1.KubeSchedulerConfiguration) error {
 	return err
 }
 
+// AddTexts gives typed TightFitArgs their text, without which json.Marshal would leave out avoidNodes.
+func AddTexts(entries []configv1.PluginConfig) {
+	for i, entry := range entries {
+		if typed, _ := entry.Args.Object.(*fitargs.TightFitArgs); typed != nil && len(typed.AvoidNodes) > 0 {
+			entries[i].Args.Raw, _ = json.Marshal(typed.Written()) // Every value of this type has a text.
+		}
+	}
+}
+
 func expand(configuration *configv1.KubeSchedulerConfiguration) error {
+	for _, profile := range configuration.Profiles {
+		AddTexts(profile.PluginConfig)
+	}
 	text, err := json.Marshal(configuration)
 	if err != nil {
 		return err
