@@ -282,8 +282,9 @@ const Value* expand_bare_policy(const Value& args, std::deque<Value>& store, Fin
 
 bool policy_silences(std::string_view rest, std::string_view rule) {
   if (rest.starts_with('"') || rest.starts_with('\'')) rest.remove_prefix(1);
+  const std::string_view name = rest.substr(0, rest.find_first_of("\"' \t\r\n,}"));
   return std::ranges::any_of(kNamedPolicies, [&](const NamedPolicy& each) {
-    return rest.starts_with(each.name) && std::ranges::count(each.silenced, rule) > 0;
+    return name == each.name && std::ranges::count(each.silenced, rule) > 0;
   });
 }
 
