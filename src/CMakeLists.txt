@@ -2,6 +2,10 @@
 include(GNUInstallDirs)
 include(CMakePackageConfigHelpers)
 
+if(TIGHTFIT_CHECKED OR TIGHTFIT_SANITIZE)
+  add_compile_definitions(TIGHTFIT_ASSERTIONS)  # see lib/base/require.hpp
+endif()
+
 # A target is a set of folders, so a new file needs no line here. Included, not added as a
 # subdirectory: the rest of this file uses its variables.
 include(lib/CMakeLists.txt)
@@ -17,7 +21,8 @@ if(NOT BUILD_SHARED_LIBS)
   target_link_libraries(tightfit_schedule PUBLIC tightfit)
 endif()
 
-# What only a desk needs. For another architecture only with simdjson's source: Debian's library of
+# The libraries of the command line and of hpa.h.
+# For another architecture only with simdjson's source: Debian's library of
 # that architecture would replace this machine's.
 set(DESK OFF)
 if((TIGHTFIT_SIMDJSON OR NOT CMAKE_CROSSCOMPILING) AND (TIGHTFIT_HPA OR (NOT BUILD_SHARED_LIBS AND

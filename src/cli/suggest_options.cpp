@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "cli/suggest_options.hpp"
 
+#include "base/require.hpp"
 #include "cli/log.hpp"
 #include "cli/simulate_options.hpp"
 #include "cli/todays_scheduler.hpp"
@@ -44,6 +45,7 @@ void SuggestOptions::choose_release(Invocation& invocation) const {
 Result<const SuggestionRun*, Failure> SuggestOptions::search(const Snapshot& snapshot,
                                                              const Prices& prices,
                                                              Invocation& invocation) const {
+  TIGHTFIT_REQUIRE(!snapshot.nodes.empty());
   const Semantics semantics = invocation.semantics;
   SuggestionRun& run = keep_until_exit(SuggestionRun());
   run.input = std::make_unique<SuggestionInput>(snapshot, prices, semantics);

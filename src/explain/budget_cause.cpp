@@ -7,6 +7,7 @@
 #include <set>
 
 #include "api/label_selector.hpp"
+#include "base/require.hpp"
 #include "cluster/predicates.hpp"
 
 namespace tightfit {
@@ -54,6 +55,7 @@ BudgetCause::MoreReplicas more_replicas(const Snapshot& snapshot, const Workload
 }  // namespace
 
 BudgetCause find_budget_cause(const Snapshot& snapshot, const schedule::DisruptionBudget& budget) {
+  TIGHTFIT_REQUIRE(budget.selector.has_value());
   using enum BudgetCause::Kind;
   BudgetCause cause;
   cause.budget = &budget;

@@ -7,12 +7,12 @@
 #include <string_view>
 
 #include "api/label_selector.hpp"
+#include "api/selector_reader.hpp"
 #include "base/text.hpp"
 #include "core/semantics.hpp"
 #include "document/document.hpp"
 #include "document/findings.hpp"
 #include "hpa/api_autoscaler.hpp"
-#include "kube/schema/object_document.hpp"
 
 namespace tightfit::hpa {
 

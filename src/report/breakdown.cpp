@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <span>
 
+#include "base/require.hpp"
 #include "core/arithmetic.hpp"
 
 namespace tightfit {
@@ -20,6 +21,7 @@ std::int64_t sum_of_parts(std::span<const Breakdown::Part> parts) {
 }  // namespace
 
 std::string breakdown_text(const Breakdown& breakdown, std::size_t most) {
+  TIGHTFIT_REQUIRE(breakdown.amount_text != nullptr);
   std::vector<Breakdown::Part> parts = breakdown.parts;
   std::erase_if(parts, [](const Breakdown::Part& part) { return part.amount <= 0; });
   std::ranges::stable_sort(parts, std::greater<>(), &Breakdown::Part::amount);

@@ -8,6 +8,7 @@
 #include <map>
 #include <variant>
 
+#include "base/require.hpp"
 #include "base/shell_word.hpp"
 #include "base/text.hpp"
 #include "explain/causes.hpp"
@@ -52,6 +53,7 @@ std::string holder_remark(const Holder& holder) {
 
 // REQUIRES: the scheduler's pod is known.
 std::string scheduler_pod_text(const IdleScheduler& idle) {
+  TIGHTFIT_REQUIRE(idle.pod != nullptr);
   const std::string pod = "The scheduler's pod " + pod_title(*idle.pod);
   if (idle.pod->state == PodState::kPending) return pod + " is Pending itself: explain that pod.";
   std::string text = pod + (idle.is_ready ? " is Ready." : " is not Ready.");

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "base/require.hpp"
 #include "cluster/workloads.hpp"
 #include "report/explain_words.hpp"
 
@@ -29,6 +30,7 @@ std::string crowding_advice(const Crowding& crowding) {
 }
 
 std::string loss_text(const PlacementVerdict& placement) {
+  TIGHTFIT_REQUIRE(placement.loss.exists());
   std::vector<std::string> titles;
   for (const SnapshotPod* pod : placement.victims) {
     const std::string title = workload_title(workload_name(*pod));

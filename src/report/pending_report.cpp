@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <string>
 
+#include "base/require.hpp"
 #include "base/shell_word.hpp"
 #include "base/text.hpp"
 #include "explain/pending_pods.hpp"
@@ -90,6 +91,7 @@ std::string pending_headline(const std::vector<const SnapshotPod*>& pods,
 
 Answer pending_report(SnapshotCluster& cluster, const std::vector<const SnapshotPod*>& pods,
                       const Configuration& configuration, const OutputStyle& style) {
+  TIGHTFIT_REQUIRE(!pods.empty());
   constexpr std::size_t kCausesInTable = 10;
   Answer out;
   std::vector<PendingGroup> groups;

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <utility>
 
+#include "base/require.hpp"
 #include "cluster/predicates.hpp"
 #include "disruption/autoscaler/karpenter_shapes.hpp"
 #include "kube/objects/autoscaler_names.hpp"
@@ -62,6 +63,7 @@ bool may_cost_less(const Offer& offer, const SnapshotNode& node, bool has_prices
 
 Consolidation Consolidator::judge(schedule::Cluster& cluster, const Candidate& candidate,
                                   GroupLimits limits) const {
+  TIGHTFIT_REQUIRE(cluster.has_checkpoint());
   const SnapshotNode& node = *candidate.node;
   limits.count(std::string(value_at(node.labels, kNodePoolLabel)), node, -1);
   const Money cost = offers.cost_of(node, candidate.price);

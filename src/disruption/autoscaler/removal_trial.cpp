@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "base/require.hpp"
 #include "cluster/replacement.hpp"
 #include "disruption/autoscaler/cluster_autoscaler_rules.hpp"
 #include "disruption/autoscaler/removal.hpp"
@@ -247,6 +248,7 @@ bool NodeRemoval::takes_pods(NodeId to, NodeId from) const {
 }
 
 std::string NodeRemoval::why_nowhere(const schedule::Pod& pod, NodeId emptied) {
+  TIGHTFIT_REQUIRE(cluster_.has_checkpoint());
   const schedule::Profile& profile = configuration_.profiles.front();
   for (const NodeId node : order_) {
     if (!cluster_.node(node).exists || (node != emptied && takes_pods(node, emptied))) continue;

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <set>
 
+#include "base/require.hpp"
 #include "cluster/node_fit.hpp"
 #include "cluster/predicates.hpp"
 #include "disruption/autoscaler/removal_trial.hpp"
@@ -47,6 +48,7 @@ void add_budget_cause(const Snapshot& snapshot, Blocker& blocker) {
 
 // REQUIRES: a pod is stuck.
 Blocker stuck_blocker(const NodeRemoval::Moves& moves) {
+  TIGHTFIT_REQUIRE(moves.stuck != nullptr);
   if (moves.by_preference) return preference_blocker(*moves.stuck);
   Blocker blocker{&keep::kNoPlaceToMovePods, moves.stuck, moves.why, moves.remedy};
   if (moves.stuck->terminating) {

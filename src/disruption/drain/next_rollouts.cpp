@@ -6,6 +6,7 @@
 #include <tuple>
 #include <utility>
 
+#include "base/require.hpp"
 #include "cluster/creation.hpp"
 #include "cluster/node_fit.hpp"
 
@@ -112,6 +113,7 @@ NextRollouts::NextRollouts(const Scene& scene, const Configuration& configuratio
 }
 
 const schedule::Pod* NextRollouts::roll_out(const Restart& restart, const PodIds& moved) {
+  TIGHTFIT_REQUIRE(schedulers_.cluster().has_checkpoint());
   const std::size_t profile = restart.pods.back()->profile;
   const auto replicas = std::ssize(restart.pods);
   std::int64_t updated = 0;

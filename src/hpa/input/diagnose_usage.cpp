@@ -8,6 +8,7 @@
 #include <unordered_map>
 #include <utility>
 
+#include "base/require.hpp"
 #include "core/arithmetic.hpp"
 #include "hpa/input/diagnose.hpp"
 #include "hpa/input/scaling_steps.hpp"
@@ -300,6 +301,7 @@ class DecidingMetric {
 }  // namespace
 
 void diagnose_usage(const DiagnosedSync& sync, Diagnosis& diagnosis) {
+  TIGHTFIT_REQUIRE(sync.explanation.decision.winner != kNoMetric);
   DecidingMetric(sync, diagnosis).diagnose();
 }
 

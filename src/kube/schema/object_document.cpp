@@ -14,12 +14,4 @@ ReadObject read_document(const Document& document, const Value& object, const Fi
                                                            kind, otherwise);
 }
 
-std::optional<schedule::LabelSelector> read_label_selector(const Value& selector) {
-  std::vector<Finding> errors;
-  ValueReport report(errors, 0);
-  ObjectFields<ValueNode, ValueReport> fields(kDefaultSemantics, report);
-  return SchedulingSchema<ValueNode, ValueReport>(fields).label_selector(ValueNode(&selector, true),
-                                                                         FieldPath());
-}
-
 }  // namespace tightfit

@@ -16,7 +16,4 @@ ReadObject read_document(const Document& document, const Value& object, const Fi
                          std::string_view kind, Semantics semantics, std::vector<Finding>& errors,
                          std::optional<ObjectKind> otherwise = std::nullopt);
 
-// Reads a metav1.LabelSelector. Invalid parts count as absent.
-std::optional<schedule::LabelSelector> read_label_selector(const Value& selector);
-
 }  // namespace tightfit

@@ -12,13 +12,14 @@
 
 #include "api/label_selector.hpp"
 #include "api/quantity.hpp"
+#include "api/selector_reader.hpp"
 #include "base/names.hpp"
+#include "base/require.hpp"
 #include "base/text.hpp"
 #include "kube/objects/pod_security.hpp"
 #include "kube/schema/field_rules.hpp"
 #include "kube/schema/hooks.hpp"
 #include "kube/schema/manifest_check.hpp"
-#include "kube/schema/object_document.hpp"
 #include "manifest/api_types.hpp"
 
 namespace tightfit::validation {
@@ -472,6 +473,7 @@ void check_rules(const Value& object, const FieldPath& path, std::string_view ki
 }
 
 FixedFields fixed_fields(const Value& object, std::string_view kind) {
+  TIGHTFIT_REQUIRE(kind == "StatefulSet" || kind == "Job");
   using validation::Spot;
   std::vector<ManifestError> unused;
   const Spot root(object, "", unused);

@@ -6,9 +6,12 @@
 #include <numeric>
 #include <utility>
 
+#include "base/require.hpp"
+
 namespace tightfit {
 
 std::uint16_t rounded_amount(std::int64_t amount) noexcept {
+  TIGHTFIT_REQUIRE(amount >= 0);
   constexpr int kDigits = 10;
   const int dropped =
       std::max(64 - std::countl_zero(static_cast<std::uint64_t>(amount)) - kDigits, 0);

@@ -3,12 +3,14 @@
 
 #include <array>
 
+#include "base/require.hpp"
 #include "core/score_bands.hpp"
 
 namespace tightfit {
 
 void limit_replicas(std::span<const std::int32_t> max_percents, std::int32_t placed,
                     std::span<const std::int32_t> counts, std::span<std::uint8_t> scores) noexcept {
+  TIGHTFIT_REQUIRE(max_percents.size() <= kMostReplicaLimits);
   std::array<std::int64_t, kMostReplicaLimits> most{};
   for (std::size_t limit = 0; limit < max_percents.size(); ++limit) {
     most[limit] = most_replicas(placed, max_percents[limit]);

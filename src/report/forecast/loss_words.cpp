@@ -5,6 +5,7 @@
 
 #include <array>
 
+#include "base/require.hpp"
 #include "base/text.hpp"
 #include "report/explain_words.hpp"
 
@@ -32,6 +33,7 @@ constexpr std::array<DelayWords, 4> kDelayWords = {{
 }  // namespace
 
 Statement control_plane_text(const LossResult& loss) {
+  TIGHTFIT_REQUIRE(loss.control_plane.has_value());
   using Cause = ControlPlaneFailure::Cause;
   const auto [cause, members, left] = *loss.control_plane;
   if (cause == Cause::kNoApiServer) {

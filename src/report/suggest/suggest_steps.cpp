@@ -6,6 +6,7 @@
 
 #include <algorithm>
 
+#include "base/require.hpp"
 #include "base/text.hpp"
 #include "report/render/page.hpp"
 #include "report/suggest/suggest_report.hpp"
@@ -162,6 +163,7 @@ std::vector<std::string> script_lines(const SuggestView& view, const StepSection
 }
 
 std::string steps_file(const SuggestView& view) {
+  TIGHTFIT_REQUIRE(!view.advice.routes.empty());
   const auto paragraph = [](const std::string& text) {
     return text.empty() ? "" : "\n" + wrapped("", markdown_text(text), 0);
   };

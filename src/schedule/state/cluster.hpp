@@ -129,6 +129,7 @@ class Cluster {
   void rollback();
   // Keeps the changes. An outer checkpoint can still roll them back.
   void commit();
+  bool has_checkpoint() const { return !checkpoints_.empty(); }
 
   // Takes a pod off its node for a while. It does not count until it is put back, but keeps its
   // devices, as in preemption.

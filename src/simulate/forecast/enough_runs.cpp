@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "base/require.hpp"
 #include "simulate/paired_runs.hpp"
 
 namespace tightfit {
@@ -33,6 +34,7 @@ bool can_end_early(const Forecaster& forecaster) {
 }
 
 bool runs_suffice(const Forecaster& forecaster, const std::vector<ComparedConfiguration>& so_far) {
+  TIGHTFIT_REQUIRE(so_far.front().runs.size() >= 2);
   using enum MeasureId;
   const std::size_t nodes = forecaster.measurer().scene().node_count();
   const std::optional<std::size_t> cost = cost_place(forecaster);

@@ -5,6 +5,7 @@
 #include <cmath>
 #include <tuple>
 
+#include "base/require.hpp"
 #include "simulate/forecast/forecast.hpp"
 
 namespace tightfit {
@@ -67,6 +68,7 @@ std::optional<std::size_t> cost_place(const Forecaster& forecaster) {
 }
 
 JobWait job_wait_of(const Forecaster& forecaster, const ComparedConfiguration& runs) {
+  TIGHTFIT_REQUIRE(forecaster.find(MeasureId::kMeanJobWaitSeconds).has_value());
   const auto mean = [&](MeasureId id) {
     return std::llround(mean_of(runs.column(*forecaster.find(id))));
   };

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <numeric>
 
+#include "base/require.hpp"
 #include "base/text.hpp"
 #include "base/time.hpp"
 #include "explain/phrases.hpp"
@@ -95,6 +96,7 @@ void doubt_requests(const JobHistory& history, std::vector<std::string>& doubts)
 }  // namespace
 
 std::vector<std::string> history_doubts(const JobHistory& history) {
+  TIGHTFIT_REQUIRE(!history.runs.empty());
   const std::int64_t jobs = std::ssize(history.runs);
   std::vector<std::string> doubts;
   for (const ReadColumn& each : history.columns) {

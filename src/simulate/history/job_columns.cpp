@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "api/single_node.hpp"
+#include "base/require.hpp"
 #include "base/text.hpp"
 #include "document/scalar_parsers.hpp"
 #include "simulate/history/duration_text.hpp"
@@ -314,6 +315,7 @@ std::string with_quantity_suffix(std::string_view amount, bool is_binary) {
 }
 
 Result<JobColumns, TableCell> find_job_columns(const TableRow& heading, const TableRow& first) {
+  TIGHTFIT_REQUIRE(is_job_heading(heading));
   return ColumnFinder(heading, first).find();
 }
 

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "base/require.hpp"
 #include "schedule/plugins/plugins.hpp"
 #include "simulate/loop/pod_specs.hpp"
 
@@ -409,6 +410,7 @@ void ClusterState::evict(PodIndex pod) {
 }
 
 void ClusterState::complete(PodIndex index) {
+  TIGHTFIT_REQUIRE(pods_[index].is_active());
   LivePod& pod = pods_[index];
   LiveWorkload& workload = workloads_[pod.workload];
   pod.run_time = 0;

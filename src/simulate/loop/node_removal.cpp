@@ -6,6 +6,7 @@
 #include <span>
 #include <utility>
 
+#include "base/require.hpp"
 #include "cluster/replacement.hpp"
 #include "cluster/taints.hpp"
 #include "disruption/autoscaler/removal.hpp"
@@ -165,6 +166,7 @@ bool ClusterAutoscaler::is_still_stuck(const ClusterState& state, schedule::Sche
 // Takes the expendable pods away. REQUIRES: an open Trial.
 ClusterAutoscaler::Plan ClusterAutoscaler::begin_trial(ClusterState& state,
                                                        schedule::Schedulers& schedulers) const {
+  TIGHTFIT_REQUIRE(state.cluster().has_checkpoint());
   for (std::size_t i = 0; has_expendable_pods_ && i < state.pods().size(); ++i) {
     const LivePod& pod = state.pods()[i];
     if (pod.node != schedule::kNoNode && !rules_.sees(facts_, *pod.spec)) {
@@ -188,6 +190,7 @@ ClusterAutoscaler::Plan ClusterAutoscaler::begin_trial(ClusterState& state,
 // REQUIRES: an open Trial, which keeps the moves if all pods find a place.
 bool ClusterAutoscaler::try_moves(ClusterState& state, schedule::NodeId node,
                                   const std::vector<PodIndex>& leaving, Plan& plan) {
+  TIGHTFIT_REQUIRE(state.cluster().has_checkpoint());
   std::list<schedule::Pod> with_volumes;
   std::vector<const schedule::Pod*> pods = as_they_run(state, leaving, with_volumes);
   NodeStatus& status = statuses_[node];

@@ -8,6 +8,7 @@
 #include <optional>
 #include <set>
 
+#include "base/require.hpp"
 #include "cluster/node_fit.hpp"
 #include "simulate/loop/controllers.hpp"
 
@@ -158,6 +159,7 @@ std::vector<Expansion> estimate_all(ClusterState& state, std::vector<Demand>& de
 // Returns the kinds of which some pod got a place. REQUIRES: an open Trial.
 std::set<const schedule::Pod*> place_on_booting(ClusterState& state, std::vector<Demand>& demand,
                                                 const std::vector<NodeId>& booting) {
+  TIGHTFIT_REQUIRE(state.cluster().has_checkpoint());
   std::set<const schedule::Pod*> helped;
   if (booting.empty()) return helped;
   std::vector<std::size_t> pods;                                  // their places in the demand

@@ -4,6 +4,7 @@
 
 #include <set>
 
+#include "base/require.hpp"
 #include "base/version.hpp"
 #include "explain/phrases.hpp"
 #include "simulate/suggest/scheduler_steps.hpp"
@@ -126,6 +127,7 @@ void upgrade_release(const ChartPlan& plan, const ToolArgument& values, Procedur
 }  // namespace
 
 void add_chart_steps(const SuggestedFiles& made, Procedure& out) {
+  TIGHTFIT_REQUIRE(made.chart.has_value());
   const ChartPlan& plan = *made.chart;
   if (plan.is_too_old) {
     out.steps.push_back(

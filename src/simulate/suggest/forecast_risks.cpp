@@ -6,6 +6,7 @@
 #include <map>
 #include <utility>
 
+#include "base/require.hpp"
 #include "cluster/budgets.hpp"
 #include "cluster/placeholders.hpp"
 #include "cluster/protection.hpp"
@@ -88,6 +89,7 @@ std::vector<std::string> usually_troubled(const Plan& plan,
 }
 
 OptionRisks find_forecast_risks(const Plan& unchanged, const Plan& plan, bool starts_evicting) {
+  TIGHTFIT_REQUIRE(unchanged.runs() > 0 && plan.runs() > 0);
   const loop::ClusterState& state = plan.forecaster->cluster().state;
   OptionRisks risks{.runs = std::min(unchanged.runs(), plan.runs()),
                     .stopping = usually_troubled(plan, &Troubles::short_of_pods)};

@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "base/require.hpp"
 #include "base/text.hpp"
 #include "simulate/suggest/suggestion.hpp"
 
@@ -90,6 +91,7 @@ void change_scheduler_file(const Candidate& candidate, const std::string& file, 
 }  // namespace
 
 void add_configuration_steps(const StepContext& context, Procedure& out) {
+  TIGHTFIT_REQUIRE(context.option.changes.candidate() != 0);
   const Situation& cluster = *context.suggestion.situation;
   const Candidate& candidate = context.suggestion.tried_of(context.option).candidate;
   if (context.uses_chart) return add_chart_steps(context.files, out);

@@ -5,6 +5,7 @@
 #include <map>
 #include <utility>
 
+#include "base/require.hpp"
 #include "simulate/forecast/enough_runs.hpp"
 #include "simulate/forecast/scale_down_forecast.hpp"
 #include "simulate/suggest/forecast_risks.hpp"
@@ -423,6 +424,7 @@ bool is_large(const SuggestionInput& input, const SuggestionOptions& options) {
 
 void search_options(const SuggestionInput& input, const SuggestionOptions& options,
                     const std::vector<Policies>& routes, Suggestion& made) {
+  TIGHTFIT_REQUIRE(!made.tried.empty() && made.forecaster);
   Int128 monthly = 0;
   for (const SnapshotNode& node : input.scene.snapshot().nodes) {
     monthly += monthly_cost(input.measurer.prices(), node);

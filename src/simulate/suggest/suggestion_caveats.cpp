@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "base/require.hpp"
 #include "cluster/scheduler_names.hpp"
 #include "explain/not_considered.hpp"
 #include "explain/phrases.hpp"
@@ -81,6 +82,7 @@ Caveats caveats_over_time(const Suggestion& suggestion) {
 }  // namespace
 
 std::vector<Configuration> leading_configurations(const Suggestion& suggestion) {
+  TIGHTFIT_REQUIRE(!suggestion.options.empty());
   return {suggestion.situation->today.configuration,
           suggestion.tried[suggestion.lead].candidate.configuration};
 }

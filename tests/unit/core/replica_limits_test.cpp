@@ -19,6 +19,7 @@ Scores limited(const Numbers& percents, std::int32_t placed, const Numbers& coun
 
 TEST(ReplicaLimits, RoundTheShareUp) {
   EXPECT_EQ(most_replicas(0, 1), 1);
+  EXPECT_EQ(most_replicas(999, ReplicaLimit().max_percent), 0);
   EXPECT_EQ(most_replicas(1, 50), 1);
   EXPECT_EQ(most_replicas(2, 50), 2);
   EXPECT_EQ(most_replicas(INT32_MAX, 100), std::int64_t{1} << 31);
@@ -67,6 +68,12 @@ TEST(ReplicaLimits, ComeFirstAndPackingDecidesAmongTheRest) {
     expect_order(exceeded, scores, limited(percents, 1, counts, scores));
   }
 }
+
+#if defined(TIGHTFIT_ASSERTIONS)
+TEST(ReplicaLimits, TestBuildsCheckThePrecondition) {
+  EXPECT_DEATH(limited(Numbers(kMostReplicaLimits + 1, 50), 1, {}, {}), "precondition failed");
+}
+#endif
 
 }  // namespace
 }  // namespace tightfit::replica_limits_test
