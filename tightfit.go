@@ -12,7 +12,7 @@ import (
 	"io/fs"
 )
 
-//go:embed include/tightfit/tightfit.h src/schedule
+//go:embed include/tightfit/tightfit.h include/tightfit/hpa.h src/hpa src/schedule src/threads
 //go:embed src/lib/api src/lib/base src/lib/capi src/lib/choice src/lib/config src/lib/core src/lib/document
 //go:embed src/lib/kernels src/lib/manifest src/lib/rules src/lib/table
 var sources embed.FS

@@ -94,13 +94,6 @@ build_library() {
     cmake --build --preset test --target tightfit --parallel "$(setup_jobs)"
 }
 
-# The part for autoscaling reads objects, which needs more packages.
-build_autoscaling() {
-  cd "$root" &&
-    cmake --preset test -DTIGHTFIT_TESTS=OFF -DTIGHTFIT_HPA=ON &&
-    cmake --build --preset test --target tightfit_hpa --parallel "$(setup_jobs)"
-}
-
 build_example() {
   mkdir -p "$root/build/demo" &&
     gcc -std=c99 -O2 -Wall -I"$root/include" "$root/configs/examples/score_two_nodes.c" \
@@ -177,8 +170,6 @@ cd "$root/plugins"
 version="$(./kubernetes-version.sh)"
 must "building tightfit-scheduler" "$logs/tightfit-scheduler.log" \
   go build -v -ldflags "-w $version" -o "$bin/" ./cmd/tightfit-scheduler
-setup_packages "$logs/setup.log" "${SETUP_CLI[@]}"
-must "building the library for autoscaling" "$logs/autoscaling.log" build_autoscaling
 must "building tightfit-autoscaler" "$logs/tightfit-autoscaler.log" \
   go build -v -ldflags "-w $version" -o "$bin/" ./cmd/tightfit-autoscaler
 must "building kube-scheduler" "$logs/kube-scheduler.log" \

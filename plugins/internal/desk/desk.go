@@ -1,28 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package desk decides for horizontal pod autoscalers with the library of include/tightfit/hpa.h. It links the
-// archive that CMake builds, apart from package capi, because the scheduler does not need it.
+// Package desk decides for horizontal pod autoscalers with the library of include/tightfit/hpa.h. It compiles that
+// library's sources, apart from package capi, because the scheduler does not need them.
 package desk
 
 /*
-#cgo CFLAGS: -I${SRCDIR}/../../../include
-#cgo LDFLAGS: ${SRCDIR}/../../../build/release/libtightfit_hpa.a ${SRCDIR}/../../../build/release/libtightfit.a
-#cgo !linux LDFLAGS: -lyaml -lc++
-#cgo linux LDFLAGS: -Wl,-Bstatic -lyaml -lstdc++ -Wl,-Bdynamic -lm -static-libgcc -Wl,-z,relro -Wl,-z,now -Wl,-z,noexecstack
+#cgo CPPFLAGS: -I${SRCDIR}/../../../src -I${SRCDIR}/../../../src/lib -I${SRCDIR}/../../../include -D_FORTIFY_SOURCE=2
+#cgo CXXFLAGS: -std=c++20 -O2 -g0 -DNDEBUG -fvisibility=hidden -fvisibility-inlines-hidden -fstack-protector-strong
 #include <tightfit/hpa.h>
 */
 import "C"
 
 import (
 	"encoding/json"
-	"errors"
 	"fmt"
 	"time"
 	"unsafe"
-)
 
-// LibSum is the sha256 of the archive, so that Go's cache notices another one: see package loader.
-var LibSum string
+	_ "tightfit.dev"                          // the sources
+	_ "tightfit.dev/plugins/internal/library" // the readers of texts
+)
 
 // Options are the controller's flags, and the minor of the Kubernetes release whose rules apply.
 type Options struct {
@@ -41,9 +38,6 @@ type Autoscaler struct {
 
 // New returns an autoscaler that has no object yet. The caller closes it.
 func New(o Options) (*Autoscaler, error) {
-	if C.tightfit_hpa_abi_version()>>16 != C.TIGHTFIT_HPA_ABI_MAJOR || C.tightfit_hpa_abi_version() < C.TIGHTFIT_HPA_ABI_VERSION {
-		return nil, errors.New("the linked library of hpa.h is older than its header")
-	}
 	// For the library 0 is the default.
 	milliseconds := func(d time.Duration) C.int64_t { return C.int64_t(max(d.Milliseconds(), 1)) }
 	options := C.tightfit_hpa_options{
