@@ -15,8 +15,9 @@ set(CMAKE_VISIBILITY_INLINES_HIDDEN ON)
 function(tightfit_flags target)
   tightfit_unity(${target})
   # In a unity build a file's own constants look like shadowed globals of its neighbours.
+  # With GCC, all builds warn alike, so that the preset dev accepts what the merge checks accept.
   set(shadow -Wshadow)
-  if(CMAKE_UNITY_BUILD)
+  if(CMAKE_UNITY_BUILD OR CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     set(shadow $<$<CXX_COMPILER_ID:GNU>:-Wshadow=local>)
   endif()
   target_compile_options(${target} PRIVATE -Wall -Wextra -Wpedantic ${shadow} -Wconversion
