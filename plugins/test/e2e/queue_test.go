@@ -52,6 +52,8 @@ const (
 	nativeLimits   = "native, replica limits of pack-gpus-0.3"
 )
 
+const behindServices = "behind Services"
+
 // floorProfile neither filters nor scores. It has the native cycle's bound on bindings in flight, without which it would
 // spend more time on new connections than the native cycle does on its choice.
 const floorProfile = `profiles:
@@ -117,7 +119,7 @@ func TestQueueIsDrained(t *testing.T) {
 		})
 	}
 	limits := contender{nativeLimits, ours, policyProfile(t, "former/pack-gpus-0.3"), "--tightfit-cycle=native"}
-	compareQueues(t, "behind Services", queue{pods: waiting}, append(all[:4:4], limits))
+	compareQueues(t, behindServices, queue{pods: waiting}, append(all[:4:4], limits))
 	compareQueues(t, "replicas", queue{pods: asReplicas(waiting)}, []contender{limits, {nativePackGPUs, ours, packGPUsProfile(t), limits.flags}})
 }
 
@@ -185,19 +187,23 @@ func compareQueues(t *testing.T, kind string, waiting queue, schedulers []conten
 // reportRatios gives the ratios of CPU time, each taken within a round.
 func reportRatios(t *testing.T, kind string, isFull bool, made map[string]drained) {
 	var gates struct {
-		OfInTree     float64 `json:"of_in_tree"`
-		FullFaster   float64 `json:"full_faster"`
-		OfFloor      float64 `json:"of_floor"`
-		ClaimsFaster float64 `json:"claims_faster"`
-		PoolFaster   float64 `json:"pool_faster"`
-		OfSpreading  float64 `json:"limits_of_spreading"`
-		OfLimits     float64 `json:"rule_of_limits"`
+		OfInTree       float64 `json:"of_in_tree"`
+		FullFaster     float64 `json:"full_faster"`
+		OfFloor        float64 `json:"of_floor"`
+		ClaimsFaster   float64 `json:"claims_faster"`
+		ServicesFaster float64 `json:"services_faster"`
+		PoolFaster     float64 `json:"pool_faster"`
+		OfSpreading    float64 `json:"limits_of_spreading"`
+		OfLimits       float64 `json:"rule_of_limits"`
 	}
 	if *queueGates != "" {
 		must(t, timing.ReadGates(*queueGates, "queue", &gates))
 	}
 	if kind == claimForPool {
 		gates.ClaimsFaster = gates.PoolFaster
+	}
+	if kind != behindServices {
+		gates.ServicesFaster = 0
 	}
 	if !isFull {
 		gates.FullFaster = 0
@@ -207,7 +213,7 @@ func reportRatios(t *testing.T, kind string, isFull bool, made map[string]draine
 		least, most float64 // 0: no gate
 	}{{oursSample, inTreeSample, 0, gates.OfInTree}, {inTreeAll, nativeCycle, gates.FullFaster, 0}, {nativeCycle, floor, 0, gates.OfFloor},
 		{inTreeSample, nativePackGPUs, gates.ClaimsFaster, 0}, {nativeLimits, nativeCycle, 0, gates.OfSpreading},
-		{nativePackGPUs, nativeLimits, 0, gates.OfLimits}} {
+		{nativePackGPUs, nativeLimits, 0, gates.OfLimits}, {inTreeSample, nativeCycle, gates.ServicesFaster, 0}} {
 		over, under := made[ratio.over].cpuMillis, made[ratio.under].cpuMillis
 		if over == nil || under == nil {
 			continue

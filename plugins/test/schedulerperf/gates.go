@@ -34,10 +34,21 @@ type gates struct {
 	Services   float64 `json:"services"`   // the same, for thousands of pods of a Service
 	ScoreTime  float64 `json:"score_time"` // the most of our default build
 	NativeCPU  float64 `json:"native_cpu"` // the most of the native cycle
+	// Gains replace NativeCPU for the workloads that the manual cites.
+	Gains []struct {
+		Test      string  `json:"test"`
+		Nodes     int     `json:"nodes"`
+		NativeCPU float64 `json:"native_cpu"`
+	} `json:"gains"`
 }
 
 func (g gates) verdict(w workload, made rounds) error {
 	var missed []error
+	for _, gain := range g.Gains {
+		if gain.Test == w.test && gain.Nodes == w.nodes {
+			g.NativeCPU = gain.NativeCPU
+		}
+	}
 	if w.services {
 		g.Throughput = g.Services
 	}

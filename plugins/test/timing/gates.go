@@ -3,12 +3,14 @@
 package timing
 
 import (
+	"bytes"
 	"encoding/json"
 	"fmt"
 	"os"
 )
 
 // ReadGates reads the bounds of the entry with this name in a file of gates. Its errors name the file.
+// A gate that `into` lacks is an error, because a misspelt gate would check nothing.
 func ReadGates(path, name string, into any) error {
 	text, err := os.ReadFile(path)
 	if err != nil {
@@ -22,7 +24,9 @@ func ReadGates(path, name string, into any) error {
 		return fmt.Errorf("%s: no gates under %q", path, name)
 	}
 	if text, err = json.Marshal(boundsOf(file[name])); err == nil {
-		err = json.Unmarshal(text, into)
+		decoder := json.NewDecoder(bytes.NewReader(text))
+		decoder.DisallowUnknownFields()
+		err = decoder.Decode(into)
 	}
 	if err != nil {
 		return fmt.Errorf("%s: %w", path, err)

@@ -24,4 +24,7 @@ func TestGatesAreBoundsAndNotGoals(t *testing.T) {
 	if want := []gate{{100000, 1.5}, {1, 2}}; err != nil || !slices.Equal(got, want) {
 		t.Errorf("got %v and %v, want %v", got, err, want)
 	}
+	if err := ReadGates(path, "some", new([]struct{ Nodes, Ration float64 })); err == nil {
+		t.Error("a gate that nothing reads is accepted")
+	}
 }
