@@ -54,19 +54,20 @@ class Mutant(NamedTuple):
 
 
 def blank(source):
-    """The source with comments, preprocessor lines and strings blanked, of the same length."""
+    """The source with comments, preprocessor lines, checks of compile time and strings blanked, of the same length."""
     def spaces(match):
         return re.sub(r"[^\n]", " ", match[0])
     source = re.sub(r"//[^\n]*", spaces, source)
     source = re.sub(r"^#[^\n]*", spaces, source, flags=re.MULTILINE)
+    source = re.sub(r"^static_assert.*?;$|^consteval .*?^}", spaces, source, flags=re.MULTILINE | re.DOTALL)
     return re.sub(r'"(?:[^"\\\n]|\\.)*"', lambda match: '"' * len(match[0]), source)
 
 
-def parenthesis_end(source, begin):
+def parenthesis_end(source, begin, pair="()"):
     """The position after the parenthesis that closes the one at `begin`."""
     depth = 0
     for at in range(begin, len(source)):
-        depth += {"(": 1, ")": -1}.get(source[at], 0)
+        depth += {pair[0]: 1, pair[1]: -1}.get(source[at], 0)
         if depth == 0:
             return at + 1
     raise ValueError("a parenthesis is not closed")

@@ -23,8 +23,8 @@ constexpr Dividend<T> operator/(T value, Away) {
 }
 
 template <typename T, typename U>
-constexpr auto operator/(Dividend<T> dividend, U divisor) {
-  static_assert(!std::floating_point<T> && !std::floating_point<U>);
+requires(!std::floating_point<T> && !std::floating_point<U>) constexpr auto operator/(
+    Dividend<T> dividend, U divisor) {
   const auto quotient = dividend.value / divisor;
   if (dividend.value % divisor == 0) return quotient;
   return (dividend.value < 0) == (divisor < 0) ? quotient + 1 : quotient - 1;

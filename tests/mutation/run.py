@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """Changes src/lib/core in one place at a time (every comparison, operator, constant, condition, rounding
-and saturation, see mutants.py) and runs its tests: one of them has to fail. Mutants that no test can
+and saturation, see mutants.py) and runs its unit tests: one of them has to fail. Mutants that no test can
 tell apart stand in survivors.txt, each with the reason why it is equivalent.
 
 Works in a copy in a temporary folder; TIGHTFIT_JOBS is the number of compilers at a time.
@@ -9,6 +9,8 @@ Exit status: 0 when exactly the mutants in survivors.txt live, 1 when another li
 killed or gone, 2 for wrong arguments, 3 when the unchanged sources do not pass, 130 interrupted.
 """
 import argparse
+import collections
+import concurrent.futures
 import os
 import pathlib
 import resource
@@ -17,17 +19,16 @@ import signal
 import subprocess
 import sys
 import tempfile
-import time
 
 sys.dont_write_bytecode = True  # do not change the tree
+import switches  # noqa: E402
 from mutants import mutants  # noqa: E402
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 KNOWN = ROOT / "tests/mutation/survivors.txt"
-COPIED = ("src/lib/base", "src/lib/core", "tests/unit/core", "tests/golden/scorer_raw_test.cpp",
-          "tests/golden/data/scorer_raw.jsonl", "tests/property", "tests/support", "tests/mutation")
-# CPU seconds that a mutant's tests may take: several times what the unchanged ones do.
-MAX_CPU_SECONDS = 120
+COPIED = ("src/lib/base", "src/lib/core", "tests/unit/core", "tests/support", "tests/mutation")
+# A mutant whose tests take so many times the CPU time of the unchanged ones hangs.
+PATIENCE = 3
 KILLED, SURVIVED, NOT_COMPILED = "killed", "survived", "does not compile"
 
 
@@ -76,49 +77,70 @@ class Copy:
     def build(self, check=False):
         return self.run(["cmake", "--build", self.folder / "build", "-j", str(self.jobs)], check)
 
-    def test(self, check=False):
-        def limit():
-            resource.setrlimit(resource.RLIMIT_CPU, (MAX_CPU_SECONDS, MAX_CPU_SECONDS))
-            resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
-        environment = {**os.environ, "GTEST_FAIL_FAST": "1", "TIGHTFIT_SEED": "1",
-                       "ASAN_OPTIONS": "detect_leaks=0", "UBSAN_OPTIONS": "halt_on_error=1"}
-        return self.run([self.folder / "build/core_tests"], check, env=environment,
-                        preexec_fn=limit)
+    def test(self, number=0):
+        """Runs the tests with this mutant of switches.py. Several may run at once."""
+        environment = {**os.environ, "GTEST_FAIL_FAST": "1", "TIGHTFIT_SEED": "1", "TIGHTFIT_MUTANT": str(number),
+                       "ASAN_OPTIONS": "detect_leaks=0:symbolize=0:hard_rss_limit_mb=2000",
+                       "UBSAN_OPTIONS": "halt_on_error=1"}
+        command = ["prlimit", f"--cpu={self.seconds}", "--core=0", self.folder / "build/core_tests"]
+        return subprocess.run(command, env=environment, capture_output=True, check=False)
 
-    def outcome(self, path, source, mutant):
-        text = mutant.apply(source)
-        if "::mutation::" in mutant.text:
-            text = text.replace("\n#include", '\n#include "mutation/rounding.hpp"\n#include', 1)
-        (self.folder / path).write_text(text)
-        try:
-            if not self.build():
-                return NOT_COMPILED
-            return SURVIVED if self.test() else KILLED
-        finally:
+    def outcome(self, number=0):
+        return SURVIVED if self.test(number).returncode == 0 else KILLED
+
+    def check_original(self):
+        self.seconds = "unlimited"
+        before = sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2])
+        done = self.test()
+        if done.returncode != 0:
+            sys.stderr.buffer.write((done.stdout + done.stderr)[-4000:])
+            sys.exit(3)
+        self.seconds = round(PATIENCE * (sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2]) - before) + 1)
+
+    def together(self, todo):
+        """Yields the outcomes of mutants that one build can hold."""
+        numbered = dict(enumerate(todo, 1))
+        sources = {path: source for path, source, _ in todo}
+        while True:
+            for path, source in sources.items():
+                own = {number: each[2] for number, each in numbered.items() if each[0] == path}
+                (self.folder / path).write_text(switches.with_switches(source, own))
+            if self.build():
+                break
+            wrong = switches.not_compiled(self.log.read_text())
+            if not wrong:
+                self.build(check=True)
+            yield from [(numbered.pop(number), NOT_COMPILED) for number in wrong]
+        self.check_original()
+        with concurrent.futures.ThreadPoolExecutor(int(self.jobs)) as pool:
+            yield from zip(numbered.values(), pool.map(self.outcome, numbered))
+        for path, source in sources.items():
             (self.folder / path).write_text(source)
+
+    def outcomes(self, paths):
+        """Yields each mutant of the files as (path, source, mutant), with its outcome."""
+        # In one build, each copy of a caller would instantiate all copies of a header's template.
+        for suffix in ".cpp", ".hpp":
+            sources = {path: (self.folder / path).read_text() for path in paths if path.endswith(suffix)}
+            todo = [(path, source, mutant) for path, source in sources.items() for mutant in mutants(source)]
+            alone = [each for each in todo if not switches.can_switch(*each[1:])]
+            if todo:
+                yield from self.together([each for each in todo if each not in alone])
+            for path, source, mutant in alone:
+                (self.folder / path).write_text(mutant.apply(source))
+                yield (path, source, mutant), self.outcome() if self.build() else NOT_COMPILED
+                (self.folder / path).write_text(source)
 
 
 def check(copy, paths):
     """Runs all mutants of the files; prints those that live, and returns them and the counts."""
-    counts, alive = {KILLED: 0, SURVIVED: 0, NOT_COMPILED: 0}, set()
-    todo = [(path, mutant) for path in paths for mutant in mutants((ROOT / path).read_text())]
-    started = time.monotonic()
-    for number, (path, mutant) in enumerate(todo, 1):
-        source = (ROOT / path).read_text()
-        if sys.stderr.isatty():
-            sys.stderr.write(f"\r\033[K{number} of {len(todo)}  {counts[SURVIVED]} alive  "
-                             f"{time.monotonic() - started:.0f} s  {path}")
-            sys.stderr.flush()
-        outcome = copy.outcome(path, source, mutant)
+    counts, alive = collections.Counter(), set()
+    for (path, source, mutant), outcome in copy.outcomes(paths):
         counts[outcome] += 1
         if outcome == SURVIVED:
             before, after = mutant.lines(source)
             alive.add((path, before, after))
-            if sys.stderr.isatty():
-                sys.stderr.write("\r\033[K")
             print(f"{path}:{mutant.line_number(source)}\n- {before}\n+ {after}", flush=True)
-    if sys.stderr.isatty():
-        sys.stderr.write("\r\033[K")
     return alive, counts
 
 
@@ -137,8 +159,6 @@ def main():
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(130))
     with tempfile.TemporaryDirectory(prefix="tightfit-mutation-") as folder:
         copy = Copy(pathlib.Path(folder), os.environ.get("TIGHTFIT_JOBS") or os.cpu_count())
-        copy.build(check=True)
-        copy.test(check=True)
         alive, counts = check(copy, paths)
     for path, before, after in sorted(alive - known):
         print(f"no test notices, and survivors.txt does not tell why: {path}\n- {before}\n+ {after}")

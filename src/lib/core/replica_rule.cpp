@@ -47,7 +47,7 @@ std::vector<std::uint16_t> ranks_by(std::span<const Concern> list, const Replica
   return ranks;
 }
 
-constexpr std::size_t rank_count(std::size_t concerns) {
+consteval std::size_t rank_count(std::size_t concerns) {
   std::size_t count = 1;
   for (; concerns > 0; --concerns) count *= kConcernLevels;
   return count;

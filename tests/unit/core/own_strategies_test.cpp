@@ -161,5 +161,18 @@ TEST(StandsFor, TheLongestNameWins) {
   EXPECT_TRUE(stands_for(policy, 3, kGpu)) << "scarce resources compete among themselves";
 }
 
+TEST(Pairing, ComparesWithTheScarcerOfCpuAndMemory) {
+  const Policy policy = tightfit::make_policy({resource(kGpu, Type::kPairing, 1)});
+  EXPECT_EQ(score_of(policy, {8, 10, 10}, {0, 7, 1}, {0, 1, 1}), 20);
+  EXPECT_EQ(score_of(policy, {8, 10, 10}, {0, 1, 6}, {0, 1, 1}), 30);
+  EXPECT_EQ(score_of(policy, {8, 10, 10}, {0, 1, kMax}, {0, 1, 1}), 0);
+}
+
+TEST(OwnStrategies, CountASingleDevice) {
+  EXPECT_EQ(best_fit(0, 1, 1), 0);
+  EXPECT_EQ(free_percent(0, 1), 100);
+  EXPECT_EQ(scarce(0, 1), 0);
+}
+
 }  // namespace
 }  // namespace tightfit

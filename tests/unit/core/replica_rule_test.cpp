@@ -14,7 +14,7 @@ namespace tightfit::replica_rule_test {
 namespace {
 
 using Scores = std::vector<std::uint8_t>;
-using Order = std::vector<int>;
+using Order = std::array<int, 8>;
 
 // The formulas of docs/tightfitargs.md, with unbounded amounts.
 Order order_of(const Replica& pod, const ReplicaNode& at, bool before) {
@@ -52,6 +52,21 @@ std::vector<ReplicaNode> random_nodes(std::mt19937& random, Replica& pod) {
   return nodes;
 }
 
+// `explain` reports every concern that weighs more than 0.
+TEST(ReplicaRule, WeighsEachConcernFromZero) {
+  const auto weights = [](const Replica& pod, const ReplicaNode& node) {
+    std::vector<unsigned> all;
+    for (const Concern concern : kInPlaceOfSpreading) all.push_back(weigh(concern, pod, node));
+    all.push_back(weigh(Concern::kQuorumInZone, pod, node));
+    return all;
+  };
+  EXPECT_EQ(weights({}, {}), std::vector<unsigned>(9, 0));
+  EXPECT_EQ(weights({.placed = 9}, {9, 9, true, true, true}),
+            (std::vector<unsigned>{1, 1, 2, 1, 0, 1, 2, 1, 0}));
+  EXPECT_EQ((Order{ReplicaNode().on_node, ReplicaNode().in_zone}), Order());
+  rank_before_preferences({}, {}, {});
+}
+
 TEST(ReplicaRule, OrdersNodesAsTheFormulasDo) {
   std::mt19937 random(1);
   for (int round = 0; round < 5000; ++round) {
@@ -62,11 +77,17 @@ TEST(ReplicaRule, OrdersNodesAsTheFormulasDo) {
     Scores second(nodes.size());
     rank_after_preferences(pod, nodes, first);
     rank_before_preferences(pod, nodes, second);
+    std::vector<Order> before;
+    std::vector<Order> after;
+    for (const ReplicaNode& node : nodes) {
+      before.push_back(order_of(pod, node, true));
+      after.push_back(order_of(pod, node, false));
+    }
     for (std::size_t a = 0; a < nodes.size(); ++a) {
       bool is_best = true;
       for (std::size_t b = 0; b < nodes.size(); ++b) {
-        is_best &= order_of(pod, nodes[a], true) <= order_of(pod, nodes[b], true);
-        const bool wins = order_of(pod, nodes[a], false) < order_of(pod, nodes[b], false);
+        is_best &= before[a] <= before[b];
+        const bool wins = after[a] < after[b];
         ASSERT_TRUE(!wins || first[a] > first[b]) << round;
         ASSERT_EQ(deciding_concern(kAfterPreferences, pod, nodes[a], nodes[b]).has_value(), wins);
       }

@@ -43,5 +43,11 @@ TEST(SaturatingSubtract, StopsAtTheEndsOfInt64) {
   }
 }
 
+TEST(Saturated, StopsAtTheEndsOfInt64) {
+  EXPECT_EQ(saturated(Int128{kMax} + 1), kMax);
+  EXPECT_EQ(saturated(Int128{kMin} - 1), kMin);
+  EXPECT_EQ(saturated(-7), -7);
+}
+
 }  // namespace
 }  // namespace tightfit
