@@ -13,9 +13,8 @@ source plugins/go-flags.sh
 bench/gates.py hpa
 cmake --preset release >/dev/null
 cmake --build --preset release --target tightfit_hpa tightfit_cli --parallel "$(setup_jobs)" >&2
-digest="$(plugins/internal/loader/ldflags.sh)"
 program="$(mktemp -d)"
 trap 'rm -rf "$program"' EXIT
-(cd plugins && go build -tags hpabench -ldflags "$digest" -o "$program/hpabench" ./test/hpabench)
+(cd plugins && go build -tags hpabench -o "$program/hpabench" ./test/hpabench)
 grep -E -m 3 "cpu family|model	|model name" /proc/cpuinfo || true
 "$program/hpabench" --gates bench/gates.json --tightfit build/release/bin/tightfit "$@"

@@ -13,7 +13,7 @@ source ./go-flags.sh
 grep -m 1 "model name" /proc/cpuinfo || true
 echo '| nodes | pods | first binding, s | over in-tree | the same in CPU time | filling the engine, s | peak MiB | in-tree | request |'
 echo '|---|---|---|---|---|---|---|---|---|'
-go test -vet=off -count=1 -v -timeout=0 -run '^TestNewLeader$' -ldflags "$(internal/loader/ldflags.sh)" ./test/e2e -args \
+go test -vet=off -count=1 -v -timeout=0 -run '^TestNewLeader$' -ldflags "-w $(./kubernetes-version.sh)" ./test/e2e -args \
   -tightfit.leader-pods="${1:-50000}" -tightfit.leader-rounds="${2:-3}" -tightfit.leader-gates="$PWD/../bench/gates.json" |
   sed -unE 's/^ +[a-z]+_test.go:[0-9]+: //p; /^ *--- FAIL|^(ok|FAIL)/p'
 go test -vet=off -run '^$' -bench '^BenchmarkRefill$' -benchtime 5x ./cycle | grep -E '^(Benchmark|FAIL)'

@@ -15,7 +15,7 @@ source ./go-flags.sh
 ../bench/gates.py queue
 grep -m 1 "model name" /proc/cpuinfo || true
 printf '| new pods | scheduler | pods per second | CPU per pod, ms |\n|---|---|---|---|\n'
-go test -vet=off -count=1 -v -timeout=0 -run '^TestQueue(WithClaims)?IsDrained$' -ldflags "$(internal/loader/ldflags.sh)" ./test/e2e -args \
+go test -vet=off -count=1 -v -timeout=0 -run '^TestQueue(WithClaims)?IsDrained$' -ldflags "-w $(./kubernetes-version.sh)" ./test/e2e -args \
   -tightfit.queue-nodes="${1:-2000}" -tightfit.queue-running="${2:-1000}" -tightfit.queue-pods="${3:-1000}" -tightfit.queue-rounds="${4:-9}" \
   -tightfit.queue-rows="${5:-}" -tightfit.queue-qps="${6:-5000}" -tightfit.queue-gates="$PWD/../bench/gates.json" |
   sed -unE 's/^ +queue[a-z]*_test.go:[0-9]+: //p; /^ *--- FAIL|^(ok|FAIL)/p'

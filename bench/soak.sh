@@ -8,4 +8,4 @@ set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../plugins"
 # shellcheck source=plugins/go-flags.sh
 source ./go-flags.sh
-go test -vet=off -count=1 -v -timeout=0 -run '^TestSoak$' -ldflags "$(internal/loader/ldflags.sh)" ./test/e2e -args -tightfit.soak-pods="${1:-200000}"
+go test -vet=off -count=1 -v -timeout=0 -run '^TestSoak$' -ldflags "-w $(./kubernetes-version.sh)" ./test/e2e -args -tightfit.soak-pods="${1:-200000}"

@@ -16,6 +16,30 @@ endif()
 set(CMAKE_POSITION_INDEPENDENT_CODE OFF)
 add_compile_options(-fPIE)
 
+# A test has one label, which joins some of these words with hyphens. `ctest -L WORD` selects by them.
+#   quick, long  `bash tests/run.sh` runs the quick tests, and --ci adds the long ones
+#   huge         takes too long under sanitizers
+#   library      tests only the C++ that a scheduler contains
+#   core         checks the documented and the recorded scores
+#   threads      starts threads
+# GoogleTest's discovery cannot pass a list of labels. The target WORD_tests builds what a word needs.
+function(tightfit_needed_by label target)
+  string(REPLACE "-" ";" words ${label})
+  foreach(word ${words})
+    if(NOT TARGET ${word}_tests)
+      add_custom_target(${word}_tests)
+    endif()
+    add_dependencies(${word}_tests ${target})
+  endforeach()
+endfunction()
+
+# tightfit_add_test(NAME LABEL TARGET COMMAND...)
+function(tightfit_add_test name label target)
+  add_test(NAME ${name} COMMAND ${ARGN})
+  set_tests_properties(${name} PROPERTIES LABELS ${label})
+  tightfit_needed_by(${label} ${target})
+endfunction()
+
 # Simple implementations of the same functions, which tests and fuzz targets compare with.
 add_library(test_oracle STATIC support/oracle.cpp support/quantity_oracle.cpp)
 tightfit_flags(test_oracle)
@@ -69,7 +93,7 @@ target_precompile_headers(test_forced_kernel PRIVATE <gtest/gtest.h> <algorithm>
 target_link_libraries(test_forced_kernel PRIVATE test_support)
 
 # A GoogleTest executable that can use the library's internal functions; one ctest entry per test.
-function(tightfit_test name library)
+function(tightfit_test name label library)
   add_executable(${name} ${ARGN})
   tightfit_flags(${name})
   target_precompile_headers(${name} REUSE_FROM test_forced_kernel)
@@ -78,7 +102,9 @@ function(tightfit_test name library)
   if(TIGHTFIT_SANITIZE)
     set(timeout 1200)  # some property tests take minutes in this build
   endif()
-  gtest_discover_tests(${name} TEST_PREFIX "${name}." DISCOVERY_TIMEOUT 60 PROPERTIES TIMEOUT ${timeout})
+  gtest_discover_tests(${name} TEST_PREFIX "${name}." DISCOVERY_TIMEOUT 60
+    PROPERTIES TIMEOUT ${timeout} LABELS ${label})
+  tightfit_needed_by(${label} ${name})
 endfunction()
 
 # One executable per folder of units. ctest starts it once for each test.
@@ -86,22 +112,25 @@ file(GLOB UNIT_FOLDERS CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR}/un
 foreach(folder ${UNIT_FOLDERS})
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS unit/${folder}/*_test.cpp)
   # Tests of the scoring library link only that.
-  set(library tightfit)
+  set(kind quick-library tightfit)
   if(folder MATCHES "^(kube|simulate|lint|explain|report)$")
-    set(library test_desk_support)
+    set(kind quick test_desk_support)
   elseif(folder STREQUAL "hpa")
-    set(library tightfit_input)
+    set(kind quick tightfit_input)
   elseif(folder STREQUAL "schedule")
-    set(library tightfit_schedule)
+    set(kind quick-library tightfit_schedule)
   endif()
   if(sources)
-    tightfit_test(unit_${folder} ${library} ${sources})
+    tightfit_test(unit_${folder} ${kind} ${sources})
   endif()
 endforeach()
+if(TIGHTFIT_CHECKED OR TIGHTFIT_SANITIZE)
+  target_compile_definitions(unit_core PRIVATE TIGHTFIT_ASSERTIONS)
+endif()
 # The files of unit/hpa with tests that start threads, which are all that tests/run.sh needs under the
 # thread sanitizer.
 if(TIGHTFIT_SANITIZE STREQUAL "thread")
-  tightfit_test(threads_hpa tightfit_input unit/hpa/explain_cluster_test.cpp
+  tightfit_test(threads_hpa quick-threads tightfit_input unit/hpa/explain_cluster_test.cpp
     unit/hpa/parallel_sync_test.cpp unit/hpa/replay_test.cpp)
 endif()
 # Most of these compile in the time of one, because what takes long is the JSON library.
@@ -109,13 +138,13 @@ file(GLOB GOLDEN_TESTS CONFIGURE_DEPENDS golden/*_test.cpp)
 set(GOLDEN_SCORER_TESTS ${GOLDEN_TESTS})
 list(FILTER GOLDEN_SCORER_TESTS INCLUDE REGEX "/(args_validation|documented_scores|scorer_raw|scores)_test")
 list(REMOVE_ITEM GOLDEN_TESTS ${GOLDEN_SCORER_TESTS})
-tightfit_test(golden_scorer tightfit ${GOLDEN_SCORER_TESTS})
-tightfit_test(golden test_desk_support ${GOLDEN_TESTS})
+tightfit_test(golden_scorer quick-library-core tightfit ${GOLDEN_SCORER_TESTS})
+tightfit_test(golden quick test_desk_support ${GOLDEN_TESTS})
 # Apart from the others, because tightfit.hpp and the library's inside have classes of the same names.
 file(GLOB HEADER_TESTS CONFIGURE_DEPENDS header/*_test.cpp)
-tightfit_test(header tightfit ${HEADER_TESTS})
+tightfit_test(header quick-library tightfit ${HEADER_TESTS})
 file(GLOB PROPERTY_TESTS CONFIGURE_DEPENDS property/*_test.cpp)
-tightfit_test(property tightfit ${PROPERTY_TESTS})
+tightfit_test(property quick-library tightfit ${PROPERTY_TESTS})
 
 if(TIGHTFIT_CLI)
   add_subdirectory(cli)
@@ -130,7 +159,7 @@ elseif(CMAKE_SYSTEM_PROCESSOR MATCHES "^(aarch64|arm64)$")
   list(APPEND KERNELS neon)
 endif()
 foreach(kernel ${KERNELS})
-  add_test(NAME kernel.${kernel}.batch COMMAND property --gtest_filter=Batch.*)
+  tightfit_add_test(kernel.${kernel}.batch quick-library property property --gtest_filter=Batch.*)
   set_tests_properties(kernel.${kernel}.batch PROPERTIES
     ENVIRONMENT TIGHTFIT_KERNEL=${kernel} TIMEOUT 300
     SKIP_REGULAR_EXPRESSION "this machine cannot run the kernel")

@@ -3,7 +3,7 @@
 """usage: coverage.py BUILD FOLDER...
 
 Prints line and branch coverage of folders below src/ from the counters that a build with --coverage
-has left in BUILD; tests/coverage.sh makes them. Exit status 1 when a folder has less than 95 % of its
+has left in BUILD; the step coverage makes them. Exit status 1 when a folder has less than 95 % of its
 lines or 90 % of its branches.
 
 What only an exception takes is left out: the edge that a throwing call leaves by, and with it the one

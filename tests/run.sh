@@ -93,8 +93,10 @@ for step in "${steps[@]}"; do
   case "$step" in
     helm) needs_promtool=1 ;;
     style) packages+=("${SETUP_STYLE[@]}") ;;
-    cpp | asan | install) packages+=("${SETUP_SHELLS[@]}") ;;
+    cpp | asan) packages+=("${SETUP_SHELLS[@]}") ;;
+    install) packages+=("${SETUP_SHELLS[@]}" gdb:gdb) ;;
     lint | analyzer) packages+=("${SETUP_LINT[@]}") ;;
+    fuzz) packages+=("${SETUP_FUZZ[@]}") ;;
     clang) packages+=("${SETUP_LIBCXX[@]}") ;;
     instructions) packages+=("${SETUP_COUNTING[@]}") ;;
     emulation) packages+=("${SETUP_EMULATION[@]}") ;;
@@ -104,7 +106,7 @@ for step in "${steps[@]}"; do
   esac
   case "$step" in
     core | build | cpp | limits | subproject | asan | tsan | analyzer | policies | clang | shared | instructions | pages) ;;
-    warnings | conda) ;;
+    warnings | conda | core-mutation | coverage | fuzz) ;;
     *) needs_go=1 ;;
   esac
 done
@@ -139,19 +141,21 @@ status=0
 wait "$progress_child" || status=1
 progress_child=""
 
-# Adds up the tests of ctest, go test -v and plugins/test/upstream, and says what was left out.
+# Adds up the tests of ctest, pytest, go test -v and plugins/test/upstream, and says what was left out.
+# Where ctest runs pytest, it has counted each file as one test already.
 summary="$(for step in "${steps[@]}"; do
   [[ ! -e "$step.log" ]] || awk -v step="$step" '
     match($0, /out of [0-9]+$/) { total += substr($0, RSTART + 7) }
+    /^[0-9]+ (passed|failed)/ { total += $1 + ($4 ~ /^passed/ ? $3 : 0) - (step != "limits" && step != "docs") }
     /^ *--- (PASS|FAIL): / { total++ }
     /^upstream tests: [0-9]+ of [0-9]+/ { total += $5 }
     /^ *--- SKIP: | \(Skipped\)$/ { print step ": skipped " $3 }
-    / (scores compared|trees|texts)[:,] |^(kernel|emulated:|skipped:) / { sub(/^ +/, ""); print step ": " $0 }
+    / (scores compared|trees|texts)[:,] |^(kernel|emulated:|skipped:|SKIPPED) / { sub(/^ +/, ""); print step ": " $0 }
     END { if (total) print step ": " total " tests" }' "$step.log"
 done)"
 printf '\n%s\n' "$summary"
 # CTest does not show why a test was skipped.
-if [[ -z "${TIGHTFIT_DATA:-}" && "$summary" == *": skipped"* ]]; then
+if [[ -z "${TIGHTFIT_DATA:-}" && "$summary" == *": "@(skipped|SKIPPED)* ]]; then
   echo "Tests that read a public trace are skipped without TIGHTFIT_DATA: see docs/results.md."
 fi
 awk -F '[ms ]+' 'FNR == 2 {

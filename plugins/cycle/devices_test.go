@@ -25,6 +25,7 @@ import (
 	"tightfit.dev/plugins/cycleargs"
 	"tightfit.dev/plugins/internal/engine"
 	"tightfit.dev/plugins/internal/shadow"
+	"tightfit.dev/plugins/test/long"
 	"tightfit.dev/plugins/test/twins"
 	"tightfit.dev/plugins/tightfit"
 )
@@ -168,6 +169,7 @@ func (g *gpuScene) churn(t *testing.T, pods int) (bound int) {
 
 // The engine and kube-scheduler agree about every node for pods with claims, whichever of the two decides.
 func TestSeededClaims(t *testing.T) {
+	long.Test(t)
 	const podsOfScene = 50
 	useShadowFraction(t, 1)
 	var compared, chosen float64

@@ -15,6 +15,7 @@ import (
 
 	"tightfit.dev/plugins/cycleargs"
 	"tightfit.dev/plugins/internal/engine"
+	"tightfit.dev/plugins/test/long"
 )
 
 // jobPod has its own labels, selectors, request and image. Two of a job do not share a node.
@@ -36,6 +37,7 @@ func jobPod(job, index, expressions int) *v1.Pod {
 
 // Jobs come and go on the real engine, or on two. The heap stays within the bound, and it still knows the pods that are there.
 func TestMemoryFollowsTheLivePods(t *testing.T) {
+	long.Test(t)
 	for _, test := range []struct{ jobs, expressions, profiles int }{{8000, 0, 1}, {1000, 100, 1}, {2000, 100, 2}} {
 		t.Run(fmt.Sprint(test.expressions, " expressions, ", test.profiles, " profiles"), func(t *testing.T) {
 			const nodes, liveJobs = 26, 50

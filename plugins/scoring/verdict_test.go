@@ -16,6 +16,7 @@ import (
 
 	"tightfit.dev/plugins/internal/golden"
 	"tightfit.dev/plugins/scoring"
+	"tightfit.dev/plugins/test/built"
 )
 
 var mutations = flag.Int("tightfit.mutations", 3, "how many changed copies of each configuration are compared")
@@ -41,7 +42,7 @@ func mutated(text string, random *rand.Rand) string {
 // validated returns the errors of `tightfit validate` for each text.
 func validated(t *testing.T, texts []string) (all [][]scoring.Finding) {
 	t.Helper()
-	command := exec.Command(must(filepath.Abs("../../build/release/bin/tightfit")), "validate", "-o", "json")
+	command := exec.Command(built.CommandLine(t), "validate", "-o", "json")
 	command.Dir = t.TempDir()
 	for i, text := range texts {
 		name := fmt.Sprint(i, ".yaml")

@@ -13,7 +13,7 @@ MINOR against each that has a module file (plugins/kubernetes-MINOR.mod).
   --bindings  adds the end-to-end tests of the bindings, with the API server of that minor
   --help      this text
 
-Needs the library (cmake --preset release, targets tightfit_cli, tightfit_hpa, quantity_reader, decisions
+Needs the library (cmake --preset release, targets tightfit_cli, quantity_reader, decisions
 and device_answers).
 Exit status: 0 all passed, 1 something failed, 2 wrong arguments.
 TEXT
@@ -23,6 +23,7 @@ plugins="$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)"
 cd "$plugins"
 # shellcheck source=plugins/go-flags.sh
 source ./go-flags.sh
+export TIGHTFIT_BUILD="${TIGHTFIT_BUILD:-build/release}"
 bindings=""
 minors=()
 for argument in "$@"; do
@@ -59,7 +60,7 @@ test_minor() (
   export GOFLAGS="$GOFLAGS -buildvcs=false -vet=off '-gcflags=k8s.io/...=-dwarf=false -l'"
   settings="$(./kubernetes-env.sh "$1")"
   eval "$settings"
-  ldflags="$(internal/loader/ldflags.sh)"
+  ldflags="-w $(./kubernetes-version.sh)"
   ./build.sh "$1" "$bin"
   version="$("$bin/tightfit-scheduler" --version)"
   echo "$version"

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """Following suggest does no harm: its steps, their order, their undo, and the workloads that it restarts."""
 import json
@@ -10,7 +9,6 @@ import subprocess
 import unittest
 
 from input_fixture import InputCase, listed
-from launcher import main
 from small_cluster import document, meta, node, owned, pdb, pod, run, said, thing, workload
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
@@ -198,6 +196,3 @@ class Restarts(InputCase):
         self.write("cluster.json", listed(filled("300m") + [meta(pod("own-0", "n0", cpu="0"), namespace=each) for each in namespaces]))
         self.tightfit(" ".join(FIXED) + " -f cluster.json")
         self.assertEqual(re.findall(".*/own", (self.folder / "tightfit-suggestion/workloads.txt").read_text()), ["openshifty deployment/own"])
-
-
-main()

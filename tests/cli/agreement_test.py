@@ -1,11 +1,9 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """Four commands ask whether node a can go. They agree, or DIFFERENCES says why not."""
 import json
 import random
 import unittest
 
-from launcher import main
 from small_cluster import bound_claim, meta, node, owned, pdb, persistent_volume, pod, run, thing
 
 CA = "cluster-autoscaler.kubernetes.io/"
@@ -179,7 +177,3 @@ class Agreement(unittest.TestCase):
         items = cluster(1) + [owned(tiny("report", notes={CA + "safe-to-evict": "false"}), "Job", "report-29000000", "batch/v1")]
         for words in ["drain"], ["simulate", "--remove-nodes=a", "--orders=1"]:
             self.assertIn("team/cronjob/report", json.dumps(ask(items, *words)))
-
-
-if __name__ == "__main__":
-    main()

@@ -1,17 +1,16 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """Asks about clusters that somebody has made as hard as their size allows: the work has to be bounded.
-
-usage: bounds_test.py BIN_FOLDER
 
 Each answer may take so much CPU time and has to say what stands beside it.
 """
 import resource
-import sys
 import tempfile
 
+import pytest
 from launcher import launch
 from small_cluster import bare_node, bare_pod, listing, meta, owned, persistent_volume, thing, workload
+
+pytestmark = [pytest.mark.long, pytest.mark.huge]
 
 CPU_SECONDS = 60  # for the slowest build; a release build takes a second or two
 HOST = "kubernetes.io/hostname"
@@ -85,26 +84,14 @@ def limit():
     resource.setrlimit(resource.RLIMIT_CPU, (CPU_SECONDS, CPU_SECONDS))
 
 
-def main():
-    if len(sys.argv) != 2 or sys.argv[1] == "--help":
-        print(__doc__)
-        sys.exit(0 if sys.argv[1:] == ["--help"] else 2)
-    failed = False
+def test_the_work_is_bounded():
+    wrong = []
     for title, items, expected, *question in clusters():
         with tempfile.NamedTemporaryFile("w", suffix=".json") as file:
             file.write(listing(items))
             file.flush()
-            before = resource.getrusage(resource.RUSAGE_CHILDREN).ru_utime
             done = launch(*(question or ["explain", "asked"]), "-f", file.name, preexec_fn=limit)
-            seconds = resource.getrusage(resource.RUSAGE_CHILDREN).ru_utime - before
             said = " ".join(done.stdout.split())
-            wrong = done.returncode != 0 or expected not in said
-            failed = failed or wrong
-            print(f"{'WRONG' if wrong else 'ok'}: {title}: {seconds:.1f} s, exit status {done.returncode}")
-            if wrong:
-                print(f"  {said[:300]}\n  {done.stderr[:300]}")
-    sys.exit(failed)
-
-
-if __name__ == "__main__":
-    main()
+            if done.returncode != 0 or expected not in said:
+                wrong.append(f"{title}: exit status {done.returncode}\n  {said[:300]}\n  {done.stderr[:300]}")
+    assert not wrong, "\n".join(wrong)

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """Pods that are never created or never scheduled, and answers that name the object at fault."""
 import json
@@ -6,7 +5,6 @@ import pathlib
 import unittest
 
 import small_cluster as build
-from launcher import main
 from small_cluster import document, meta, node, pod, run, said, thing, workload
 
 ZONE = "topology.kubernetes.io/zone"
@@ -233,7 +231,3 @@ class NoSilentCaps(unittest.TestCase):
     def test_all_pending_pods_compete(self):
         items = [node("a", has={"memory": "1Ti"}), *(pod(f"w-{i}", cpu="100m") for i in range(41))]
         self.assertIn("40 other pods wait", said(items, "explain", "w-0"))
-
-
-if __name__ == "__main__":
-    main()

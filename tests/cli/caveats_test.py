@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""usage: caveats_test.py BIN_FOLDER
-
-Which caveats stand above an answer, which ones below it, and that normal input gets none.
+"""Which caveats stand above an answer, which ones below it, and that normal input gets none.
 """
 import contextlib
 import json
@@ -14,7 +12,7 @@ import termios
 import unittest
 
 import small_cluster as build
-from launcher import launch, main
+from launcher import launch
 from small_cluster import document, meta, node, pod, run, said, thing, workload
 
 BUDGET = build.pdb("other")
@@ -170,7 +168,3 @@ class Terminal(unittest.TestCase):
             self.assertGreater(max(map(len, piped.splitlines())), 50)
             self.assertLessEqual(max(map(len, shown.splitlines())), 50, shown)
             self.assertIn(" ".join(piped.split()), " ".join(shown.split()))
-
-
-if __name__ == "__main__":
-    main()

@@ -1,31 +1,31 @@
 # SPDX-License-Identifier: Apache-2.0
-"""usage: compatibility_test.py BIN_FOLDER
-
-What a release offered is still there, and what it stored still opens.
+"""What a release offered is still there, and what it stored still opens.
 
 data/released/names.txt has what interface.py printed for any release. It lacks only the names of 9bfbd0bf that collide
 with 002764be (docs/upgrade.md). Never remove a line from it. stored/ has files and answers that 002764be wrote, and
-stored-COMMIT/ has those of each later release. Never edit them.
+stored-COMMIT/ has those of each later release. Never edit them. Where such an answer was wrong,
+corrections.toml has the right values.
 """
 
 import json
 import shutil
 import tempfile
+import tomllib
 import unittest
 from pathlib import Path
 
 import interface
-from launcher import launch, main
+from launcher import launch
 
 RELEASED = Path(__file__).resolve().parent / "data/released"
 STORED = RELEASED / "stored"
-# Stored answers that were wrong. This one left out two empty nodes of 312.44 that nothing removes.
-CORRECTED = {"stored-c137f250/expected/merge-forecast.json": [
-    f"[0].configurations[1].{place}.monthlyPrice: 2115.54 became 2740.42"
-    for place in ("runs[0]", "runs[1]", "runs[2]", "outcome.median", "outcome.lowest", "outcome.highest")]}
-# The first answer forecasts the pack-gpus of release 0.2, which suggest no longer tries. The second one counts on
-# restarts of kube-system, which the steps never made. The third one drains a node group below its minimum.
-OF_FORMER_FORECAST = {"stored-ae20b9c6/expected/suggest.json", "stored-0a85b150/expected/suggest.json", "stored-0a85b150/expected/snapshot-drain.json"}
+
+
+def corrections(answer):
+    """The lines of corrections.toml for a stored answer."""
+    entries = tomllib.loads((RELEASED / "corrections.toml").read_text()).get(answer, [])
+    assert all(entry["reason"] for entry in entries)
+    return [line for entry in entries for line in entry["changes"]]
 
 
 def run(command, folder=STORED):
@@ -43,18 +43,13 @@ def lost(old, new, path=""):
     elif isinstance(old, dict):
         for name in old:
             yield from lost(old[name], new[name], f"{path}.{name}") if name in new else [f"{path}.{name} is gone"]
-    elif isinstance(old, list) and len(old) == len(new):
-        for index, item in enumerate(old):
-            yield from lost(item, new[index], f"{path}[{index}]")
+    elif isinstance(old, list):
+        if len(old) != len(new):
+            yield f"{path}: {len(old)} items became {len(new)}"
+        for index, (before, after) in enumerate(zip(old, new, strict=False)):
+            yield from lost(before, after, f"{path}[{index}]")
     elif old != new and not (isinstance(old, str) and " " in old):
         yield f"{path}: {old} became {new}"
-
-
-def members(value, path=""):
-    """The paths of all members, without the positions in lists."""
-    if isinstance(value, dict):
-        return {found for name, item in value.items() for found in {f"{path}.{name}"} | members(item, f"{path}.{name}")}
-    return {found for item in value for found in members(item, path)} if isinstance(value, list) else set()
 
 
 class Compatibility(unittest.TestCase):
@@ -74,22 +69,15 @@ class Compatibility(unittest.TestCase):
                 done = run(command, folder)
                 self.assertEqual(done.returncode, 0, done.stderr)
                 old, new = documents((folder / expected).read_text()), documents(done.stdout)
-                # A corrected model may change its figures.
-                if ("forecast" in old[0] and "--merge" not in command) or f"{folder.name}/{expected}" in OF_FORMER_FORECAST:
-                    self.assertEqual(sorted(members(old) - members(new)), [])
-                    continue
                 if old[0].get("kind") == "ValidationReport":  # a new rule may add a note
                     old[0]["files"][0].pop("problems")
                     old[0]["summary"].pop("notes")
-                if old[0].get("kind") == "Suggestion":  # its risks and steps may change, but every command of ours stays
-                    for answer in old[0], new[0]:
-                        for each in answer, *answer.get("options", []):
-                            each["risks"].clear()
+                if old[0].get("kind") == "Suggestion":  # its steps may change, but every command of ours stays
                     for name in "undo", "otherFiles":
                         new[0][name] = [line for line in new[0][name] if line in old[0].get(name, [])]
                     old[0]["next"] = [line for line in old[0]["next"] if not line.startswith(("#", "helm "))]
                     new[0]["next"] = [line for line in new[0]["next"] if line in old[0]["next"]]
-                self.assertEqual(list(lost(old, new)), CORRECTED.get(f"{folder.name}/{expected}", []))
+                self.assertEqual(sorted(lost(old, new)), sorted(corrections(f"{folder.name}/{expected}")))
 
     def test_unknown_versions_are_refused_by_name(self):
         merge = "compare today.yaml pack.yaml -f snapshot.json --orders 3 --merge parts"
@@ -105,6 +93,3 @@ class Compatibility(unittest.TestCase):
                 done = run(f"tightfit {command}", folder)
                 self.assertEqual((done.returncode, done.stdout), (status, ""))
                 self.assertRegex(done.stderr, f"{name}.*v9")
-
-
-main()

@@ -1,20 +1,16 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""Completes command lines in a real shell, with the script that tightfit prints for it.
-
-usage: completion_test.py BIN_FOLDER bash|zsh|fish
-"""
+"""Completes command lines in a real shell, with the script that tightfit prints for it."""
 import os
 import pathlib
 import pty
 import select
 import shutil
 import subprocess
-import sys
 import tempfile
 import time
 
-from launcher import launch
+import pytest
+from launcher import launch, program
 
 TIMEOUT = 60  # s, for a busy machine; only failures take that long
 
@@ -110,14 +106,10 @@ def fish_complete(line, folder, environment):
     return line[: line.rfind(" ") + 1] + candidates[0]
 
 
-def main():
-    if len(sys.argv) != 3 or sys.argv[2] not in ("bash", "zsh", "fish"):
-        print(__doc__.split("\n\n")[1], file=sys.stderr)
-        return 2
-    binaries, name = pathlib.Path(sys.argv[1]).resolve(), sys.argv[2]
-    if shutil.which(name) is None:
-        print(f"error: {name} is not installed")
-        return 1
+@pytest.mark.parametrize("name", ["bash", "zsh", "fish"])
+def test_lines_are_completed(name):
+    binaries = program().parent
+    assert shutil.which(name), f"{name} is not installed"
     failures = []
     with tempfile.TemporaryDirectory() as scratch:
         folder = pathlib.Path(scratch)
@@ -135,9 +127,4 @@ def main():
                 failures.append(f"{name}: {line!r} became {got!r}, expected {expected!r}")
         if shell:
             shell.close()
-    print("\n".join(failures) or f"{len(LINES)} lines completed in {name}")
-    return 1 if failures else 0
-
-
-if __name__ == "__main__":
-    sys.exit(main())
+    assert not failures, "\n".join(failures)

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """What controllers and the control plane do after an update, a loss of nodes or a drain."""
 import copy
@@ -6,7 +5,6 @@ import json
 import random
 import unittest
 
-from launcher import main
 from small_cluster import attached_volume, document, meta, node, owned, pod, quota_of, run, said, with_spec, workload
 
 HOST, ZONE = "kubernetes.io/hostname", "topology.kubernetes.io/zone"
@@ -367,7 +365,3 @@ class ArgoRollouts(unittest.TestCase):
         self.assertIn("Rollout web in new has no template", errors(referring))
         self.assertIn("spec.strategy.canary.steps[0].setWeight: expected", errors(self.rollout({"canary": self.ROUTED | {"steps": [{"setWeight": "half"}]}})))
         self.assertIn("spec.strategy.blueGreen: expected an object", errors(self.rollout({"blueGreen": True})))
-
-
-if __name__ == "__main__":
-    main()

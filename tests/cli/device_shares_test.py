@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """Devices that several claims share, in all commands. Usage: device_shares_test.py BIN"""
 import unittest
@@ -16,7 +15,6 @@ from devices_test import (
     wants,
     wants_share,
 )
-from launcher import main
 from small_cluster import document, pod, said
 
 
@@ -85,7 +83,3 @@ class Shares(unittest.TestCase):
                 (holder("train-0", "a", [0]), lambda i: {}), (share_holder("train-0", "a", 0, "40Gi"), shared()))])
             for name in ("new-1", "web-1"):
                 self.assertEqual(*([each.get("score") for each in document(items, "explain", name, "-c", policy)["nodes"]] for items in (whole, with_shares)))
-
-
-if __name__ == "__main__":
-    main()

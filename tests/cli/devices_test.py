@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """Devices of Dynamic Resource Allocation in all commands. Usage: devices_test.py BIN"""
 import json
@@ -7,7 +6,6 @@ import shlex
 import unittest
 
 from input_fixture import InputCase, listed
-from launcher import main
 from redaction_test import planted
 from small_cluster import document, meta, node, pod, resource_slice, run, said, thing, with_spec, workload
 
@@ -358,7 +356,3 @@ esac
         done = self.tightfit("explain new-1 -f c")
         self.assertRegex(done.stderr, r"c:\d+:\d+: .*requests\[0\].exactly.allocationMode: expected ExactCount or All")
         self.assertRegex(done.stdout, "^Not sure: ")
-
-
-if __name__ == "__main__":
-    main()

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """The ways in which files separate documents and embed a scheduler configuration."""
 import base64
@@ -8,7 +7,7 @@ import tempfile
 import textwrap
 import unittest
 
-from launcher import launch, main
+from launcher import launch
 from seeded_clusters import deployment
 from small_cluster import listing, node, scheduler_config, thing
 
@@ -103,7 +102,3 @@ class Forms(unittest.TestCase):
         for text in (f"{MAP}|\n{textwrap.indent(old, '    ')}", old + "parallelism: -1\n"):
             self.assertEqual(self.call(text, "migrate file").returncode, 4)
             self.assertIn("; see `tightfit migrate` [", self.call(text, "validate file").stdout)
-
-
-if __name__ == "__main__":
-    main()

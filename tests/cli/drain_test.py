@@ -1,9 +1,5 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""Checks that the advice of `drain` and `compare` is safe to carry out.
-
-usage: drain_test.py BIN_FOLDER
-"""
+"""Checks that the advice of `drain` and `compare` is safe to carry out."""
 import itertools
 import json
 import pathlib
@@ -13,7 +9,7 @@ import unittest
 
 import schemas
 import small_cluster as build
-from launcher import launch, main
+from launcher import launch
 
 HOST, ZONE = "kubernetes.io/hostname", "topology.kubernetes.io/zone"
 CA = "cluster-autoscaler.kubernetes.io/"
@@ -401,7 +397,3 @@ class Compare(unittest.TestCase):
             pathlib.Path(folder, "pack-nodes").write_text("scoringStrategy: {type: LeastAllocated}\n")
             answer = document(items, "compare", "default", "MostAllocated", "best-fit", "pack-nodes", cwd=folder)
         self.assertEqual([each["runs"][0]["nodesUsed"] for each in answer["configurations"]], [2, 1, 1, 2])
-
-
-if __name__ == "__main__":
-    main()

@@ -1,12 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
-"""usage: enough_runs_test.py BIN_FOLDER
-
-A forecast ends early only if its harm shows in every run and its numbers are steady.
+"""A forecast ends early only if its harm shows in every run and its numbers are steady.
 """
 import json
 import unittest
 
-from launcher import main
 from small_cluster import node, pod, run, said
 
 ZONE = "topology.kubernetes.io/zone"
@@ -43,6 +40,3 @@ class EnoughRuns(unittest.TestCase):
         parts = "".join(run(FULL, *PACK, "--shard", f"{i}/50").stdout for i in range(2))
         self.assertEqual(parts.count('"order"'), 10)
         self.assertEqual(said(FULL, *PACK, "--merge", "parts", parts=parts), said(FULL, *PACK))
-
-
-main()

@@ -1,11 +1,10 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """The cluster of configs/examples/shop gives sure answers, and still tells its story."""
 import json
 import unittest
 
 import shop_example
-from launcher import launch, main
+from launcher import launch
 
 # Each question, and words of its answer.
 ANSWERS = {
@@ -59,7 +58,3 @@ class Example(unittest.TestCase):
         self.assertEqual(pending("pack-gpus", "highest"), 0)
         self.assertEqual(pending("most-allocated.yaml", "median"), 1)
         self.assertEqual(pending("default", "highest"), 1)
-
-
-if __name__ == "__main__":
-    main()

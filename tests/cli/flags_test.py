@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """Values of flags and cells of tables as people type them, and the commands that we suggest."""
 import contextlib
@@ -12,7 +11,7 @@ import subprocess
 import termios
 import unittest
 
-from launcher import launch, main
+from launcher import launch
 from small_cluster import document, node, pod, run, said, workload
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
@@ -158,7 +157,3 @@ class Commands(unittest.TestCase):
         self.assertLessEqual(max(map(len, text)), 50, shown)
         self.assertEqual(command, "kubectl get --raw /apis/metrics.k8s.io/v1beta1/pods > usage.json")
         self.assertEqual(shown.split(), launch(*words).stderr.split())
-
-
-if __name__ == "__main__":
-    main()

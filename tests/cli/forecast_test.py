@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """Forecasts of simulate and compare: updates, restarts, lost and new nodes, and cluster-autoscaler."""
 import json
@@ -7,7 +6,6 @@ import re
 import unittest
 
 import small_cluster as build
-from launcher import main
 from small_cluster import document, meta, node, pod, run, said, thing, workload
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
@@ -410,6 +408,3 @@ class Mistakes(unittest.TestCase):
             done = run([*nodes("a1"), *pods("web", "a1")], "simulate", *flags.split())
             self.assertEqual((done.returncode, done.stdout), (2, ""), flags)
             self.assertIn(says, done.stderr)
-
-
-main()

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """The layout of the help, the older names of flags, and the generated reference page."""
 import functools
@@ -7,7 +6,7 @@ import pathlib
 import re
 import unittest
 
-from launcher import launch, main, program
+from launcher import launch, program
 from small_cluster import node, pod, run, said, workload
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
@@ -162,7 +161,3 @@ class Manual(unittest.TestCase):
         for stored in printed(*suggest, "json"), printed(*suggest, "html"), printed("__man", "validate"):
             self.assertRegex(stored, r" docs/deploy\.md|\ndocs/lint\.md")
             self.assertNotIn(f"{ROOT}/docs", stored)
-
-
-if __name__ == "__main__":
-    main()

@@ -1,8 +1,5 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """Puts hostile text into every field that other people may write, and checks all output formats.
-
-usage: hostile_test.py BIN_FOLDER
 
 Nothing that comes from outside may steer a terminal, turn the direction of text, forge a line, become
 a command of a CI runner, markup, or a formula of a spreadsheet: on stdout as on stderr.
@@ -15,11 +12,13 @@ import json
 import os
 import pathlib
 import re
-import sys
 import tempfile
 import xml.etree.ElementTree
 
+import pytest
 from launcher import ROOT, launch
+
+pytestmark = [pytest.mark.long, pytest.mark.huge]
 
 EXAMPLES = ROOT / "configs/examples"
 
@@ -262,18 +261,10 @@ def plan():
             yield f"{kind} as an argument", {"cluster.json": cluster}, [("text", words)]
 
 
-def main():
-    if len(sys.argv) != 2 or sys.argv[1] == "--help":
-        print(__doc__)
-        sys.exit(0 if sys.argv[1:] == ["--help"] else 2)
+def test_hostile_text_stays_text():
     cases = list(plan())
     with concurrent.futures.ThreadPoolExecutor(2) as pool:
         results = list(pool.map(lambda case: check(*case), cases))
     wrong = [line for result in results for line in result]
-    print(f"{len(cases)} places, {sum(len(commands) for _, _, commands in cases)} commands run, {len(wrong)} flaws")
-    print("\n".join(wrong[:40]))
-    sys.exit(1 if wrong or len(cases) < 300 else 0)
-
-
-if __name__ == "__main__":
-    main()
+    assert not wrong, "\n".join(wrong[:40])
+    assert len(cases) >= 300

@@ -1,9 +1,7 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """The causes of docs/hpa.md, and the choice of hpa sweep. Usage: hpa_causes_test.py BIN"""
 import unittest
 
-from launcher import main
 from small_cluster import NOW, document, hpa, meta, node, pod, pod_metrics, run, said, thing, with_spec, workload
 
 OLD = "2026-12-01T06:00:00Z"
@@ -204,7 +202,3 @@ class Sweep(unittest.TestCase):
     def test_a_plot_takes_the_target(self):
         self.assertEqual(self.ask(said, 20, "plot", "-o", "csv", "--target", "70"), self.ask(said, 70, "plot", "-o", "csv"))
         self.assertEqual(self.ask(run, 20, "plot", "--target", "70", "--metric", "1").returncode, 2)
-
-
-if __name__ == "__main__":
-    main()

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """Series, traces and records as people save them give the clean file's result, or a message with the cause."""
 import datetime
@@ -7,7 +6,7 @@ import pathlib
 import tempfile
 import unittest
 
-from launcher import launch, main
+from launcher import launch
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 EXAMPLES = ROOT / "configs/examples"
@@ -104,7 +103,3 @@ class Tables(unittest.TestCase):
                 self.assertEqual(got.stderr, "")
         self.refused(record(""), "is empty")
         self.refused(record(json.dumps({**lines[0], "version": 2})), "version 2")
-
-
-if __name__ == "__main__":
-    main()

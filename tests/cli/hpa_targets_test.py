@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """What scales a workload besides its autoscaler's arithmetic: KEDA, its target and selector, the metrics API's version."""
 import json
@@ -8,7 +7,7 @@ import tempfile
 import unittest
 
 import small_cluster as build
-from launcher import launch, main
+from launcher import launch
 
 NOW = "2026-12-01T08:00:00Z"
 ARGO = "argoproj.io/v1alpha1"
@@ -195,7 +194,3 @@ class Targets(unittest.TestCase):
                 f"{words}) echo '{json.dumps(answer)}' ;;\n" for words, answer in answers.items()) + "*) exit 1 ;;\nesac\n")
             kubectl.chmod(0o755)
             self.assertEqual(self.answer([], env={**os.environ, "PATH": folder})["to"], 3)
-
-
-if __name__ == "__main__":
-    main()

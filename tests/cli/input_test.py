@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """What docs/input.md says of incomplete inputs, forms of files and releases. Usage: input_test.py BIN"""
 import json
@@ -6,7 +5,6 @@ import shlex
 import textwrap
 
 from input_fixture import InputCase, listed, node, pod
-from launcher import main
 
 NODES = [node("ash"), node("oak")]
 PODS = [pod("web-1", "ash"), pod("dns", "oak", "kube-system", cpu="2")]  # leave 5 of 8 CPUs
@@ -229,7 +227,3 @@ esac
             self.write("c", listed([node("ash", f"v{release}.0"), node("oak")] + PODS))
             self.assertRegex(self.unwrapped("explain web-1 -f c"), f"^shop/web-1 .* note: rules of Kubernetes {nearest}; the cluster runs {release}")
             self.assertEqual(self.semantics("-f c"), "k8s-" + nearest)
-
-
-if __name__ == "__main__":
-    main()

@@ -1,9 +1,10 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""usage: interface.py BIN_FOLDER [SOURCE_FOLDER]
+"""usage: interface.py [SOURCE_FOLDER]
 
 Prints what programs can rely on: commands, flags, output formats, JSON members
 and the names in the C headers. A release adds them to data/released/names.txt.
+TIGHTFIT_BUILD names the folder that has bin/tightfit.
 """
 
 import json
@@ -68,6 +69,6 @@ def interface(root: Path = ROOT) -> set[str]:
 
 
 if __name__ == "__main__":
-    if len(sys.argv) not in (2, 3):
+    if len(sys.argv) > 2:
         sys.exit(__doc__)
-    print("\n".join(sorted(interface(*map(Path, sys.argv[2:])))))
+    print("\n".join(sorted(interface(*map(Path, sys.argv[1:])))))

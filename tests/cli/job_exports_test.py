@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """The example's jobs, as other programs export them. Each gives the clean table's result, or a message that names the cause."""
 import csv
@@ -9,7 +8,7 @@ import pathlib
 import tempfile
 import unittest
 
-from launcher import ROOT, launch, main
+from launcher import ROOT, launch
 
 EXAMPLE = ROOT / "configs/examples/jobs"
 
@@ -109,7 +108,3 @@ class Exports(unittest.TestCase):
 
     def test_the_answer_names_the_columns(self):
         self.assertRegex(simulate(table(*READABLE["sacct -P"]), "-otable").stdout.replace("\n", " "), '"ReqCPUS" as cpu.*leaves out "JobID", +"State"')
-
-
-if __name__ == "__main__":
-    main()

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """Pods that end: in a snapshot, and as a history for --trace."""
 import datetime
@@ -8,7 +7,6 @@ import random
 import unittest
 
 from input_fixture import InputCase, listed
-from launcher import main
 from small_cluster import document, meta, node, pod, pod_spec, run, said, thing
 
 BEGIN = datetime.datetime(2026, 12, 1, 8, tzinfo=datetime.UTC)
@@ -240,7 +238,3 @@ class Rules(unittest.TestCase):
         done = run([node("a")], "validate", "args", args=self.ARGS % "labelSelector: {matchExpressions: [{key: app, operator: Gt, values: ['1']}]}")
         self.assertEqual(done.returncode, 4)
         self.assertRegex(done.stdout, r"args:5:\d+: error: rules\[0\].labelSelector: ")
-
-
-if __name__ == "__main__":
-    main()

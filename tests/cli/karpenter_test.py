@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """Karpenter's new nodes, its replacements and its forecasts, and tightfit against the real one: see data/karpenter/README.md."""
 import collections
@@ -9,8 +8,11 @@ import tempfile
 import unittest
 
 import recordings
-from launcher import launch, main
+import pytest
+from launcher import launch
 from small_cluster import document, meta, node, pdb, pod, run, said, thing, workload
+
+pytestmark = pytest.mark.long
 
 ZONE = "topology.kubernetes.io/zone"
 TYPE = "node.kubernetes.io/instance-type"
@@ -323,6 +325,3 @@ class Recordings(unittest.TestCase):
         self.assertIn("The bill stays the same, but Karpenter evicts about", answer["verdict"])
         compared = self.ask("rest-one-8", "compare", "default", answer["configuration"], "--duration=7d", "--autoscaler=karpenter", self.PRICED)
         self.assertIn("the bill stays the same, but Karpenter evicts about", json.dumps(compared))
-
-
-main()

@@ -1,17 +1,34 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Starts the built executable. Every test script gets its folder as the first argument."""
+"""Starts the built executable."""
 import os
 import pathlib
 import subprocess
-import sys
 import unittest
-from typing import Any
+from typing import Any, NoReturn
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 
 
+def built(name: str, target: str) -> pathlib.Path:
+    """Returns the path of a file that this CMake target writes. The name is relative to the build folder.
+
+    If TIGHTFIT_BUILD names that folder, as it does under CTest and tests/run.sh, a missing file fails the test.
+    Otherwise this takes the newer one from build/dev and build/release, and skips the test if there is none.
+    """
+    named = os.environ.get("TIGHTFIT_BUILD")
+    paths = [ROOT / folder / name for folder in ([named] if named else ["build/dev", "build/release"])]
+    if not any(path.exists() for path in paths):
+        stop_without(name, f"cmake --preset test && cmake --build --preset test --target {target}")
+    return max((path for path in paths if path.exists()), key=os.path.getmtime).resolve()
+
+
+def stop_without(name: str, command: str) -> NoReturn:
+    outcome = FileNotFoundError if os.environ.get("TIGHTFIT_BUILD") else unittest.SkipTest
+    raise outcome(f"{name} is missing. Build it with: {command}")
+
+
 def program() -> pathlib.Path:
-    return pathlib.Path(sys.argv[1], "tightfit").resolve()
+    return built("bin/tightfit", "tightfit_cli")
 
 
 def launch(*words: str | pathlib.Path, tightfit: str | pathlib.Path = "", **options: Any) -> "subprocess.CompletedProcess[Any]":
@@ -31,11 +48,3 @@ def bash(script: str, cwd: str | pathlib.Path, stand_ins: str | pathlib.Path) ->
     path = os.pathsep.join([str(stand_ins), str(program().parent), os.environ["PATH"]])
     return subprocess.run(["bash", "-eo", "pipefail", "-c", script], cwd=cwd, env={**os.environ, "PATH": path},
                           stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
-
-
-def main() -> None:
-    result = unittest.main(argv=sys.argv[:1] + sys.argv[2:], exit=False).result
-    # The summary of tests/run.sh repeats these lines.
-    for reason in sorted({reason for _, reason in result.skipped}):
-        print(f"skipped: tests of {pathlib.Path(sys.argv[0]).name}: {reason}")
-    sys.exit(0 if result.wasSuccessful() and (result.testsRun or result.skipped) else 1)

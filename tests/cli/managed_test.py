@@ -1,10 +1,8 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """The settings of managed clusters, as input and as the output of validate --suggest."""
 import json
 import unittest
 
-from launcher import main
 from small_cluster import document, node, pod, run, said
 
 SPREAD_OUT = [node("a"), node("b"), node("c"), pod("x-0", "a"), pod("y-0", "b"), pod("z-0", "c")]
@@ -86,6 +84,3 @@ class Others(unittest.TestCase):
     def test_a_file_wins_over_a_name_and_fix_needs_one(self):
         self.assertEqual(run(SPREAD_OUT, "validate", "default", default="kind: Other").returncode, 4)
         self.assertEqual(run(SPREAD_OUT, "validate", "--fix", "pack-nodes").returncode, 3)
-
-
-main()

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """Autoscalers among manifests, in dumps and in snapshots. Usage: manifest_autoscalers_test.py BIN"""
 import json
@@ -6,7 +5,7 @@ import os
 import pathlib
 import tempfile
 
-from launcher import launch, main
+from launcher import launch
 from manifests_test import CLUSTER, GATE, Case, changed, text, unnamed
 from small_cluster import document, hpa, listing, meta, pod, run, thing, workload
 
@@ -179,7 +178,3 @@ class Autoscalers(Case):
         self.assertIn("blueGreen", ask_live(["snapshot"], all=items, argo=[meta(rollout, uid="u")]).stdout)
         self.assertIn("strategies of Rollouts are not considered", ask_live(["nodes"], all=items).stderr)
         self.assertNotIn("Rollouts", ask_live(["nodes"], all=CLUSTER).stderr)
-
-
-if __name__ == "__main__":
-    main()

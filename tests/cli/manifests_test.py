@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """What docs/input.md says of manifests. Usage: manifests_test.py BIN"""
 import copy
@@ -8,7 +7,6 @@ import random
 import string
 import unittest
 
-from launcher import main
 from small_cluster import limit_range, meta, node, pdb, pod, quota_of, run, said, thing, workload
 
 CHART = pathlib.Path(__file__).resolve().parent / "data/rendered-chart.yaml"
@@ -410,7 +408,3 @@ class Parts(unittest.TestCase):
                 refused.append(merged(CLUSTER, group=text(node("big", {"disk": "ssd"}))))
             for done in refused:
                 self.assertEqual((done.returncode, "another comparison" in done.stderr), (3, True), done)
-
-
-if __name__ == "__main__":
-    main()

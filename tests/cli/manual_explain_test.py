@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """What the pages on explain, drain and input say beyond the output that they show. Usage: manual_explain_test.py BIN"""
 import pathlib
@@ -6,7 +5,7 @@ import re
 import tempfile
 import unittest
 
-from launcher import ROOT, bash, main
+from launcher import ROOT, bash
 
 SHOP = "configs/examples/shop/cluster.json"
 # Stands in for kubectl: writes down each call, and lists the example cluster.
@@ -70,7 +69,3 @@ class Pages(unittest.TestCase):
         done, _ = shell("tightfit explain web-7a -f configs/examples/cluster.json")
         self.assertEqual(done.returncode, 2)
         self.assertIn("shop/web-7a (on worker-1), dev/web-7a (on worker-4)", done.stderr)
-
-
-if __name__ == "__main__":
-    main()

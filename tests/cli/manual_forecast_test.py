@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """What the guides to forecasts say beyond the output that they show. Usage: manual_forecast_test.py BIN"""
 import os
@@ -8,7 +7,7 @@ import sys
 import tempfile
 import unittest
 
-from launcher import ROOT, bash, main
+from launcher import ROOT, bash
 
 SHOP = ROOT / "configs/examples/shop"
 sys.path.insert(0, str(ROOT / "tests/docs"))
@@ -63,7 +62,3 @@ class Answers(unittest.TestCase):
         done = shell("tightfit simulate -f cluster.json --add-nodes small=1")
         self.assertEqual(done.returncode, 2)
         self.assertIn("general, gpu", done.stderr)
-
-
-if __name__ == "__main__":
-    main()

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """What the manual claims, but does not show as the output of a command."""
 import pathlib
@@ -7,7 +6,7 @@ import textwrap
 import unittest
 from xml.etree import ElementTree
 
-from launcher import ROOT, launch, main
+from launcher import ROOT, launch
 
 SHOP = "-f configs/examples/shop/cluster.json"
 OTHER = "-f configs/examples/compare/cluster.json"
@@ -71,7 +70,3 @@ class Manual(unittest.TestCase):
                 file.write_text(head + textwrap.indent(suggested.stdout, "    "))
                 checked = ask("validate --target aks", file)
                 self.assertEqual((checked.stdout, checked.stderr), ("", ""))
-
-
-if __name__ == "__main__":
-    main()

@@ -1,8 +1,5 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """Runs the command line while allocations fail: each one alone, and all from one on.
-
-usage: memory_test.py BIN_FOLDER
 
 Each run ends with exit status 3, one line of error on stderr and nothing on stdout, or, where something else
 could do without the memory, as if nothing had failed.
@@ -11,10 +8,12 @@ import concurrent.futures
 import os
 import pathlib
 import subprocess
-import sys
 import tempfile
 
+import pytest
 from launcher import launch
+
+pytestmark = [pytest.mark.long, pytest.mark.huge]
 
 HERE = pathlib.Path(__file__).resolve().parent
 EXAMPLES = HERE.parents[1] / "configs/examples"
@@ -57,11 +56,8 @@ def allocations(library, command, fine):
     return high
 
 
-def main():
-    if len(sys.argv) != 2 or sys.argv[1] == "--help":
-        print(__doc__)
-        sys.exit(0 if sys.argv[1:] == ["--help"] else 2)
-    wrong, runs = [], 0
+def test_failed_allocations_end_cleanly():
+    wrong = []
     with tempfile.TemporaryDirectory() as scratch, concurrent.futures.ThreadPoolExecutor(2) as pool:
         library = pathlib.Path(scratch) / "failing_malloc.so"
         subprocess.run(["cc", "-O1", "-shared", "-fPIC", "-o", library, HERE / "failing_malloc.c"], check=True)
@@ -73,14 +69,7 @@ def main():
             cases = [(at, all_after) for at in places for all_after in (False, True)]
             for case, got in zip(cases, pool.map(lambda case, c=command: run(library, c, *case), cases)):
                 status, stdout, stderr = got
-                runs += 1
                 said = [line for line in stderr.splitlines() if line not in fine[2].splitlines()]
                 if got != fine and not (status == 3 and stdout == b"" and len(said) == 1):
                     wrong.append(f"{command}, allocation {case[0]}{' and all later' * case[1]}: {status} {stderr[:200]}")
-    print(f"{runs} runs, {len(wrong)} wrong")
-    print("\n".join(wrong[:40]))
-    sys.exit(1 if wrong else 0)
-
-
-if __name__ == "__main__":
-    main()
+    assert not wrong, "\n".join(wrong[:40])

@@ -7,7 +7,6 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from launcher import main
 
 ROOT = Path(__file__).resolve().parents[2]
 SHELL_TOOLS = ("cut", "dirname", "find", "grep", "mkdir", "realpath", "sed", "sort", "tail", "uname")
@@ -46,6 +45,3 @@ class WithoutApt(unittest.TestCase):
         (self.prefix / "include/invented.h").touch()
         done = self.setup_packages()
         self.assertEqual((done.returncode, done.stdout, done.stderr), (0, "went on\n", ""))
-
-
-main()

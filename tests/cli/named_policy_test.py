@@ -3,7 +3,7 @@
 import json
 import unittest
 
-from launcher import ROOT, launch, main
+from launcher import ROOT, launch
 from small_cluster import document, node, pod, run, said, scheduler_config
 
 FILES = [each for each in (ROOT / "configs/policies").rglob("*.yaml") if "\nprofiles:" in each.read_text()]
@@ -97,7 +97,3 @@ class NamedPolicy(unittest.TestCase):
     def test_suggest_starts_from_a_named_policy(self):
         text = config(profile("pack-gpus"), clientConnection={"kubeconfig": "scheduler.conf"})
         self.assertIn("TightFit", said(ITEMS, "validate", "--suggest", "c", "--assume-complete", c=text))
-
-
-if __name__ == "__main__":
-    main()

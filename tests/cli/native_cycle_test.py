@@ -1,9 +1,7 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """A profile that asks for the native cycle in its pluginConfig."""
 import unittest
 
-from launcher import main
 from small_cluster import document, node, pod, run
 
 # The fullest node is beyond the sample of the first pod.
@@ -43,7 +41,3 @@ class NativeCycle(unittest.TestCase):
 
     def test_kube_scheduler_has_no_such_plugin(self):
         self.assertIn('there is no plugin "TightFitCycle"', findings("", "--target", "upstream-1.37"))
-
-
-if __name__ == "__main__":
-    main()

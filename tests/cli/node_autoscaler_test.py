@@ -1,10 +1,8 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """Why a node stays. The expected answers were read from the sources that the classes name; recordings_test.py has those of real runs."""
 import json
 import unittest
 
-from launcher import main
 from small_cluster import document, meta, node, pdb, pod, resource_slice, run, said, thing, workload
 
 CA = "cluster-autoscaler.kubernetes.io/"
@@ -328,7 +326,3 @@ class Commands(unittest.TestCase):
 
     def test_a_namespace_may_be_called_node(self):
         self.assertEqual(document([node("a"), meta(web(), namespace="node")], "explain", "node/web-1")["kind"], "Explanation")
-
-
-if __name__ == "__main__":
-    main()

@@ -1,14 +1,12 @@
 # SPDX-License-Identifier: Apache-2.0
-"""usage: object_limit_test.py BIN_FOLDER
-
-Files with too many pods are refused near their beginning, and only these.
+"""Files with too many pods are refused near their beginning, and only these.
 """
 import re
 import tempfile
 import unittest
 from pathlib import Path
 
-from launcher import launch, main
+from launcher import launch
 
 POD = '{"apiVersion":"v1","kind":"Pod","metadata":{"name":"p%d"},"spec":{"containers":[{"name":"c"}]}}\n'
 
@@ -34,6 +32,3 @@ class ObjectLimit(unittest.TestCase):
         errors = errors_of(0)
         self.assertIn("b:1:", errors)
         self.assertNotIn("more than", errors)
-
-
-main()

@@ -1,10 +1,8 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """Rules that several commands share: checks of losses, node autoscalers, schedulers, and the causes of a placement."""
 import json
 import unittest
 
-from launcher import main
 from seeded_clusters import GPU, GROUP, OLD, ZONE, chart, deployment, node_pool, pool_node, system_pod
 from small_cluster import document, meta, node, pod, run, said, scheduler_config, thing, workload
 
@@ -123,7 +121,3 @@ class Causes(unittest.TestCase):
         waiting = {"phase": "Pending", "containerStatuses": [{"name": "main", "state": {"waiting": {"reason": "ImagePullBackOff"}}}]}
         for status, words in (waiting, "has not started (ImagePullBackOff)"), ({"phase": "Failed", "reason": "OutOfcpu"}, "has failed (OutOfcpu)"):
             self.assertIn("team/p " + words, document([node("a"), pod("p", "a") | {"status": status}], "explain", "p")["answer"])
-
-
-if __name__ == "__main__":
-    main()

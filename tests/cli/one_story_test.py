@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """On seeded clusters, all commands tell the same story. TIGHTFIT_CLUSTERS sets how many are tried."""
 import csv
@@ -8,7 +7,7 @@ import pathlib
 import tempfile
 import unittest
 
-from launcher import launch, main
+from launcher import launch
 from seeded_clusters import GPU, KUBECTL, ZONE, seeded_cluster
 from small_cluster import listing, workload
 
@@ -117,7 +116,3 @@ class OneStory(unittest.TestCase):
                          for zone in (*zones, "worst-zone")}
                 self.assertEqual(fails.pop("worst-zone"), any(fails.values()), (condition, fails))
         self.on_all(check)
-
-
-if __name__ == "__main__":
-    main()

@@ -1,11 +1,9 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """What all commands recognize in a cluster: our chart's release, placeholders, and a complete dump."""
 import json
 import shlex
 
 from input_fixture import InputCase, listed
-from launcher import main
 from small_cluster import meta, node, pod, thing
 
 PACKS = """apiVersion: kubescheduler.config.k8s.io/v1
@@ -162,7 +160,3 @@ class Eks(InputCase):
             strategy = {"type": "MostAllocated", "resources": [{"name": name, "weight": 1}]}
             self.write("setting", json.dumps({"nodeResourcesFit": {"scoringStrategy": strategy}}))
             self.tightfit("validate --target eks setting", status=status)
-
-
-if __name__ == "__main__":
-    main()

@@ -1,11 +1,10 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """The policies pack pods with owners, keep their replicas apart, and need no editing for any kind of GPU."""
 import collections
 import json
 import unittest
 
-from launcher import ROOT, main
+from launcher import ROOT
 from small_cluster import document, meta, node, owned, pod, resource_slice, run, said, scheduler_config, thing, workload
 
 POLICIES = "pack-gpus", "pack-gpus-spread-cpu", "best-fit"
@@ -240,7 +239,3 @@ class Stock(unittest.TestCase):
             suggested = run(items, "validate", "--suggest", "c", "--assume-complete", *target, c=stock(["cpu", "b.io/fpga"])).stdout
             for device in GPU, "a.io/npu", "b.io/fpga":
                 self.assertRegex(suggested, rf'name"?: "?{device}')
-
-
-if __name__ == "__main__":
-    main()

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """Repeats a part of the runs behind the tables in docs/results.md."""
 import pathlib
@@ -7,7 +6,8 @@ import sys
 import unittest
 from collections.abc import Callable
 
-from launcher import main, program
+import pytest
+from launcher import built, program
 from small_cluster import document
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
@@ -16,13 +16,15 @@ import policies
 import public_data
 from packing import rivals, runs, workloads
 
+pytestmark = [pytest.mark.long, pytest.mark.huge]
+
 GPU = "alibabacloud.com/gpu-milli"
 PAGE = (ROOT / "docs/results.md").read_text()
 
 
 def measure(script_of: Callable[[int], workloads.Script], seeds: range, *names: str) -> runs.Outcomes:
     configs = {**rivals.RIVALS, **rivals.TUNED[workloads.GPU_18], **runs.OURS}
-    replay = program().parents[1] / "packing_replay"
+    replay = built("packing_replay", "packing_replay")
     return runs.measure(replay, script_of, seeds, {name: configs[name] for name in names})
 
 
@@ -83,7 +85,3 @@ class PublicTraces(unittest.TestCase):
             script_of = workloads.FULL_CLUSTERS[name].script
             outcomes = measure(script_of, workloads.REPORTED_SEEDS[:1], "pack-gpus", "default")
             self.assertGreaterEqual(outcomes["pack-gpus"]["gpu_percent"], outcomes["default"]["gpu_percent"] + 3, name)
-
-
-if __name__ == "__main__":
-    main()

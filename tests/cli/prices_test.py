@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""usage: prices_test.py BIN_FOLDER
-
-A price table gives the right sum, or a message that names the ambiguity and the flag that settles it.
+"""A price table gives the right sum, or a message that names the ambiguity and the flag that settles it.
 """
 
 import json
@@ -9,7 +7,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from launcher import launch, main
+from launcher import launch
 
 EXAMPLE = Path(__file__).resolve().parents[2] / "configs/examples/compare"
 MONTHLY = (9 * 0.428 + 3 * 0.379) * 730
@@ -139,6 +137,3 @@ class Prices(unittest.TestCase):
         self.assertIn("no price", compare("{m},0.428", "-o", "csv").stderr)
         self.assert_refused("{m},0.428", "cannot pass.*no price", "--fail-on", "monthlyPrice > 3000")
         self.assert_sum("{m},0.428", "--price=0.379")
-
-
-main()

@@ -1,9 +1,5 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""Checks what commands show only on a terminal: progress, and a result in one line.
-
-usage: progress_test.py BIN_FOLDER
-"""
+"""Checks what commands show only on a terminal: progress, and a result in one line."""
 import os
 import pty
 import time
@@ -28,7 +24,7 @@ def finish(process):
     assert answer == b"node/a\n", answer
 
 
-def on_terminal():
+def test_on_terminal():
     terminal, end = pty.openpty()
     process = start(end)
     process.stdin.write(TEXT[:100])
@@ -50,7 +46,7 @@ def on_terminal():
     assert shown.count(b"\n") == 0, shown
 
 
-def elsewhere():
+def test_elsewhere():
     """There is no progress in a pipe or on a terminal that cannot clear a line."""
     for dumb in (False, True):
         terminal, end = pty.openpty() if dumb else os.pipe()
@@ -69,7 +65,7 @@ def elsewhere():
         os.close(terminal)
 
 
-def verdict():
+def test_verdict():
     """On a terminal a valid file gives a line, too; programs get only problems."""
     head = b"apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\n"
     head += b"clientConnection: {kubeconfig: /etc/kubernetes/scheduler.conf}\n"
@@ -82,13 +78,3 @@ def verdict():
         os.close(terminal)
         piped = launcher.launch("validate", "-", input=head + more, text=False).stdout
         assert piped.count(b"\n") == (1 if more else 0), piped
-
-
-def main():
-    on_terminal()
-    elsewhere()
-    verdict()
-
-
-if __name__ == "__main__":
-    main()

@@ -1,10 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """What packing risks although every pod has a node: quorums, and the worst node's memory limits."""
 import json
+import re
 import unittest
 from typing import Any
 
-from launcher import main
 from small_cluster import Object, document, node, owned, pod, run, said, scheduler_config
 
 ZONE = "topology.kubernetes.io/zone"
@@ -64,6 +64,23 @@ class Compare(unittest.TestCase):
     def test_a_placement_names_the_quorum(self):
         self.assertRegex(said(cluster("abc"), *COMPARE, pack=PACK),
                          "pack uses 1 of 4 nodes but risks a quorum; .* With pack, 1 more workload can lose its quorum with one node")
+
+    def test_replicas_that_come_together_are_named_also_without_a_saving(self):
+        pinned = [pod(f"{host}-0", host, cpu="100m", nodeSelector={"kubernetes.io/hostname": host}) for host in "abcd"]
+        self.assertRegex(said(cluster("abc", "ReplicaSet") + pinned, *COMPARE, pack=PACK),
+                         r"pack uses 4 of 4 nodes;.* With pack, one node has all replicas of \S+/db\.")
+        self.assertNotIn("all replicas", said(cluster("abc", "Job") + pinned, *COMPARE, pack=PACK))
+
+    def test_the_advised_constraint_works_beside_a_tainted_node(self):
+        tainted = node("control") | {"spec": {"taints": [{"key": "control", "effect": "NoSchedule"}]}}
+        answer = said([*cluster("abcda"), tainted], *COMPARE, *ROLLOUTS, pack=PACK)
+        advice = re.search(r"constraint over nodes, with DoNotSchedule,([^.]*)", answer)[1]
+        spread = {name: int(value) if value.isdigit() else value for name, value in re.findall(r"(\w+): (\w+)", advice)}
+        spread |= {"topologyKey": "kubernetes.io/hostname", "whenUnsatisfiable": "DoNotSchedule",
+                   "labelSelector": {"matchLabels": {"app": "db"}}}
+        gate = "--fail-on", "podsWaiting > 0", "--fail-on", "quorumsOnOneNode > 0"
+        done = run([*cluster("abcda", topologySpreadConstraints=[spread]), tainted], *COMPARE, *ROLLOUTS, *gate, pack=PACK)
+        self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
 
     def test_a_quorum_outweighs_a_saving(self):
         self.assertRegex(said(cluster("abc", "ReplicaSet"), *COMPARE, pack=PACK), "pack uses 1 of 4 nodes;")
@@ -130,6 +147,3 @@ class Suggest(unittest.TestCase):
         answer = document(limited("8Gi"), *SUGGEST)
         self.assertEqual(answer["outcome"], "Change")
         self.assertIn("memory limits rise from 56% to 156%", " ".join(answer["risks"]))
-
-
-main()

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """tightfit against what the real cluster-autoscaler did: see data/cluster-autoscaler/README.md."""
 import json
@@ -7,7 +6,10 @@ import tempfile
 import unittest
 
 import recordings
-from launcher import main, program
+import pytest
+from launcher import program
+
+pytestmark = [pytest.mark.long, pytest.mark.huge]
 
 # The real one calls such a node unneeded, and then cannot delete it.
 NEVER_DELETED = {"MultiplePdbs", "NotEnoughPdb", "OnCompletion"}
@@ -92,7 +94,3 @@ class Recordings(unittest.TestCase):
             self.assertAlmostEqual(went, run["nodesBefore"] - run["nodes"], delta=1)
             at_higher = run["nodesBefore"] - self.run_of(folder, "default-0.7")[1]["nodes"]
             self.assertAlmostEqual(went + len(found["higherThreshold"]["nodes"]), at_higher, delta=2)
-
-
-if __name__ == "__main__":
-    main()

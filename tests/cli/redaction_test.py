@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """snapshot --redact keeps no private word and changes no answer. Usage: redaction_test.py BIN"""
 import csv
@@ -7,7 +6,6 @@ import random
 import re
 
 from input_fixture import InputCase, listed, node, pod
-from launcher import main
 
 MARK = "zebracorp"
 # Names that look like Kubernetes' own.
@@ -120,7 +118,3 @@ class Redaction(InputCase):
                 each["metadata"]["name"] += f"-{i}"
             # The marker makes some objects invalid, and those are left out.
             self.assertGreater(len(json.loads(self.redacted(copies))["items"]), len(copies) // 2)
-
-
-if __name__ == "__main__":
-    main()

@@ -1,10 +1,8 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """The gate of docs/check.md, on manifests as charts render them. Usage: release_gate_test.py BIN"""
 import json
 import unittest
 
-from launcher import main
 from small_cluster import document, meta, node, pod, run, said, thing, with_spec, workload
 
 GATE = ("--fail-on", "rolloutsStalled > 0", "--fail-on", "podsWaiting > now", "--orders", "3")
@@ -183,7 +181,3 @@ class RolloutAntiAffinity(Case):
         items = self.cluster("ab", affinity={"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [term]}})
         same = self.rollout({"canary": {"antiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": {}}}}, "1")
         self.assertIn("as if something else", said(items, "simulate", "--pods", "new", new=text([same])))
-
-
-if __name__ == "__main__":
-    main()

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """Answers that differ between Kubernetes 1.37.3 and 1.38.0-rc.0. Usage: releases_test.py BIN
 
@@ -10,7 +9,7 @@ import unittest
 
 import small_cluster as build
 from devices_test import API, GPU, RESOURCE, cel, cluster, gpu_class, gpus, template, wants
-from launcher import launch, main
+from launcher import launch
 from small_cluster import NOW, document, meta, node, pod, run, said, thing, workload
 
 NOT_SURE, SURE = "not sure", "sure"
@@ -295,7 +294,3 @@ class Autoscaler(unittest.TestCase):
 
     def test_device_that_no_running_container_uses(self):
         self.check(4, 4, [extra("", "1"), extra("init", "0", "1")], initContainers=[container("init")])
-
-
-if __name__ == "__main__":
-    main()

@@ -1,11 +1,10 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """Numbers that decide are taken apart, and remedies follow from the cause. Where it can, a test applies the remedy."""
 import json
 import unittest
 
 import small_cluster as build
-from launcher import launch, main
+from launcher import launch
 from small_cluster import document, meta, node, pod, run, said, thing, workload
 
 GPU = "nvidia.com/gpu"
@@ -318,7 +317,3 @@ class WithoutNames(unittest.TestCase):
         for names in ["w1.east.example", "w1.west.example"], ["gpu-w1", "w2"]:
             done = run([*map(node, names)], "drain", "w1")
             self.assertEqual((done.returncode, "there is no node w1" in done.stderr), (2, True))
-
-
-if __name__ == "__main__":
-    main()

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """Whether the pod that replaces another is admitted and starts, in every command that counts on it."""
 import json
@@ -8,7 +7,7 @@ import tempfile
 import unittest
 
 import small_cluster as build
-from launcher import launch, main
+from launcher import launch
 from small_cluster import NOW, meta, node, pod, run, said, thing, workload
 
 BARE = [{"name": "main", "image": "app:1"}]
@@ -237,7 +236,3 @@ class Loss(unittest.TestCase):
     def test_a_pod_that_is_pending_now_is_neither_lost_nor_a_survivor(self):
         self.assertEqual(self.down(pod("web-1", "a"), pod("new-1", nodeSelector={"kubernetes.io/hostname": "a"})), (1, 1))
         self.assertEqual(self.down(pod("web-1", "a", cpu="3"), pod("web-2", cpu="3")), (1, 1))
-
-
-if __name__ == "__main__":
-    main()

@@ -1,9 +1,7 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """Forecasts with the plugin TightFitDeletionCost."""
 import unittest
 
-from launcher import main
 from small_cluster import document, meta, node, pod, said, workload
 
 COST = "controller.kubernetes.io/pod-deletion-cost"
@@ -59,7 +57,3 @@ class ScaleIn(unittest.TestCase):
 
     def test_the_plugin_is_no_reason_for_doubt(self):
         self.assertNotIn("TightFitDeletionCost", said([*nodes(a=4), pod("p")], "simulate", "--assume-complete", "-c", POLICY))
-
-
-if __name__ == "__main__":
-    main()

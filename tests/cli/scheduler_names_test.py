@@ -1,10 +1,8 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """Who places a pod whose schedulerName has no profile, in every command."""
 import json
 import unittest
 
-from launcher import main
 from small_cluster import document, node, pdb, pod, run, said, scheduler_config, workload
 
 GKE = "gke.io/optimize-utilization-scheduler"
@@ -112,7 +110,3 @@ class SeveralFiles(unittest.TestCase):
             done = run(items, "explain", "-o", "name", "-c", "default", "-c", "last", last=last)
             self.assertRegex(done.stderr, "^warning: -c last replaces ")
             self.assertEqual(done.stdout, run(items, "explain", "-o", "name", "-c", "last", last=last).stdout)
-
-
-if __name__ == "__main__":
-    main()

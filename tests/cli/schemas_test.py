@@ -7,7 +7,6 @@ from pathlib import Path
 
 import jsonschema
 import schemas
-from launcher import main
 
 PUBLISHED = {path.name.partition(".")[0]: json.loads(path.read_text()) for path in schemas.FOLDER.glob("*.json")}
 ANSWER = Path(__file__).resolve().parent / "data/released/stored-0a85b150/expected/args-score.json"
@@ -30,6 +29,3 @@ class Schemas(unittest.TestCase):
             place(answer)["ofALaterRelease"] = 1
             jsonschema.validate(answer, PUBLISHED["scorelist"])
             self.assertIn("ofALaterRelease", schemas.problem(answer))
-
-
-main()

@@ -3,7 +3,7 @@
 """Small clusters that are meant to break the replica rule of pack-gpus, each with its right outcome.
 
 The situations shaped the rule, so they guard against regressions and are no fair comparison.
-With --table after the folder of the executables, this prints the outcomes of all our policies and of the default.
+Run as a script, this prints the outcomes of all our policies and of the default.
 """
 import collections
 import sys
@@ -11,7 +11,7 @@ import unittest
 from collections.abc import Callable, Sequence
 from typing import NamedTuple
 
-from launcher import ROOT, main, program
+from launcher import built, ROOT, program
 
 sys.path.insert(0, str(ROOT / "bench"))
 from packing import rivals, runs
@@ -121,7 +121,7 @@ class Situation(NamedTuple):
 
     def wrong_placement(self, config: runs.Config) -> Placement | None:
         """Returns None if the outcome is right for all orders of ties."""
-        for pods in runs.placements(program().parents[1] / "packing_replay", self.script(), config, ORDERS_OF_TIES):
+        for pods in runs.placements(built("packing_replay", "packing_replay"), self.script(), config, ORDERS_OF_TIES):
             placement = Placement(self.cluster, pods, app=len(self.before))
             if placement.pending or not self.is_right(placement):
                 return placement
@@ -321,7 +321,4 @@ def print_table() -> None:
 
 
 if __name__ == "__main__":
-    if sys.argv[2:] == ["--table"]:
-        print_table()
-    else:
-        main()
+    print_table()

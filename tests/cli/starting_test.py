@@ -1,10 +1,8 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """Whether the pods of manifests start: volumes, hooks and classes. Usage: starting_test.py BIN"""
 import json
 import unittest
 
-from launcher import main
 from small_cluster import NOW, bound_claim, hpa, meta, node, persistent_volume, pod, run, thing, workload
 
 HOST, ZONE = "kubernetes.io/hostname", "topology.kubernetes.io/zone"
@@ -237,7 +235,3 @@ class Causes(Case):
             self.assertEqual("No new node would help" in self.apply(cluster(*full), manifests, "--add-nodes=auto"), not helps, spec)
         answer = self.apply(cluster(), [claim("ReadWriteOncePod"), workload("web", 2, volumes=DATA)])
         self.assertEqual(("stalls" in answer, "--add-nodes auto" in answer), (True, False), answer)
-
-
-if __name__ == "__main__":
-    main()

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """The steps that suggest prints for the chart, and the script for the restarts."""
 import filecmp
@@ -10,7 +9,6 @@ import subprocess
 
 import schemas
 from input_fixture import InputCase, listed
-from launcher import main
 from small_cluster import meta, node, pod, thing, workload
 
 DEPLOY = pathlib.Path(__file__).resolve().parents[2] / "configs/deploy"
@@ -240,6 +238,3 @@ esac
         self.assertIn("workloads.txt:2: expected", printed)
         for flags in "--rounds 0", "--at-once", "--force":
             self.assertEqual(self.restart(self.deployments("a"), flags, status=2)[0], "")
-
-
-main()

@@ -1,11 +1,9 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """What simulate, compare and their forecasts share: --fail-on, and what prices count."""
 import json
 import pathlib
 import unittest
 
-from launcher import main
 from small_cluster import document, node, pod, run, said, workload
 
 TYPE = "node.kubernetes.io/instance-type"
@@ -90,6 +88,3 @@ class Prices(unittest.TestCase):
                 command = [*words.split(), *PRICE, "--assume-complete", "--currency", "EUR"]
                 self.assertRegex(said(MOSTLY_EMPTY, *command, trace=trace), r"\d EUR a month|Prices are in EUR")
                 self.assertEqual(document(MOSTLY_EMPTY, *command, trace=trace)["currency"], "EUR")
-
-
-main()

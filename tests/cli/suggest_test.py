@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """suggest, validate --suggest, and what validate and compare say of nodes that pods require."""
 import json
@@ -12,8 +11,11 @@ import textwrap
 import unittest
 
 from input_fixture import InputCase, listed
-from launcher import main, program
+import pytest
+from launcher import program
 from small_cluster import document, hpa, limit_range, node, pod, pod_metrics, resource_slice, run, said, thing
+
+pytestmark = pytest.mark.long
 
 EXAMPLES = pathlib.Path(__file__).resolve().parents[2] / "configs/examples"
 SSD = json.loads((EXAMPLES / "compare/cluster.json").read_text())["items"]
@@ -411,7 +413,3 @@ class Cause(unittest.TestCase):
         answer = said(items, "explain", "new-0", "-c", "config", "-o", "wide", config=config)
         self.assertIn("= 31 Pods that require a scarce node label put a pressure of 100 on this node: 31 x (200 - 100) / 200 = 15", answer)
         self.assertEqual(document(items, "explain", "new-0", "-c", "config", config=config)["node"], "b")
-
-
-if __name__ == "__main__":
-    main()

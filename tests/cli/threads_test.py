@@ -1,14 +1,15 @@
 # SPDX-License-Identifier: Apache-2.0
-"""usage: threads_test.py BIN_FOLDER
-
-Runs on two threads give the bytes of runs on one. The step tsan runs this under the thread sanitizer.
+"""Runs on two threads give the bytes of runs on one. The step tsan runs this under the thread sanitizer.
 """
 
 import os
 import unittest
 from pathlib import Path
 
-from launcher import launch, main
+import pytest
+from launcher import launch
+
+pytestmark = pytest.mark.threads
 
 EXAMPLE = Path(__file__).resolve().parents[2] / "configs/examples/compare"
 
@@ -29,6 +30,3 @@ class Threads(unittest.TestCase):
                 self.assertEqual((one.returncode, two.returncode), (0, 0), one.stderr + two.stderr)
                 self.assertIn('"nodesUsed"', one.stdout)
                 self.assertEqual(one.stdout, two.stdout)
-
-
-main()

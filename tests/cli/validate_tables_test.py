@@ -1,8 +1,5 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """Runs `tightfit validate` over tables of files.
-
-usage: validate_tables_test.py BIN_FOLDER
 
 Every fault of data/validate/faults.txt is found at its place and nothing else is; the verdicts on
 tests/golden/data/args_validation.jsonl are kube-scheduler's; nothing under configs/ is complained
@@ -11,10 +8,12 @@ about; kube-scheduler's own defaults are fine.
 import concurrent.futures
 import json
 import re
-import sys
 import xml.etree.ElementTree
 
+import pytest
 from launcher import ROOT, launch
+
+pytestmark = [pytest.mark.long, pytest.mark.huge]
 
 DATA = ROOT / "tests/cli/data/validate"
 FINE, FINDINGS, INVALID = 0, 1, 4
@@ -162,10 +161,7 @@ def configurations():
             yield path
 
 
-def main():
-    if len(sys.argv) != 2 or sys.argv[1] == "--help":
-        print(__doc__)
-        sys.exit(0 if sys.argv[1:] == ["--help"] else 2)
+def test_every_row_of_the_tables():
     golden = (ROOT / "tests/golden/data/args_validation.jsonl").read_text().splitlines()
     tables = {
         "faulty files": (check_fault, list(cases()), 120),
@@ -183,9 +179,4 @@ def main():
             if len(rows) < least:
                 wrong.append(f"only {len(rows)} {name}")
             wrong += [line for result in results for line in result]
-    print("\n".join(wrong[:50]))
-    sys.exit(1 if wrong else 0)
-
-
-if __name__ == "__main__":
-    main()
+    assert not wrong, "\n".join(wrong[:50])

@@ -1,11 +1,9 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """A gate passes only with manifests that the API server takes. Usage: validation_test.py BIN"""
 import json
 import pathlib
 import unittest
 
-from launcher import main
 from small_cluster import meta, node, pod, run, thing, workload
 
 # An end-to-end test compares this table with a real API server.
@@ -70,7 +68,3 @@ class Validation(unittest.TestCase):
     def test_other_groups_have_their_own_rules(self):
         self.assertEqual(gate(CLUSTER, thing("serving.knative.dev/v1", "Service", "a.b", spec={})).returncode, 0)
         self.assertEqual(gate(CLUSTER, thing("rbac.authorization.k8s.io/v1", "Role", "shop:Reader")).returncode, 0)
-
-
-if __name__ == "__main__":
-    main()

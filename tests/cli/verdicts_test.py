@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """Every answer opens with one short sentence, which is the heading of its page, and all pages have one design."""
 import functools
@@ -6,7 +5,7 @@ import html
 import re
 import unittest
 
-from launcher import ROOT, launch, main
+from launcher import ROOT, launch
 
 EXAMPLES = ROOT / "configs/examples"
 SHOP = "-f shop/cluster.json --prices shop/prices.csv"
@@ -140,7 +139,3 @@ class Pages(unittest.TestCase):
         cores = [sum(int(row[column].strip("%-") or 0) * (2 if row[0].startswith("gpu") else 1) for row in rows(DRAIN))
                  for column in (2, 4)]
         self.assertAlmostEqual(*cores, delta=20)
-
-
-if __name__ == "__main__":
-    main()

@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""usage: version_test.py BIN_FOLDER
-
-Every file that names the release names the one that the program prints.
+"""Every file that names the release names the one that the program prints.
 """
 
 import re
@@ -11,11 +9,10 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from launcher import launch, main, program
+from launcher import launch, program
 
 ROOT = Path(__file__).resolve().parents[2]
 NUMBER = r"(\d+\.\d+\.\d+)"
-RELEASE = re.search(NUMBER, launch("version", check=True).stdout)[1]
 # Images, archives and packages, and the examples in the comments of the version functions.
 MENTION = re.compile(rf'(?:tightfit(?:-scheduler|-autoscaler|-dev)?[-:_]|[Rr]elease[^"\n]*, such as "){NUMBER}')
 SUFFIXES = {"", ".go", ".h", ".hpp", ".md", ".py", ".sh", ".yaml"}
@@ -44,23 +41,23 @@ def cmake_accepts(version):
 
 
 class Version(unittest.TestCase):
+    def setUp(self):
+        self.release = re.search(NUMBER, launch("version", check=True).stdout)[1]
+
     def test_images_archives_and_packages(self):
         found = {(str(path.relative_to(ROOT)), number)
                  for path in texts() for number in MENTION.findall(path.read_text(errors="replace"))}
-        self.assertIn(("docs/start.md", RELEASE), found)
-        self.assertEqual(sorted(each for each in found if each[1] != RELEASE), [])
+        self.assertIn(("docs/start.md", self.release), found)
+        self.assertEqual(sorted(each for each in found if each[1] != self.release), [])
 
     def test_chart(self):
         chart = (ROOT / "configs/deploy/chart/Chart.yaml").read_text()
-        self.assertEqual(re.findall(r"^(?:version|appVersion): (.*)", chart, re.MULTILINE), [RELEASE, RELEASE])
+        self.assertEqual(re.findall(r"^(?:version|appVersion): (.*)", chart, re.MULTILINE), [self.release, self.release])
 
     def test_changelog_begins_with_this_release(self):
-        self.assertEqual(re.search(rf"^## {NUMBER}", (ROOT / "CHANGELOG.md").read_text(), re.MULTILINE)[1], RELEASE)
+        self.assertEqual(re.search(rf"^## {NUMBER}", (ROOT / "CHANGELOG.md").read_text(), re.MULTILINE)[1], self.release)
 
     def test_find_package_accepts_earlier_minors_and_no_later_one(self):
-        major, minor, _ = map(int, RELEASE.split("."))
-        self.assertEqual([cmake_accepts(version) for version in ("0.1", RELEASE, f"{major}.{minor + 1}")],
+        major, minor, _ = map(int, self.release.split("."))
+        self.assertEqual([cmake_accepts(version) for version in ("0.1", self.release, f"{major}.{minor + 1}")],
                          [True, True, False])
-
-
-main()

@@ -25,6 +25,7 @@ def main() -> None:
             if not any(pathlib.Path(home).rglob(name)):
                 sys.exit(f"{name} was not installed")
         follow("docs/autoscaler.md", home)
+        follow("docs/contributing.md", home)
     subprocess.run([ROOT / "plugins/bin/tightfit-autoscaler", "--help"], stdout=subprocess.DEVNULL, check=True)
 
 

@@ -11,13 +11,21 @@ import tarfile
 import tempfile
 import unittest
 
+import launcher
 from pages import ROOT, scripts, search_path
 
 EXAMPLES = ROOT / "configs/examples"
 
 
+def need_go_programs():
+    for name in "plugins/bin/tightfit-scheduler", "plugins/bin/tightfit-autoscaler":
+        if not (ROOT / name).exists():
+            launcher.stop_without(name, "go build -o plugins/bin/ ./plugins/cmd/tightfit-{scheduler,autoscaler}")
+
+
 class ClusterCommandsTest(unittest.TestCase):
     def setUp(self):
+        launcher.program()
         scratch = tempfile.TemporaryDirectory()
         self.addCleanup(scratch.cleanup)
         self.home = pathlib.Path(scratch.name)
@@ -57,6 +65,7 @@ class ClusterCommandsTest(unittest.TestCase):
         self.assertIn("shop/web-7f would go to gpu-2", self.follow("docs/start.md"))
 
     def test_the_pages_list_the_flags_of_the_go_programs(self):
+        need_go_programs()
         for program, page, flag in (("tightfit-scheduler", "docs/scheduler.md", r"--tightfit-[a-z-]+"),
                                     ("tightfit-autoscaler", "docs/autoscaler.md", r"--(?:concurrent-)?horizontal-pod-autoscaler-[a-z-]+")):
             with self.subTest(program):
@@ -66,6 +75,7 @@ class ClusterCommandsTest(unittest.TestCase):
 
     def test_dry_run_starts(self):
         """The autoscaler accepts its flags and files, and asks the server of the kubeconfig."""
+        need_go_programs()
         shutil.copy(EXAMPLES / "autoscaler/what-if.yaml", self.home)
         preparation, program, arguments = "\n".join(scripts("docs/autoscaler.md", __file__)).rpartition(
             "tightfit-autoscaler ")

@@ -70,7 +70,3 @@ class Links(unittest.TestCase):
         self.assertIn(("tests/cli/data/released/pages.txt", "docs/rules/NAME.md", ""), found)
         self.assertEqual([(file, page, anchor) for file, page, anchor in found if is_broken(ROOT / page, anchor)
                           and not (file.startswith(RELEASED) and f"`{page}`" in moved)], [])
-
-
-if __name__ == "__main__":
-    unittest.main()

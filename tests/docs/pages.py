@@ -71,7 +71,9 @@ def scripts(page: str, test: str) -> list[str]:
 
 
 def search_path() -> str:
-    """PATH with the built command lines in front, the newest first."""
-    built = [program for preset in ("release", "dev", "asan") for program in ROOT.glob(f"build/{preset}/bin/tightfit")]
+    """PATH with the built command lines in front, the newest first. TIGHTFIT_BUILD names a single build folder."""
+    named = os.environ.get("TIGHTFIT_BUILD")
+    folders = [named] if named else ["build/dev", "build/release"]
+    built = [program for folder in folders for program in (ROOT / folder).glob("bin/tightfit")]
     built.sort(key=lambda program: program.stat().st_mtime, reverse=True)
     return os.pathsep.join([*(str(program.parent) for program in built), os.environ["PATH"]])

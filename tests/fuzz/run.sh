@@ -7,7 +7,7 @@ source "$(dirname "${BASH_SOURCE[0]}")/../support/setup.sh"
 
 usage() {
   cat <<'TEXT'
-usage: tests/fuzz/run.sh SECONDS [--until-quiet] [TARGET...]
+usage: tests/fuzz/run.sh SECONDS [--until-quiet] [--keep-corpus] [TARGET...]
 
 Fuzzes every target (or those named, as in corpus/) for that long under address and undefined
 sanitizers. Inputs that reach new code are added to corpus/<target>.tar.gz; an input that breaks a
@@ -16,16 +16,18 @@ promise is kept in build/fuzz/findings/ and ends the run with status 1.
   --until-quiet  at least SECONDS, and until three minutes have brought no new coverage; both are
                  counted in CPU time, so that a busy machine does not pass for a quiet target.
                  build/fuzz/<target>.coverage tells when coverage grew
+  --keep-corpus  adds nothing to the corpus
   --help         this text
 TEXT
 }
 
 quiet_seconds=180
-until_quiet=""
+until_quiet="" keep_corpus=""
 words=()
 for argument in "$@"; do
   case "$argument" in
     --until-quiet) until_quiet=1 ;;
+    --keep-corpus) keep_corpus=1 ;;
     -h | --help)
       usage
       exit 0
@@ -121,6 +123,7 @@ for target in "${targets[@]}"; do
   if [[ -n "$until_quiet" ]]; then
     echo "last new coverage after $(tail -n 1 "build/fuzz/$target.coverage" | cut -d' ' -f1) CPU s"
   fi
+  if [[ -n "$keep_corpus" ]]; then rm -rf "$fresh" "$corpus/named" && continue; fi
   # Without counters an input is new only if it takes new edges, not if it takes them more often.
   "$binary" -merge=1 -use_counters=0 "$corpus" "$fresh" >"$log.merge" 2>&1
   rm -rf "$fresh"

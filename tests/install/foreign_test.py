@@ -80,7 +80,7 @@ def conda():
     environment = {**os.environ, **BUILDING, "PATH": f"{prefix}/bin:{os.environ['PATH']}",
                    "CC": f"{prefix}/bin/gcc", "CXX": f"{prefix}/bin/g++", "CMAKE_PREFIX_PATH": str(prefix)}
     commands = ("g++ --version", "bash install.sh --prefix build/installed", NO_WARNING,
-                "python3 tests/cli/run_cases.py build/installed/bin tests/cli/cases/*.case")
+                "TIGHTFIT_BUILD=build/installed pytest tests/cli/cases_test.py")
     return [command for command in commands
             if run("bash", "-c", command, cwd=copy, env=environment, check=False).returncode != 0]
 

@@ -18,4 +18,4 @@ cmake -S . -B build/libcxx -DCMAKE_C_COMPILER=clang-19 -DCMAKE_CXX_COMPILER=clan
   -DTIGHTFIT_CLI=ON -DTIGHTFIT_HPA=ON -DTIGHTFIT_SIMDJSON="$root/build/libcxx/simdjson.cpp"
 # With -k, one build shows all errors.
 MAKEFLAGS=-k cmake --build build/libcxx --parallel "$(setup_jobs)"
-python3 tests/cli/run_cases.py build/libcxx/bin tests/cli/cases/*.case
+TIGHTFIT_BUILD=build/libcxx pytest tests/cli/cases_test.py

@@ -6,6 +6,8 @@ set -euo pipefail
 
 root="$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)"
 cd "$root"
+# With this variable, a test fails where it would otherwise skip for lack of a built program.
+export TIGHTFIT_BUILD=build/release
 
 # build PRESET [TARGET...]
 build() {
@@ -17,28 +19,26 @@ build() {
 cpp_tests() {
   local status=0
   ctest --preset "$1" --parallel "$TIGHTFIT_JOBS" "${@:2}" || status="$?"
-  # CTest hides the output of a script that passes, although the script may have skipped tests.
-  sed -n '/^skipped: /p' "build/${1/#test/release}/Testing/Temporary/LastTest.log"
+  # CTest hides what pytest has counted and skipped.
+  sed -nE '/^SKIPPED |^[0-9]+ (passed|failed)/p' "build/${1/#test/release}/Testing/Temporary/LastTest.log"
   return "$status"
+}
+
+# labelled_tests PRESET WORD: builds and runs the tests with this word in their label. See tests/CMakeLists.txt.
+labelled_tests() {
+  build "$1" "$2_tests"
+  cpp_tests "$1" -L "$2"
 }
 
 # Never from Go's cache, which does not notice changes of files outside the module. Vet has its own step.
+# Helm judges the embedded API server by the version in these flags.
 go_tests() {
-  local digest
-  digest="$(plugins/internal/loader/ldflags.sh)"
-  go test -C plugins -vet=off -count=1 -v -timeout=40m -ldflags "$digest" "$@"
+  go test -C plugins -vet=off -count=1 -v -timeout=40m -ldflags "-w $(plugins/kubernetes-version.sh)" "$@"
 }
 
-# cli_tests 'NAME|NAME...': runs each of these scripts, also after one has failed. CTest is no help here, because
-# another step may be building in its folder. The summary of tests/run.sh counts lines of this form.
-cli_tests() {
-  local name result status=0
-  for name in ${1//|/ }; do
-    result=PASS
-    python3 "tests/cli/${name}_test.py" build/release/bin || result=FAIL status=1
-    echo "--- $result: ${name}_test.py"
-  done
-  return "$status"
+# marked STEP_PATTERN: prints a pattern for the Go tests below the directive //tightfit:STEP.
+marked() {
+  echo "^($(grep -rhxE -A1 "//tightfit:$1" plugins/test/e2e | sed -nE 's/^func (\w+).*/\1/p' | paste -sd '|'))\$"
 }
 
 upstream_tests() {
@@ -47,26 +47,10 @@ upstream_tests() {
   return "$status"
 }
 
-# These start hundreds of processes or read huge files, which takes too long under sanitizers.
-huge_cli_tests='hostile|bounds|memory|policies|validate_tables|recordings'
-long_cli_tests="$huge_cli_tests|suggest|karpenter"
-
-# Each program and each way of scheduling meets a control plane in one of these.
-short_end_to_end='^Test(DocumentedExample|BindingsEqualTheInTreeScheduler|EngineAgreesWithKubeScheduler|Deployment'
-short_end_to_end+='|SharesOfDevices|RolloutFinishesAfterDrain|SuggestedFileKeepsBothProfiles|Scales'
-short_end_to_end+='|NoSecondRuntime|Hardening)$'
-
-long_end_to_end='^Test(SchedulerOfAnotherModule|StepsOfThePage|KilledLeaderIsReplaced|KilledSchedulerLosesNothing'
-long_end_to_end+='|RestartedAPIServer|NodesFailWhilePodsWait|HostileRequests|MemoryOfManyNodes|NewLeader|CompareJob'
-long_end_to_end+='|Soak|NextPodFaresAsForecast|SuggestedFileLeavesNoPodPending|WithHelm.*)$'
-
 run() {
-  local packages tests version
+  local packages version
   case "$1" in
-    core)
-      build test golden_scorer documented_scores_test golden_test
-      cpp_tests test -R '^golden_scorer\.|^abi\.(documented_scores|golden)_test$'
-      ;;
+    core) labelled_tests test core ;;
     style) tests/lint.sh --style ;;
     vet) tests/lint.sh --vet ;;
     lint) tests/lint/new_files.py ;;
@@ -74,21 +58,29 @@ run() {
     build) build test tightfit tightfit_hpa tightfit_cli quantity_reader decisions device_answers yaml_reader packing_replay ;;
     cpp)
       build test
-      cpp_tests test -E "^cli\.($long_cli_tests)\$"
+      cpp_tests test -LE long
       ;;
-    limits) cli_tests "$long_cli_tests" ;;
+    limits) pytest -q -m long ;; # not by CTest, because another step may be building in its folder
     go)
       packages="$(go list ./plugins/... | grep -vE '/test/(e2e|differential|api|vectors)')"
       # shellcheck disable=SC2086 # Import paths have no blanks.
-      go_tests $packages
+      go_tests -tags=tightfit_libyaml $packages
       ;;
     api) go test -vet=off -count=1 -v ./plugins/test/api ;;
-    e2e-short) go_tests -run "$short_end_to_end" ./test/e2e/... ;;
-    e2e) go_tests -skip "$short_end_to_end|$long_end_to_end" ./test/e2e/... ;;
-    e2e-long) go_tests -run "$long_end_to_end" ./test/e2e/... ;;
-    differential) go_tests ./test/differential/... ;;
+    e2e-short) go_tests -run "$(marked e2e-short)" ./test/e2e/... ;;
+    e2e) go_tests -skip "$(marked 'e2e-(short|long)')" ./test/e2e/... ;;
+    e2e-long) go_tests -run "$(marked e2e-long)" ./test/e2e/... ;;
+    differential) go_tests -tags=tightfit_libyaml ./test/differential/... ;;
     upstream) upstream_tests ;;
     mutation) upstream_tests --mutate ;;
+    core-mutation) tests/mutation/run.py ;;
+    coverage)
+      build coverage library_tests
+      find build/coverage -name '*.gcda' -delete
+      cpp_tests coverage -L library
+      tests/coverage.py build/coverage lib/core lib/config lib/capi
+      ;;
+    fuzz) tests/fuzz/run.sh 20 --keep-corpus ;;
     conformance) plugins/test/conformance/run.sh ;;
     helm) PATH="$PATH:$root/build/tools" go test -C tests/helm -vet=off -count=1 -v ./... ;;
     subproject) tests/install/subproject_test.sh ;;
@@ -96,25 +88,18 @@ run() {
     docs)
       version="$(plugins/kubernetes-version.sh)"
       go build -C plugins -ldflags "-w $version" -o bin/ ./cmd/tightfit-scheduler ./cmd/tightfit-autoscaler
-      python3 -B -m unittest discover -s tests/docs -p '*_test.py'
+      pytest -q tests/docs
       tests/docs/run_docs.py
       ;;
     asan-core)
-      build asan unit_{base,capi,config,core,kernels,schedule,table} golden_scorer header property \
-        {allocation_failure,consumer,golden,policy_from,rules,semantics,threads}_test {capi,kernels,loader,manifests}_fuzz
-      tests='^(unit_(base|capi|config|core|kernels|schedule|table)|golden_scorer|header|property|kernel)\.'
-      tests+='|^abi\.(allocation_failure|consumer|golden|policy_from|rules|semantics|threads)_test'
-      cpp_tests asan -R "$tests|^fuzz_replay\.(capi|kernels|loader|manifests)\$"
+      labelled_tests asan library
       plugins/test/sanitized.sh
       ;;
     asan)
       build asan
-      cpp_tests asan -E "^cli\.($huge_cli_tests)\$"
+      cpp_tests asan -LE huge
       ;;
-    tsan)
-      build tsan threads_test threads_hpa tightfit_cli
-      cpp_tests tsan -R '^abi\.threads_test\.|^threads_hpa\..*Threads$|^cli\.threads$'
-      ;;
+    tsan) labelled_tests tsan threads ;;
     race)
       # Every package of ours that runs in the scheduler, in the autoscaler or in a user's program.
       packages="$(go list -deps ./plugins/cmd/tightfit-scheduler | grep '^tightfit\.dev/plugins/')"

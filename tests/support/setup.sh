@@ -19,7 +19,7 @@ SETUP_GO="go1.26.8"
   SETUP_DESK=(libsimdjson-dev:header/simdjson.h zlib1g-dev:header/zlib.h libfmt-dev:header/fmt/format.h)
   SETUP_CLI=("${SETUP_DESK[@]}" libcli11-dev:header/CLI/CLI.hpp libspdlog-dev:header/spdlog/spdlog.h)
   SETUP_TESTS=("${SETUP_DESK[@]}" libgtest-dev:header/gtest/gtest.h libjansson-dev:header/jansson.h
-    pkg-config:pkg-config git:git python3:python3 jq:jq
+    pkg-config:pkg-config git:git python3:python3 python3-pytest:pytest jq:jq
     python3-jsonschema:python/jsonschema ccache:ccache libyaml-cpp-dev:header/yaml-cpp/yaml.h)
   SETUP_STYLE=(clang-format-14:clang-format-14 shellcheck:shellcheck)
   SETUP_SHELLS=(zsh:zsh fish:fish man-db:man kubernetes-client:kubectl)

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package loader is the library's own reader of configurations, for tests. A scheduler uses upstream's
-// reader, and links neither this package nor the parser below it. It needs the archive that CMake builds
-// (preset release), and the link flags of ldflags.sh: see LibSum.
+// Package loader is the library's own reader of configurations, for tests. By default it parses with Go's
+// parsers, as package scoring does. With the build tag tightfit_libyaml it links build/release/libtightfit.a, and
+// parses as C++ programs do. Pass -count=1 with that tag, because Go's cache does not notice a changed archive.
 package loader
 
 /*
+#cgo CFLAGS: -I${SRCDIR}/../../../include
 #include <tightfit/tightfit.h>
 
 #cgo noescape tightfit_config_check_for

@@ -11,11 +11,13 @@ import (
 	"tightfit.dev/plugins/test/differential/counter"
 	"tightfit.dev/plugins/test/differential/reduce"
 	"tightfit.dev/plugins/test/differential/testconfig"
+	"tightfit.dev/plugins/test/long"
 )
 
 // Changes a few bytes of texts. The library must not accept what kube-scheduler refuses, and must read what
 // both accept alike. What only the library refuses must have an explanation.
 func TestLoaderIsNoLaxerThanUpstreamOnBytes(t *testing.T) {
+	long.Test(t)
 	quietUpstream(t)
 	random := testconfig.NewRandom(seed(t))
 	count := counter.Counter{}

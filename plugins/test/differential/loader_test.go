@@ -26,6 +26,7 @@ import (
 	"tightfit.dev/plugins/test/differential/counter"
 	"tightfit.dev/plugins/test/differential/reduce"
 	"tightfit.dev/plugins/test/differential/testconfig"
+	"tightfit.dev/plugins/test/long"
 )
 
 var documents = flag.Int("tightfit.documents", 20_000, "configurations to compare, per test")
@@ -58,6 +59,7 @@ func quietUpstream(t *testing.T) {
 // Tries trees of fields and values, most of them almost valid. Both must stop at the same stage, or have the
 // same defaulted arguments.
 func TestLoaderEqualsUpstreamOnTrees(t *testing.T) {
+	long.Test(t)
 	quietUpstream(t)
 	random := testconfig.NewRandom(seed(t))
 	count := counter.Counter{}

@@ -12,6 +12,7 @@ import (
 	"tightfit.dev/plugins/internal/capi"
 	"tightfit.dev/plugins/test/differential/scorecase"
 	"tightfit.dev/plugins/test/differential/testcluster"
+	"tightfit.dev/plugins/test/long"
 )
 
 var strategies = []config.ScoringStrategyType{config.LeastAllocated, config.MostAllocated, config.RequestedToCapacityRatio}
@@ -34,6 +35,7 @@ func budget() int {
 }
 
 func TestScoresEqualUpstream(t *testing.T) {
+	long.Test(t)
 	random := testcluster.NewRandom(seed(t)).WithEdges()
 	runner := scorecase.NewRunner(t)
 	for i := 0; runner.Coverage.Total < budget(); i++ {

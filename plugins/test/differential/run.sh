@@ -68,7 +68,9 @@ done
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 # shellcheck source=plugins/go-flags.sh
 source ./go-flags.sh
-ldflags="-s -w $(internal/loader/ldflags.sh)"
+ldflags="-s -w $(./kubernetes-version.sh)"
+tags="tightfit_libyaml,$(go list -f '{{join context.BuildTags ","}}' unsafe)"
+export TIGHTFIT_BUILD="${TIGHTFIT_BUILD:-build/release}"
 result=0
 bin="$(mktemp -d)"
 trap 'rm -rf "$bin"' EXIT
@@ -78,7 +80,7 @@ trap 'rm -rf "$bin"' EXIT
 compare() {
   local executable="$bin/${3##*/}.test"
   if ((10#$1 > 0)); then
-    { [[ -e "$executable" ]] || go test -c -vet=off -ldflags "$ldflags" -o "$executable" "$3"; } &&
+    { [[ -e "$executable" ]] || go test -c -vet=off -tags "$tags" -ldflags "$ldflags" -o "$executable" "$3"; } &&
       (cd "$3" && "$executable" -test.v -test.timeout=0 -test.run "$2" "-tightfit.$4=$1" "-tightfit.seed=$seed" "${@:5}") || result=1
   fi
 }

@@ -30,6 +30,8 @@ const (
 )
 
 // A user pastes what an installed `suggest` prints, and gets the cluster that it has forecast.
+//
+//tightfit:e2e-long
 func TestWithHelmFromAdviceToPackedCluster(t *testing.T) {
 	small := quantities("cpu", "8", "memory", "32Gi", sharedDevice, "10")
 	t.Run("stock image", func(t *testing.T) { followAdvice(t, "pack-nodes", small) })
@@ -86,7 +88,7 @@ func followAdvice(t *testing.T, policy string, nodeSizes ...v1.ResourceList) {
 			user.paste(fmt.Sprintf(`[[ $(crane digest $REGISTRY/%s) == $(crane digest $REGISTRY/guide/%[1]s) ]]`, tag))
 		}()
 	}
-	forecast := chosenOption(t, user.paste(ask+" --no-files -o json")).Nodes
+	forecast := recommendedOption(t, user.paste(ask+" --no-files -o json")).Nodes
 
 	printed := user.paste(next)
 	pods := awaitDefault(t, want)
@@ -137,17 +139,16 @@ func firstRoute(user terminal) (next, undo string) {
 type advisedOption struct {
 	Name        string
 	Nodes       float64
-	Standing    string
 	Recommended bool
 }
 
-func chosenOption(t *testing.T, document string) advisedOption {
+func recommendedOption(t *testing.T, document string) advisedOption {
 	t.Helper()
 	var answer struct{ Options []advisedOption }
 	must(t, json.Unmarshal([]byte(document), &answer))
-	place := slices.IndexFunc(answer.Options, func(each advisedOption) bool { return each.Standing == "Chosen" })
+	place := slices.IndexFunc(answer.Options, func(each advisedOption) bool { return each.Recommended })
 	if place < 0 {
-		t.Fatalf("no option is chosen:\n%s", document)
+		t.Fatalf("no option is recommended:\n%s", document)
 	}
 	return answer.Options[place]
 }

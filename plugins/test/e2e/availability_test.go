@@ -169,6 +169,8 @@ func (a *availability) check(t *testing.T) {
 }
 
 // A user follows the steps and their undo in a cluster with every kind of workload that a restart can harm.
+//
+//tightfit:e2e-long
 func TestWithHelmAdviceKeepsWorkloadsAvailable(t *testing.T) {
 	const nodes = 16
 	const ask = "tightfit suggest --fixed-nodes -o json"
@@ -180,7 +182,7 @@ func TestWithHelmAdviceKeepsWorkloadsAvailable(t *testing.T) {
 	startContainerRuntime(t, "")
 	user := openTerminal(t)
 
-	promised := chosenOption(t, user.paste(ask))
+	promised := recommendedOption(t, user.paste(ask))
 	next, undo := firstRoute(user)
 	// The script has to notice what has changed since its list was written.
 	user.paste(`kubectl patch "$(kubectl get pods -l app=annotated-later -o name | tail -n 1)" \
@@ -188,10 +190,10 @@ func TestWithHelmAdviceKeepsWorkloadsAvailable(t *testing.T) {
 	applyObjects(t, writeFile(t, "later.yaml", `{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: later, namespace: default},
   spec: {maxUnavailable: 0, selector: {matchExpressions: [{key: app, operator: In, values: [covered-later, other]}]}}}`))
 	t.Log(user.paste(next))
-	confirmed := chosenOption(t, user.paste(ask+" --no-files"))
+	confirmed := recommendedOption(t, user.paste(ask+" --no-files"))
 	t.Logf("The first answer promises %+v, and the second one %+v.", promised, confirmed)
 	// The chart's two replicas may each hold a node until it is drained.
-	if !confirmed.Recommended || confirmed.Name != "remove empty nodes" || confirmed.Nodes > math.Ceil(promised.Nodes)+2 || promised.Nodes > nodes/2 {
+	if confirmed.Name != "remove empty nodes" || confirmed.Nodes > math.Ceil(promised.Nodes)+2 || promised.Nodes > nodes/2 {
 		t.Error("the second answer does not confirm the saving")
 	}
 	if got := admittedScheduler(t, func(p *v1.Pod) { p.Namespace = providerNamespace }); got != v1.DefaultSchedulerName {

@@ -24,6 +24,8 @@ func fitProfile(strategy string) string {
 // executables with the same file. One scoring goroutine and all nodes scored leave kube-scheduler
 // no freedom, so every pod must go to the same node, ties included. Ours compares all its scores
 // with NodeResourcesFit's in the same cycles as well.
+//
+//tightfit:e2e-short
 func TestBindingsEqualTheInTreeScheduler(t *testing.T) {
 	for name, strategy := range strategies {
 		t.Run(name, func(t *testing.T) {

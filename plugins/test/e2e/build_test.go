@@ -39,6 +39,7 @@ func stderrOf(err error) string {
 	return ""
 }
 
+//tightfit:e2e-short
 func TestNoSecondRuntime(t *testing.T) { wantNoSecondRuntime(t, ours) }
 
 // wantNoSecondRuntime checks that the C library is the only C or C++ library that an executable needs.
@@ -74,6 +75,8 @@ func wantNoSecondRuntime(t *testing.T, executable string) {
 }
 
 // TestHardening checks that our executable is compiled and linked as docs/security.md says.
+//
+//tightfit:e2e-short
 func TestHardening(t *testing.T) {
 	file, err := elf.Open(ours)
 	if err != nil {

@@ -16,10 +16,14 @@ import (
 
 	v1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"tightfit.dev/plugins/test/built"
 )
 
 // TestCompareJob: the API server takes the Job that compares in parts, the restricted standard lets its
 // pods in, and what its containers would run makes parts that become the answer of one run, byte by byte.
+//
+//tightfit:e2e-long
 func TestCompareJob(t *testing.T) {
 	applyObjects(t, filepath.Join(root, "configs/deploy/compare-job.yaml"))
 	job, err := client.BatchV1().Jobs(namespace).Get(t.Context(), "compare", metav1.GetOptions{})
@@ -64,21 +68,7 @@ func TestCompareJob(t *testing.T) {
 	}
 }
 
-// commandLine is tightfit, from whichever build has it.
-func commandLine(t *testing.T) string {
-	t.Helper()
-	for _, preset := range []string{"release", "dev", "asan"} {
-		path, err := filepath.Abs(filepath.Join(root, "build", preset, "bin/tightfit"))
-		if err != nil {
-			t.Fatal(err)
-		}
-		if _, err := os.Stat(path); err == nil {
-			return path
-		}
-	}
-	t.Fatal("no tightfit is built: cmake --build --preset release --target tightfit_cli")
-	return ""
-}
+var commandLine = built.CommandLine
 
 func copyFile(t *testing.T, from, to string) {
 	t.Helper()

@@ -30,6 +30,8 @@ func wantNative(t *testing.T, m metrics) {
 
 // TestEngineAgreesWithKubeScheduler compares the engine's answer for every node with kube-scheduler's, in the cycles of
 // pods of many sizes, in a scheduler with all our plugins.
+//
+//tightfit:e2e-short
 func TestEngineAgreesWithKubeScheduler(t *testing.T) {
 	const pods = 400
 	s := start(t, ours, configuration(""), "--tightfit-cycle=shadow")

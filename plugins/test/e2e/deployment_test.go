@@ -32,6 +32,8 @@ const (
 // TestDeployment checks that the API server accepts the manifests in configs/deploy, that the restricted Pod
 // Security Standard allows their pods, and that a scheduler with only their service account, roles and
 // configuration can become leader and bind pods.
+//
+//tightfit:e2e-short
 func TestDeployment(t *testing.T) {
 	emptyAfter(t)
 	folder := filepath.Join(root, "configs/deploy/second-scheduler")

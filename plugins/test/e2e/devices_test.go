@@ -91,6 +91,8 @@ func scheduleTwin(t *testing.T, source twins.Source, flags ...string) (bound, sc
 }
 
 // Shares fill one GPU and one node, so that a pod that needs all GPUs of a node still runs.
+//
+//tightfit:e2e-short
 func TestSharesOfDevices(t *testing.T) {
 	if !utilfeature.DefaultFeatureGate.Enabled(features.DRAConsumableCapacity) {
 		t.Skip("this minor of Kubernetes does not share devices by default")

@@ -21,6 +21,7 @@ const documentedStrategy = `{type: RequestedToCapacityRatio,
 
 var documentedScores = map[string]int{"node-1": 60, "node-2": 69}
 
+//tightfit:e2e-short
 func TestDocumentedExample(t *testing.T) {
 	for _, test := range []struct{ name, executable, plugin string }{
 		{"in-tree", inTree, "NodeResourcesFit"},

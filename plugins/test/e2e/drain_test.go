@@ -64,6 +64,8 @@ func TestListedNodesCanBeDrained(t *testing.T) {
 }
 
 // A rollout that needs a spare node still finishes after the listed drain, and stalls without the node that was held.
+//
+//tightfit:e2e-short
 func TestRolloutFinishesAfterDrain(t *testing.T) {
 	const nodes = 5
 	liveCluster(t, quickKubelet)

@@ -10,6 +10,8 @@ import (
 )
 
 // TestKilledSchedulerLosesNothing kills schedulers in the middle of their work; the next one finishes it.
+//
+//tightfit:e2e-long
 func TestKilledSchedulerLosesNothing(t *testing.T) { withEachChoice(t, killedScheduler) }
 
 func killedScheduler(t *testing.T, by choice) {
@@ -40,6 +42,8 @@ func wantAllBoundOnce(t *testing.T, since func() (map[string][]bindRequest, erro
 }
 
 // TestRestartedAPIServer stops the API server while pods wait, until the scheduler has noticed.
+//
+//tightfit:e2e-long
 func TestRestartedAPIServer(t *testing.T) { withEachChoice(t, restartedAPIServer) }
 
 func restartedAPIServer(t *testing.T, by choice) {
@@ -64,6 +68,8 @@ func restartedAPIServer(t *testing.T, by choice) {
 
 // TestKilledLeaderIsReplaced kills the leader of two schedulers. The other one has decided nothing before,
 // and then does the rest.
+//
+//tightfit:e2e-long
 func TestKilledLeaderIsReplaced(t *testing.T) { withEachChoice(t, killedLeader) }
 
 func killedLeader(t *testing.T, by choice) {

@@ -33,6 +33,8 @@ func helmCluster(t *testing.T, options controlplane.Options) (user terminal, cha
 }
 
 // An upgrade changes the scheduler's name, and its pods never start. The old replicas stay Ready.
+//
+//tightfit:e2e-long
 func TestWithHelmFailedUpgradeHangsNoPod(t *testing.T) {
 	const pods = 32
 	user, chart := helmCluster(t, controlplane.Options{})
@@ -77,6 +79,8 @@ func TestWithHelmFailedUpgradeHangsNoPod(t *testing.T) {
 }
 
 // The chart of 0a85b150 had no label tightfit.dev/serves. Its replicas keep the pods while no new replica is Ready.
+//
+//tightfit:e2e-long
 func TestWithHelmUpgradeOfAnOldChartKeepsRouting(t *testing.T) {
 	user, chart := helmCluster(t, controlplane.Options{})
 	user.paste(fmt.Sprintf(`cp -r %s old && sed -i '/tightfit.dev.serves/d' old/templates/*.yaml
@@ -119,6 +123,8 @@ func commandIn(t *testing.T, notes, part string) string {
 }
 
 // Every command of the notes and of the guide works, and keeps the values that it does not name.
+//
+//tightfit:e2e-long
 func TestWithHelmNotesAndGuide(t *testing.T) {
 	user, chart := helmCluster(t, controlplane.Options{})
 	deployInShop(t, "web")
@@ -174,6 +180,8 @@ func wantAccessToLease(t *testing.T, name string) {
 }
 
 // Like GKE's, this API server admits the system's priority classes only where a ResourceQuota covers them.
+//
+//tightfit:e2e-long
 func TestWithHelmWhereCriticalPodsNeedAQuota(t *testing.T) {
 	admission := writeFile(t, "admission.yaml", `apiVersion: apiserver.config.k8s.io/v1
 kind: AdmissionConfiguration

@@ -59,6 +59,8 @@ func requests(namesAndValues ...string) []v1.ResourceList {
 // TestHostileRequests gives both executables each such pod and then a normal one. The normal pod must go to
 // the same node, and so must the hostile one unless its sum has wrapped: then the in-tree plugin may compute
 // a score that kube-scheduler refuses, but ours stays between 0 and 100.
+//
+//tightfit:e2e-long
 func TestHostileRequests(t *testing.T) {
 	for name, strategy := range strategies {
 		t.Run(name, func(t *testing.T) {

@@ -40,6 +40,8 @@ type leaders struct {
 // TestNewLeader starts the native cycle and the in-tree scheduler in clusters of several sizes, and lets them place some
 // more pods. Our peak of memory must be within what the chart requests for that clusterSize. bench/leader.sh runs it
 // with the largest cluster, too.
+//
+//tightfit:e2e-long
 func TestNewLeader(t *testing.T) {
 	// Deleting so many pods would take longer than the test.
 	liveCluster(t, controllers.Options{StartDelay: time.Hour})

@@ -4,10 +4,14 @@
 //
 // Most tests share one control plane and leave it without nodes and pods. They wait for what the
 // schedulers report, never for time to pass.
+//
+// The directive tightfit:e2e-short or tightfit:e2e-long puts a test into that step of tests/run.sh. The other tests
+// belong to the step e2e. Each program and each way of scheduling has a test in e2e-short.
 package e2e
 
 import (
 	"context"
+	"flag"
 	"fmt"
 	"os"
 	"os/signal"
@@ -33,6 +37,10 @@ var (
 )
 
 func TestMain(m *testing.M) {
+	if flag.Parse(); testing.Short() {
+		fmt.Println("skipped: with -short, no control plane is started")
+		return
+	}
 	code, err := run(m)
 	if err != nil {
 		fmt.Fprintln(os.Stderr, err)

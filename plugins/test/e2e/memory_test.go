@@ -23,6 +23,8 @@ const (
 // TestMemoryOfManyNodes compares the live heap after a garbage collection, as the two executables report it
 // themselves, once all nodes were scored. To ours it adds what our library holds outside Go's heap: the table
 // of the mirror. It measures this on an equal table.
+//
+//tightfit:e2e-long
 func TestMemoryOfManyNodes(t *testing.T) {
 	emptyAfter(t)
 	inAnyOrder(t, times(memoryNodes, "node", func(name string) *v1.Node {

@@ -25,6 +25,8 @@ const (
 // TestSchedulerOfAnotherModule builds a scheduler in a module that has only the example of
 // docs/embed.md and a proxy with our module. The scheduler has its own plugin and places pods as the
 // in-tree scheduler does. A vendored copy of our module is complete.
+//
+//tightfit:e2e-long
 func TestSchedulerOfAnotherModule(t *testing.T) {
 	proxy, version := publish(t)
 	dir, bin := t.TempDir(), t.TempDir()
@@ -117,6 +119,8 @@ func TestSchedulerOfAnotherModule(t *testing.T) {
 }
 
 // TestStepsOfThePage runs the commands of docs/embed.md exactly as written, in an empty folder.
+//
+//tightfit:e2e-long
 func TestStepsOfThePage(t *testing.T) {
 	steps := "set -e\n" + strings.Join(scripts(t, "docs/embed.md"), "")
 	clone, err := filepath.Abs(root)

@@ -95,6 +95,8 @@ func nextPodCases() []nextPodCase {
 
 // Real admission, controllers and schedulers do with the next pod what `drain` and `simulate` say, which get no
 // scheduler configuration.
+//
+//tightfit:e2e-long
 func TestNextPodFaresAsForecast(t *testing.T) {
 	liveClusterWith(t, controlplane.Options{Priorities: true, ExtendedResourceToleration: true}, controllers.Options{})
 	// kubectl would take "quota" for this kind, and list no ResourceQuota.

@@ -25,6 +25,8 @@ const (
 
 // TestNodesFailWhilePodsWait removes nodes in every way between scheduling cycles. The placements must equal
 // those of the in-tree scheduler, including ties.
+//
+//tightfit:e2e-long
 func TestNodesFailWhilePodsWait(t *testing.T) {
 	config := configuration("parallelism: 1\npercentageOfNodesToScore: 100\npodMaxBackoffSeconds: 1\n" + fitProfile(strategies["MostAllocated"]))
 	var want, got map[string]string

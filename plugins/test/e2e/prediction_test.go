@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 	"k8s.io/utils/ptr"
 
+	"tightfit.dev/plugins/test/built"
 	"tightfit.dev/plugins/test/differential/decisions/engine"
 	"tightfit.dev/plugins/test/differential/decisions/scene"
 )
@@ -100,7 +101,7 @@ func pointers[T any](items []T) []*T {
 func predict(t *testing.T, cluster *scene.Scene, config string) map[string]string {
 	t.Helper()
 	cluster.Config = []byte(config)
-	library, err := engine.Open("../../../build/release/libdecisions.so")
+	library, err := engine.Open(built.Decisions(t))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -35,6 +35,8 @@ profiles:
 
 // TestSoak sends waves of jobs through two profiles of one scheduler, beside rollouts and preemption, while nodes change,
 // come and go. A quarter of the jobs have claims for GPUs. The leader changes after a tenth. bench/soak.sh runs it at length.
+//
+//tightfit:e2e-long
 func TestSoak(t *testing.T) {
 	// The API server takes most of the time, so it collects garbage less often, and hears nothing from the pods of jobs.
 	defer debug.SetGCPercent(debug.SetGCPercent(400))

@@ -32,6 +32,8 @@ type suggestedFor struct {
 }
 
 // The file that `tightfit suggest` writes starts a scheduler, with which every workload can be restarted.
+//
+//tightfit:e2e-long
 func TestSuggestedFileLeavesNoPodPending(t *testing.T) {
 	const gpu = "nvidia.com/gpu"
 	for _, c := range []suggestedFor{
@@ -166,6 +168,8 @@ func restartDeployments(t *testing.T, names []string, round int) {
 }
 
 // The written file is today's with another scoring, so the scheduler goes on serving both of its profiles.
+//
+//tightfit:e2e-short
 func TestSuggestedFileKeepsBothProfiles(t *testing.T) {
 	const nodes, replicas = 6, 6
 	liveCluster(t, controllers.Options{StartDelay: 100 * time.Millisecond, StopDelay: 100 * time.Millisecond})

@@ -30,7 +30,7 @@ cp "$here/testdata/sync_test.go" b/tightfit_test.go
 left_out='^TestScaleWithOneInvalidMetric$/^scale_up_with_one_invalid_metric$|^TestConditionAmbiguousSelector'
 left_out+='|^TestConditionSelectorValidation$/^ambiguous_selector'
 
-build=(-ldflags "-s -w $("$plugins/internal/loader/ldflags.sh")")
+build=(-ldflags "-s -w $("$plugins/kubernetes-version.sh")")
 subject="autoscaler, "
 wrong="replicas are one too many"
 declare -A notice=(

@@ -26,6 +26,7 @@ import (
 	"tightfit.dev/plugins/test/benchcluster"
 	"tightfit.dev/plugins/test/differential/decisions/randomscene"
 	"tightfit.dev/plugins/test/differential/decisions/upstream"
+	"tightfit.dev/plugins/test/long"
 	"tightfit.dev/plugins/test/podgroup"
 )
 
@@ -52,6 +53,7 @@ type seenCounts struct{ scores, prefers, refused, changed, groups atomic.Int64 }
 // Our plugins answer as the in-tree ones while nodes come, go and change their labels, and pods, too: each call of
 // each cycle, with pods that preemption removes and nominated pods that are added, and in the cycles of pod groups.
 func TestOtherPodsFollowAChangingCluster(t *testing.T) {
+	long.Test(t)
 	upstream.Set(t, false)
 	var seen seenCounts
 	var scenes atomic.Uint64

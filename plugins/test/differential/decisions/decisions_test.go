@@ -18,26 +18,28 @@ import (
 	"testing"
 	"time"
 
+	"tightfit.dev/plugins/test/built"
 	"tightfit.dev/plugins/test/differential/decisions/decision"
 	"tightfit.dev/plugins/test/differential/decisions/engine"
 	"tightfit.dev/plugins/test/differential/decisions/randomscene"
 	"tightfit.dev/plugins/test/differential/decisions/scene"
 	"tightfit.dev/plugins/test/differential/decisions/upstream"
+	"tightfit.dev/plugins/test/long"
 )
 
 var (
 	budget   = flag.Int("tightfit.decisions", 12_000, "decisions to compare, at least")
 	seedFlag = flag.Uint64("tightfit.seed", 1, "seed of the first random scene, each further one has the next; 0 takes the clock")
 	nodes    = flag.Int("tightfit.nodes", 0, "nodes of each scene; 0 leaves them to chance")
-	library  = flag.String("tightfit.library", "../../../../build/release/libdecisions.so", "library that decides")
 )
 
 // decide returns the decisions for a scene that are compared with upstream's.
 type decide func(*scene.Scene) ([]decision.Decision, error)
 
 func TestDecisionsEqualUpstream(t *testing.T) {
+	long.Test(t)
 	upstream.Set(t, false)
-	opened, err := engine.Open(*library)
+	opened, err := engine.Open(built.Decisions(t))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -17,6 +17,7 @@ import (
 	"tightfit.dev/plugins/test/differential/decisions/randomscene"
 	"tightfit.dev/plugins/test/differential/decisions/scene"
 	"tightfit.dev/plugins/test/differential/decisions/upstream"
+	"tightfit.dev/plugins/test/long"
 )
 
 var otherPodsBudget = flag.Int("tightfit.otherpods", 6_000, "decisions to compare with our plugins in place, at least")
@@ -24,6 +25,7 @@ var otherPodsBudget = flag.Int("tightfit.otherpods", 6_000, "decisions to compar
 // A scheduler with our PodTopologySpread and InterPodAffinity decides as one with the in-tree plugins, also where it
 // reuses the ranking of an equal pod.
 func TestOtherPodsCountAsUpstream(t *testing.T) {
+	long.Test(t)
 	for name, batching := range map[string]bool{"each pod alone": false, "opportunistic batching": true} {
 		t.Run(name, func(t *testing.T) {
 			upstream.Set(t, batching)

@@ -19,6 +19,7 @@ import (
 
 	"tightfit.dev/plugins/fitargs"
 	"tightfit.dev/plugins/internal/capi"
+	"tightfit.dev/plugins/test/built"
 	"tightfit.dev/plugins/test/differential/decisions/engine"
 	"tightfit.dev/plugins/test/differential/decisions/scene"
 	"tightfit.dev/plugins/test/differential/scorecase"
@@ -32,7 +33,7 @@ var ownScores = flag.Int("tightfit.own-scores", 100_000, "scores by TightFitArgs
 // scores. The scheduler's plugin, with every kernel of the machine, must give the same scores as the command
 // line, which uses integers.
 func TestPluginEqualsTheCommandLine(t *testing.T) {
-	opened, err := engine.Open(*library)
+	opened, err := engine.Open(built.Decisions(t))
 	if err != nil {
 		t.Fatal(err)
 	}

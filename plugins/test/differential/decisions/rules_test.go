@@ -17,6 +17,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"tightfit.dev/plugins/fitargs"
+	"tightfit.dev/plugins/test/built"
 	"tightfit.dev/plugins/test/differential/decisions/engine"
 	"tightfit.dev/plugins/test/differential/decisions/scene"
 	"tightfit.dev/plugins/test/differential/testcluster"
@@ -33,7 +34,7 @@ var (
 
 // Each rule gives every node one score of its own, so a score tells which rule was chosen.
 func TestPluginChoosesTheRuleOfTheCommandLine(t *testing.T) {
-	opened, err := engine.Open(*library)
+	opened, err := engine.Open(built.Decisions(t))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -16,12 +16,12 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/component-base/version"
 
+	"tightfit.dev/plugins/test/built"
 	"tightfit.dev/plugins/test/differential/asker"
 )
 
 var (
-	seedFlag   = flag.Uint64("tightfit.seed", 1, "seed of the random cases; 0 takes the clock")
-	executable = flag.String("tightfit.answers", "../../../../build/release/device_answers", "the program that answers for tightfit")
+	seedFlag = flag.Uint64("tightfit.seed", 1, "seed of the random cases; 0 takes the clock")
 )
 
 // answer is what tests/differential/device_answers.cpp prints.
@@ -38,7 +38,7 @@ type outcome struct {
 
 // start returns a function that asks tightfit about a list of objects.
 func start(t *testing.T) func(objects []any) (answer, string) {
-	program, err := asker.Start(*executable, "k8s-"+version.DefaultKubeBinaryVersion)
+	program, err := asker.Start(built.File(t, "device_answers", "device_answers"), "k8s-"+version.DefaultKubeBinaryVersion)
 	if err != nil {
 		t.Fatal(err)
 	}

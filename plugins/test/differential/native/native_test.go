@@ -21,6 +21,7 @@ import (
 	"tightfit.dev/plugins/test/differential/counter"
 	"tightfit.dev/plugins/test/differential/decisions/randomscene"
 	"tightfit.dev/plugins/test/differential/decisions/upstream"
+	"tightfit.dev/plugins/test/long"
 )
 
 var (
@@ -30,6 +31,7 @@ var (
 )
 
 func TestScoresEqualUpstream(t *testing.T) {
+	long.Test(t)
 	upstream.Set(t, false)
 	seed := *seedFlag
 	if seed == 0 {

@@ -22,15 +22,18 @@ import (
 	"tightfit.dev/plugins/dropin"
 	"tightfit.dev/plugins/fitargs"
 	"tightfit.dev/plugins/internal/policies"
+	"tightfit.dev/plugins/test/built"
 	"tightfit.dev/plugins/test/differential/counter"
 	"tightfit.dev/plugins/test/differential/decisions/decision"
 	simulator "tightfit.dev/plugins/test/differential/decisions/engine"
 	"tightfit.dev/plugins/test/differential/decisions/scene"
 	"tightfit.dev/plugins/test/differential/decisions/upstream"
+	"tightfit.dev/plugins/test/long"
 	"tightfit.dev/plugins/tightfit"
 )
 
 func TestReplicaLimitsAgreeEverywhere(t *testing.T) {
+	long.Test(t)
 	agreeEverywhere(t, func(random *rand.Rand, policy string) string {
 		text, err := os.ReadFile("../../../../configs/policies/former/" + policy + "-0.3.yaml")
 		if err != nil {
@@ -41,6 +44,7 @@ func TestReplicaLimitsAgreeEverywhere(t *testing.T) {
 }
 
 func TestReplicaRuleAgreesEverywhere(t *testing.T) {
+	long.Test(t)
 	seen := agreeEverywhere(t, func(random *rand.Rand, policy string) string {
 		plugins := pick(random, "", "", "", "", "score: {disabled: [{name: TightFitReplicas}]}",
 			"score: {enabled: [{name: TightFitReplicas, weight: 7}]}", "multiPoint: {enabled: [{name: TightFit, weight: 30}]}")
@@ -76,7 +80,7 @@ func agreeEverywhere(t *testing.T, configure func(random *rand.Rand, policy stri
 		}
 	}
 	upstream.Set(t, false)
-	simulated, err := simulator.Open("../../../../build/release/libdecisions.so")
+	simulated, err := simulator.Open(built.Decisions(t))
 	must(err)
 	seen := counter.Counter{}
 	for seed := *seedFlag; seen[limited] < wanted; seed++ {

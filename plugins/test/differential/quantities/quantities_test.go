@@ -10,8 +10,10 @@ import (
 	"time"
 
 	"tightfit.dev/plugins/internal/release"
+	"tightfit.dev/plugins/test/built"
 	"tightfit.dev/plugins/test/differential/counter"
 	"tightfit.dev/plugins/test/differential/reduce"
+	"tightfit.dev/plugins/test/long"
 )
 
 var (
@@ -23,6 +25,7 @@ var (
 const batch = 200
 
 func TestQuantitiesEqualUpstream(t *testing.T) {
+	long.Test(t)
 	seed := *seedFlag
 	if seed == 0 {
 		seed = uint64(time.Now().UnixNano())
@@ -69,7 +72,7 @@ func newReader(t *testing.T) *Reader {
 	if err != nil {
 		t.Fatal(err)
 	}
-	reader, err := NewReader("../../../../build/release/quantity_reader", linked.String())
+	reader, err := NewReader(built.File(t, "quantity_reader", "quantity_reader"), linked.String())
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -13,8 +13,10 @@ import (
 
 	"sigs.k8s.io/yaml"
 
+	"tightfit.dev/plugins/test/built"
 	"tightfit.dev/plugins/test/differential/asker"
 	"tightfit.dev/plugins/test/differential/testconfig"
+	"tightfit.dev/plugins/test/long"
 )
 
 var (
@@ -28,12 +30,13 @@ const refused = "error"
 // TestYAMLLibraries counts configurations with changed bytes that libyaml and yaml-cpp accept, refuse or read
 // differently from kube-scheduler. Only libyaml must never read one differently, because the library uses it.
 func TestYAMLLibraries(t *testing.T) {
+	long.Test(t)
 	seed := *seedFlag
 	if seed == 0 {
 		seed = uint64(time.Now().UnixNano())
 	}
 	random := testconfig.NewRandom(seed)
-	reader, err := asker.Start("../../../../build/release/yaml_reader")
+	reader, err := asker.Start(built.File(t, "yaml_reader", "yaml_reader"))
 	if err != nil {
 		t.Fatal(err)
 	}

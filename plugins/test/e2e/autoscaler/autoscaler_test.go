@@ -32,6 +32,7 @@ import (
 	"tightfit.dev/plugins/autoscaler"
 	"tightfit.dev/plugins/internal/controlplane"
 	"tightfit.dev/plugins/internal/workloads"
+	"tightfit.dev/plugins/test/long"
 )
 
 const (
@@ -238,7 +239,10 @@ func (s *scene) status(name string) string {
 }
 
 // TestScales lets a Deployment follow its demand, with a restart of the API server and of the leader on the way.
+//
+//tightfit:e2e-short
 func TestScales(t *testing.T) {
+	long.Test(t)
 	s := newScene(t)
 	demand := s.deploy("web")
 	s.await("web", 2)
@@ -265,6 +269,7 @@ func TestScales(t *testing.T) {
 
 // TestWritesNothing runs beside a built-in controller that writes, and then as a dry run.
 func TestWritesNothing(t *testing.T) {
+	long.Test(t)
 	s := newScene(t)
 	demand := s.deploy("web")
 	s.await("web", 2)

@@ -37,6 +37,7 @@ import (
 	resourceclient "k8s.io/metrics/pkg/client/clientset/versioned/typed/metrics/v1beta1"
 
 	"tightfit.dev/plugins/autoscaler"
+	"tightfit.dev/plugins/test/long"
 )
 
 const (
@@ -126,6 +127,7 @@ func (s *scene) runBuiltin(ctx context.Context) {
 
 // TestReplacesBuiltinSafely has its cases share a control plane, which takes longer to start than they run.
 func TestReplacesBuiltinSafely(t *testing.T) {
+	long.Test(t)
 	s := newScene(t)
 	run := func(name string, test func(*scene)) {
 		t.Run(name, func(inner *testing.T) {

@@ -1,11 +1,8 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """Runs the commands of a case file with the built executables and compares what comes.
 
-usage: run_cases.py [--update] BIN_FOLDER CASE_FILE...
-
 A case file holds comments ("# ..."), and for each command
-  $ COMMAND   run by bash in tests/cli/data, with BIN_FOLDER first in PATH
+  $ COMMAND   run by bash in tests/cli/data, with the built tightfit first in PATH
   > LINE      of stdout; "\\ no newline" after the last one if it does not end
   ! LINE      of stderr
   [exit N]    the exit status, when it is not 0
@@ -17,14 +14,14 @@ writes what came into the file: read the difference.
 import difflib
 import json
 import os
-import pathlib
 import subprocess
-import sys
 
 import facts
+import pytest
 import schemas
+from launcher import ROOT, program
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
+CASES = ROOT / "tests/cli/cases"
 NO_NEWLINE = "\\ no newline"
 
 
@@ -87,37 +84,22 @@ def run(command, folder):
     return got, schemas.problem(document) if document is not None else None
 
 
-def main():
-    arguments = sys.argv[1:]
-    update = "--update" in arguments
+@pytest.mark.parametrize("name", sorted(path.stem for path in CASES.glob("*.case")))
+def test_case(name, pytestconfig):
+    path, update = CASES / f"{name}.case", pytestconfig.getoption("update")
+    blocks, written, wrong = parse(path), [], []
+    assert any(block[0] == "case" for block in blocks)
+    for block in blocks:
+        if block[0] == "text":
+            written += block[1]
+            continue
+        got, problem = run(block[1], program().parent)
+        written += ["$ " + block[1], *got]
+        if problem:
+            wrong.append(f"`{block[1]}`: {problem}")
+        if got != block[2] and not update:
+            wrong += [f"`{block[1]}`:", *difflib.unified_diff(block[2], got, "expected", "got", lineterm="")]
     if update:
-        arguments.remove("--update")
-    if len(arguments) < 2 or "--help" in arguments:
-        print(__doc__)
-        sys.exit(0 if "--help" in arguments else 2)
-    folder = pathlib.Path(arguments[0]).resolve()
-    ran = failed = 0
-    for path in map(pathlib.Path, arguments[1:]):
-        written = []
-        for block in parse(path):
-            if block[0] == "text":
-                written += block[1]
-                continue
-            ran += 1
-            got, problem = run(block[1], folder)
-            written += ["$ " + block[1], *got]
-            if problem:
-                failed += 1
-                print(f"{path}: `{block[1]}`: {problem}")
-            if got != block[2] and not update:
-                failed += 1
-                print(f"{path}: `{block[1]}`:")
-                print("\n".join(difflib.unified_diff(block[2], got, "expected", "got", lineterm="")))
-        if update:
-            path.write_text("\n".join(written) + "\n")
-    print(f"{ran} commands run, {failed} wrong")
-    sys.exit(1 if failed or ran == 0 else 0)
-
-
-if __name__ == "__main__":
-    main()
+        path.write_text("\n".join(written) + "\n")
+    if wrong:
+        pytest.fail("\n".join([str(path), *wrong]), pytrace=False)
