@@ -11,6 +11,7 @@
 #include <string_view>
 #include <vector>
 
+#include "api/workload_kind.hpp"
 #include "base/text.hpp"
 #include "cluster/protection.hpp"
 #include "kube/objects/workload_name.hpp"
@@ -67,6 +68,39 @@ std::string exposure_text(const Scene& scene, const ComparedConfiguration& first
   if (after <= before) return "";
   return fmt::format(" The loss of one node takes all replicas of up to {}; with {}, of {}.",
                      counted(after, "workload"), first.name, before);
+}
+
+// Returns the titles of the workloads whose several replicas are all on one node, or in one zone.
+std::set<std::string> replicas_together(const Scene& scene, const SimulationRun& run,
+                                        bool by_zone) {
+  std::map<WorkloadName, std::vector<std::string_view>> hosts;
+  for (std::size_t i = 0; i < run.nodes.size(); ++i) {
+    const SnapshotPod& pod = *scene.pods()[i].source;
+    if (run.nodes[i] == schedule::kNoNode || !has_replicas(workload_kind_of(pod))) continue;
+    const SnapshotNode& node = scene.node(run.nodes[i]);
+    hosts[workload_name(pod)].push_back(by_zone ? zone_name(node) : std::string_view(node.name));
+  }
+  std::set<std::string> titles;
+  for (const auto& [workload, own] : hosts) {
+    if (own.size() > 1 && !own[0].empty() && std::ranges::count(own, own[0]) == std::ssize(own)) {
+      titles.insert(workload_title(workload));
+    }
+  }
+  return titles;
+}
+
+// Ties bring some replicas together with any configuration, so only a higher total is reported.
+std::string together_text(const Scene& scene, const ComparedConfiguration& first,
+                          const ComparedConfiguration& other) {
+  for (const bool by_zone : {false, true}) {
+    const std::set<std::string> before = replicas_together(scene, first.first, by_zone);
+    std::set<std::string> after = replicas_together(scene, other.first, by_zone);
+    if (after.size() <= before.size()) continue;
+    std::erase_if(after, [&](const std::string& title) { return before.contains(title); });
+    return fmt::format(" With {}, one {} has all replicas of {}.", other.name,
+                       by_zone ? "zone" : "node", listed_names({after.begin(), after.end()}, 2));
+  }
+  return "";
 }
 
 std::string added_risks_text(const AddedRisks& added, const std::string& name) {
@@ -135,9 +169,9 @@ Statement comparison_verdict(const Measurer& measurer, const Comparison& compari
       "If all pods are placed again, {} uses {} of {}{}", other.name, other.median(used),
       counted(static_cast<std::int64_t>(measurer.scene().node_count()), "node"), harm);
   if (configuration == 0) return {outcome + "."};
-  const std::string rest = consequences(measurer, first, other) +
-                           crowding_text(measurer.scene(), first, other) +
-                           added_risks_text(added, other.name);
+  const std::string rest =
+      consequences(measurer, first, other) + crowding_text(measurer.scene(), first, other) +
+      together_text(measurer.scene(), first, other) + added_risks_text(added, other.name);
   return {.sentence = fmt::format("{}; {} uses {}{}.", outcome, first.name, first.median(used),
                                   is_first_worse ? " but leaves pods Pending" : ""),
           .rest = std::string(trimmed(rest))};

@@ -42,7 +42,7 @@ PluginWish wish_of(schedule::Plugin plugin, const schedule::Pod& pod) {
       return {"nodes without PreferNoSchedule taints",
               "A toleration of those taints would end that."};
     case kTightFitReplicas:
-      return {"nodes whose failure the workload would survive",
+      return {"the nodes that the replica rule puts first",
               "protectReplicas in TightFitArgs asks for that."};
     default:
       return {"that node for the pod's volumes or devices", ""};

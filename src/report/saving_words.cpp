@@ -8,6 +8,7 @@
 #include <cmath>
 #include <vector>
 
+#include "base/require.hpp"
 #include "explain/phrases.hpp"
 
 namespace tightfit {
@@ -50,6 +51,14 @@ std::string quorum_text(const QuorumHarm& harm) {
                      excess.runs);
 }
 
+std::string spread_advice(const std::string& workloads, MeasureId harmed) {
+  // Without Honor, a tainted node counts as an empty domain, and members stay Pending.
+  return fmt::format(
+      "Give {} a topology spread constraint over {}, with DoNotSchedule, maxSkew: 1, minDomains: 3 "
+      "and nodeTaintsPolicy: Honor. A quorum of four members also needs a fifth.",
+      workloads, harmed == MeasureId::kQuorumsOnOneNode ? "nodes" : "zones");
+}
+
 std::string overcommitment_text(const Overcommitment& limits) {
   return fmt::format(
       "the worst node's memory limits rise from {}% to {}% of its memory, which risks OOM kills",
@@ -57,6 +66,7 @@ std::string overcommitment_text(const Overcommitment& limits) {
 }
 
 std::string harm_text(const Recommendation& verdict) {
+  TIGHTFIT_REQUIRE(verdict.harm.exists());
   if (verdict.risks_quorums()) return quorum_text({verdict.harmed, verdict.harm});
   const std::int64_t most = verdict.harm.most;
   const auto up_to = [&](const std::string& what, const char* one, const char* many) {
@@ -72,6 +82,7 @@ std::string harm_text(const Recommendation& verdict) {
 }
 
 std::string gain_text(const PlacementVerdict& placement) {
+  TIGHTFIT_REQUIRE(placement.places_more());
   const auto figures = [](const PlacementVerdict::Gain& gain) {
     const int digits = std::llround(gain.before) == std::llround(gain.after) ? 1 : 0;
     return fmt::format("from {1:.{0}f} to {2:.{0}f} (today: {3:.0f})", digits, gain.before,

@@ -26,8 +26,9 @@ std::string harm_text(const Recommendation& verdict);
 
 // "up to 2 more workloads can lose their quorum with one node, in 3 of 11 runs"
 std::string quorum_text(const QuorumHarm& harm);
-inline constexpr char kQuorumRemedy[] =
-    "A topology spread constraint with DoNotSchedule and minDomains: 3 keeps the members apart.";
+// Returns the advice for these workloads, which may be "such a workload". `harmed` is a measure of
+// quorums.
+std::string spread_advice(const std::string& workloads, MeasureId harmed);
 
 // "the worst node's memory limits rise from 87% to 136% of its memory, which risks OOM kills"
 std::string overcommitment_text(const Overcommitment& limits);

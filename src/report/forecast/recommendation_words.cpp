@@ -10,6 +10,7 @@
 #include <tuple>
 #include <utility>
 
+#include "base/require.hpp"
 #include "report/crowding_text.hpp"
 #include "report/explain_words.hpp"
 #include "report/forecast/job_words.hpp"
@@ -117,6 +118,7 @@ std::vector<Statement> with_added_risks(std::vector<Statement> sentences, const 
 
 std::string refusal_text(const Recommendation& verdict, const PlacementVerdict& placement,
                          bool frees_nodes) {
+  TIGHTFIT_REQUIRE(verdict.reason != Recommendation::Reason::kCrowdsOut);
   if (verdict.harm.exists()) return "does harm: " + harm_text(verdict);
   const Saving& saving = verdict.saving;
   const Estimate& share = saving.share;
@@ -140,6 +142,7 @@ std::string refusal_text(const Recommendation& verdict, const PlacementVerdict& 
 }
 
 std::vector<Statement> recommendation_sentences(const ForecastView& view) {
+  TIGHTFIT_REQUIRE(view.count() > 1);
   const Forecaster& forecaster = view.forecaster;
   const ComparedConfiguration& first = view.compared(0);
   const std::vector<PlacementVerdict>& placements = view.forecast.placements;
@@ -188,7 +191,9 @@ std::vector<Statement> recommendation_sentences(const ForecastView& view) {
     }
     sentences.push_back(with_reason("Keep " + first.name, why));
     sentences.back().is_risk = verdict.is_harmful() || verdict.harm.exists();
-    if (verdict.risks_quorums()) sentences.back().add(kQuorumRemedy);
+    if (verdict.risks_quorums()) {
+      sentences.back().add(spread_advice("such a workload", verdict.harmed));
+    }
   }
   for (std::size_t i = 1; i < view.count(); ++i) {
     if (!placements[i].loses_pods || !placements[i].crowding) continue;

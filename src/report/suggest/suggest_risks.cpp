@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "base/require.hpp"
 #include "report/crowding_text.hpp"
 #include "report/explain_words.hpp"
 #include "report/render/amount_text.hpp"
@@ -67,14 +68,14 @@ void add_packing_risks(const PackingRisks& risks, std::vector<std::string>& all)
 }  // namespace
 
 std::string quorum_remedy(const Option& option) {
+  TIGHTFIT_REQUIRE(option.verdict.risks_quorums());
   const bool by_node = option.verdict.harmed == MeasureId::kQuorumsOnOneNode;
   const std::vector<Risk>& troubles = option.risks.troubles;
   const auto risk = std::ranges::find(
       troubles, by_node ? Risk::Kind::kQuorumOnOneNode : Risk::Kind::kQuorumInOneZone, &Risk::kind);
-  if (risk == troubles.end()) return kQuorumRemedy;
-  return fmt::format(
-      "Give {} a topology spread constraint over {}, with DoNotSchedule and minDomains: 3.",
-      listed_names(risk->workloads, kNamedAtRisk), by_node ? "nodes" : "zones");
+  return spread_advice(
+      risk == troubles.end() ? "such a workload" : listed_names(risk->workloads, kNamedAtRisk),
+      option.verdict.harmed);
 }
 
 std::vector<std::string> risk_sentences(const SuggestView& view, const Option& option) {
@@ -105,7 +106,8 @@ std::vector<std::string> risk_sentences(const SuggestView& view, const Option& o
   }
   if (tried.placement.quorums && !names_quorums) {
     all.push_back(fmt::format("If all pods are placed again, {}. {}",
-                              quorum_text(*tried.placement.quorums), kQuorumRemedy));
+                              quorum_text(*tried.placement.quorums),
+                              spread_advice("such a workload", tried.placement.quorums->measure)));
   }
   if (risks.memory) {
     all.push_back(with_capital(overcommitment_text(*risks.memory)) +
