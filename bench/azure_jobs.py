@@ -20,7 +20,10 @@ class Job(NamedTuple):
 
 
 def draw_jobs(folder: pathlib.Path, seed: int, days: int = 2, share: float = 0.1) -> Iterator[Job]:
-    """A job is a machine that lived at most six hours. The seed draws a share of the batches, and each duration within its published bin."""
+    """A job is a machine that lived at most six hours.
+
+    The seed draws a share of the batches, and each duration within its published bin.
+    """
     def lines(name: str) -> list[list[str]]:
         with gzip.open(folder / f"{name}.txt.gz", "rt") as file:
             return [line.split() for line in file]

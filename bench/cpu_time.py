@@ -22,7 +22,13 @@ def run(*command: str, check: bool = True) -> Run:
         process.returncode = os.waitstatus_to_exitcode(status)
         output.seek(0)
         errors.seek(0)
-        done = Run(usage.ru_utime + usage.ru_stime, usage.ru_maxrss * 1024 / 1e6, process.returncode, output.read(), errors.read())
+        done = Run(
+            usage.ru_utime + usage.ru_stime,
+            usage.ru_maxrss * 1024 / 1e6,
+            process.returncode,
+            output.read(),
+            errors.read(),
+        )
     if check and done.status != 0:
         raise SystemExit(f"{' '.join(command)} exits with {done.status}\n{done.errors}")
     return done

@@ -27,8 +27,13 @@ Objects = list[dict[str, Any]]
 def ask(program: str, items: Objects, *words: str) -> tuple[str, float]:
     """The output of a command, and its CPU seconds."""
     before = resource.getrusage(resource.RUSAGE_CHILDREN)
-    result = subprocess.run([program, *words, "-f", "-", "--assume-complete"], text=True, capture_output=True, check=True,
-                            input=json.dumps({"apiVersion": "v1", "kind": "List", "items": items}))
+    result = subprocess.run(
+        [program, *words, "-f", "-", "--assume-complete"],
+        text=True,
+        capture_output=True,
+        check=True,
+        input=json.dumps({"apiVersion": "v1", "kind": "List", "items": items}),
+    )
     after = resource.getrusage(resource.RUSAGE_CHILDREN)
     return result.stdout, after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime
 
@@ -70,7 +75,9 @@ def quality(program: str, replays: int, rollouts: bool) -> tuple[float, float]:
         for item in items:
             if rollouts and item["kind"] == "ReplicaSet":  # As Deployments they also need room for their next rollout.
                 owner = item["metadata"]["name"].rpartition("-")[0]
-                item["metadata"]["ownerReferences"] = [{"apiVersion": "apps/v1", "kind": "Deployment", "name": owner, "controller": True}]
+                item["metadata"]["ownerReferences"] = [
+                    {"apiVersion": "apps/v1", "kind": "Deployment", "name": owner, "controller": True}
+                ]
         listed, seconds = plan(program, items, "--max-utilization", "100", "--price-label", "price")
         nodes = [item["metadata"] for item in items if item["kind"] == "Node"]
         shares.append(100 * sum(float(node["labels"]["price"]) for node in nodes if node["name"] in listed) / bound)
@@ -81,12 +88,17 @@ def quality(program: str, replays: int, rollouts: bool) -> tuple[float, float]:
 
 def speed(program: str, nodes: int, pods: int) -> float:
     """The CPU time of a plan as a multiple of simulate --from-empty."""
-    items = json.loads(subprocess.check_output([sys.executable, HERE / "make_cluster.py", str(nodes), str(pods)]))["items"]
+    items = json.loads(subprocess.check_output([sys.executable, HERE / "make_cluster.py", str(nodes), str(pods)]))[
+        "items"
+    ]
     baseline = ask(program, items, "simulate", "--from-empty")[1]
     listed, seconds = plan(program, items)
     if not all(holds(program, items, listed, seed) for seed in range(3)):
         raise SystemExit(f"the list for {nodes} nodes leaves pods Pending")
-    print(f"{nodes} nodes, {pods} pods: {len(listed)} listed in {seconds:.1f} s; simulate --from-empty takes {baseline:.1f} s")
+    print(
+        f"{nodes} nodes, {pods} pods: {len(listed)} listed in {seconds:.1f} s; simulate --from-empty takes"
+        f" {baseline:.1f} s"
+    )
     return seconds / baseline
 
 

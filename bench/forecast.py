@@ -21,7 +21,20 @@ HERE = pathlib.Path(__file__).resolve().parent
 
 def period(program: str, cluster: str, days: int, pods: int) -> Run:
     """One run, in which each workload is rolled out every two days."""
-    done = run(program, "simulate", "-f", cluster, "--duration", f"{days}d", "--rollout-interval", "2d", "--orders", "1", "-o", "json")
+    done = run(
+        program,
+        "simulate",
+        "-f",
+        cluster,
+        "--duration",
+        f"{days}d",
+        "--rollout-interval",
+        "2d",
+        "--orders",
+        "1",
+        "-o",
+        "json",
+    )
     answer = json.loads(done.output)
     now, then, samples = answer["now"], answer["then"], answer["outcome"]["samples"]
     sampled = sum(sample["nodes"] for sample in samples) / len(samples) * days * 24
@@ -30,7 +43,10 @@ def period(program: str, cluster: str, days: int, pods: int) -> Run:
         raise SystemExit(f"too little has happened: {then}")
     if then["podsWaiting"] > now["podsWaiting"] or abs(then["nodeHours"] / sampled - 1) > 0.02:
         raise SystemExit(f"more pods wait than before, or the bill does not match the nodes: {then}")
-    print(f"{days} days: {done.seconds:.2f} s, {done.megabytes:.0f} MB; {then['nodeHours']} node-hours, {then['evictions']} evictions")
+    print(
+        f"{days} days: {done.seconds:.2f} s, {done.megabytes:.0f} MB; {then['nodeHours']} node-hours,"
+        f" {then['evictions']} evictions"
+    )
     return done._replace(output="")
 
 
@@ -40,7 +56,10 @@ def lost_zone(program: str, cluster: str, nodes: int) -> Run:
     then = json.loads(done.output)["then"]
     if abs(3 * then["nodes"] - 2 * nodes) > 2 or then["podsMoved"] == 0 or then["podsPreempted"] == 0:
         raise SystemExit(f"a third of the nodes should be gone, and their pods should preempt others: {then}")
-    print(f"a lost zone: {done.seconds:.2f} s, {done.megabytes:.0f} MB; {then['podsLost']} pods lost, {then['podsPreempted']} preempted")
+    print(
+        f"a lost zone: {done.seconds:.2f} s, {done.megabytes:.0f} MB; {then['podsLost']} pods lost,"
+        f" {then['podsPreempted']} preempted"
+    )
     return done._replace(output="")
 
 
@@ -54,7 +73,11 @@ def main() -> None:
     options = parser.parse_args()
     gates = read_gates("forecast")
     with tempfile.NamedTemporaryFile(suffix=".json") as cluster:
-        subprocess.run([sys.executable, HERE / "make_cluster.py", str(options.nodes), str(options.pods)], stdout=cluster, check=True)
+        subprocess.run(
+            [sys.executable, HERE / "make_cluster.py", str(options.nodes), str(options.pods)],
+            stdout=cluster,
+            check=True,
+        )
         baseline = min(run(options.tightfit, "simulate", "-f", cluster.name, "--from-empty").seconds for _ in range(3))
         jobs = {"a week": lambda program: period(program, cluster.name, 7, options.pods),
                 "a lost zone": lambda program: lost_zone(program, cluster.name, options.nodes)}
@@ -69,12 +92,21 @@ def main() -> None:
     # Other programs only ever add to the CPU time.
     week, zone, fortnight = (min(runs) for runs in own.values())
     faster = {what: min(runs).seconds / min(own[what]).seconds for what, runs in earlier.items()}
-    found = {"of_simulate": week.seconds / baseline, "growth": fortnight.seconds / week.seconds, "memory": fortnight.megabytes / week.megabytes}
-    print(f"simulate --from-empty: {baseline:.2f} s. A lost zone takes {zone.seconds / baseline:.1f} times that, and a week {found['of_simulate']:.1f}; "
-          f"two weeks take {found['growth']:.2f} times as long as one, in {found['memory']:.2f} times the memory")
+    found = {
+        "of_simulate": week.seconds / baseline,
+        "growth": fortnight.seconds / week.seconds,
+        "memory": fortnight.megabytes / week.megabytes,
+    }
+    print(
+        f"simulate --from-empty: {baseline:.2f} s. A lost zone takes {zone.seconds / baseline:.1f} times that, and a"
+        f" week {found['of_simulate']:.1f}; two weeks take {found['growth']:.2f} times as long as one, in"
+        f" {found['memory']:.2f} times the memory"
+    )
     for what, times in faster.items():
         print(f"{what} takes {times:.2f} times less than with {options.earlier}")
-    if any(value > gates[name] for name, value in found.items()) or any(times < gates["faster"] for times in faster.values()):
+    if any(value > gates[name] for name, value in found.items()) or any(
+        times < gates["faster"] for times in faster.values()
+    ):
         raise SystemExit(f"a gate is missed: {gates}")
 
 

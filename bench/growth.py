@@ -32,17 +32,27 @@ def objects(cluster: pathlib.Path, kind: str) -> Objects:
 def write_trace(cluster: pathlib.Path, trace: pathlib.Path) -> None:
     """Twenty Deployments gain or lose a replica at each step."""
     draw = random.Random(1)
-    sizes = {f"{each['metadata']['namespace']}/{each['metadata']['ownerReferences'][0]['name']}": each["spec"]["replicas"]
-             for each in objects(cluster, "ReplicaSet")[:20]}
-    rows = [f"{1796112000 + 300 * step},{name},{size + draw.randrange(2)}" for step in range(STEPS) for name, size in sizes.items()]
+    sizes = {
+        f"{each['metadata']['namespace']}/{each['metadata']['ownerReferences'][0]['name']}": each["spec"]["replicas"]
+        for each in objects(cluster, "ReplicaSet")[:20]
+    }
+    rows = [
+        f"{1796112000 + 300 * step},{name},{size + draw.randrange(2)}"
+        for step in range(STEPS)
+        for name, size in sizes.items()
+    ]
     trace.write_text("\n".join(["time,workload,replicas", *rows, ""]))
 
 
 def check_placement(cluster: pathlib.Path, answer: pathlib.Path, is_full: bool) -> None:
     placed = {each["pod"]: each["node"] for each in json.loads(answer.read_text())["pods"]}
     nodes = {node["metadata"]["name"]: node for node in objects(cluster, "Node")}
-    zones = {volume["spec"]["claimRef"]["name"]: volume["spec"]["nodeAffinity"]["required"]["nodeSelectorTerms"][0]["matchExpressions"][0]
-             for volume in objects(cluster, "PersistentVolume")}
+    zones = {
+        volume["spec"]["claimRef"]["name"]: volume["spec"]["nodeAffinity"]["required"]["nodeSelectorTerms"][0][
+            "matchExpressions"
+        ][0]
+        for volume in objects(cluster, "PersistentVolume")
+    }
     used: collections.Counter[tuple[str, str]] = collections.Counter()
     for pod in objects(cluster, "Pod"):
         spec = pod["spec"]
@@ -55,8 +65,12 @@ def check_placement(cluster: pathlib.Path, answer: pathlib.Path, is_full: bool) 
             used[name, resource] += int(amount.rstrip("mMi"))
             if used[name, resource] > int(node["status"]["allocatable"][resource].rstrip("mMi")):
                 raise SystemExit(f"{name} has too little {resource} for its pods")
-        zone = next((zones.get(volume["persistentVolumeClaim"]["claimName"]) for volume in spec.get("volumes", [])), None)
-        if (node["spec"] and "tolerations" not in spec) or (zone and node["metadata"]["labels"][zone["key"]] not in zone["values"]):
+        zone = next(
+            (zones.get(volume["persistentVolumeClaim"]["claimName"]) for volume in spec.get("volumes", [])), None
+        )
+        if (node["spec"] and "tolerations" not in spec) or (
+            zone and node["metadata"]["labels"][zone["key"]] not in zone["values"]
+        ):
             raise SystemExit(f"{title} cannot run on {name}")
     if not is_full and 2 * sum(map(bool, placed.values())) < len(placed):
         raise SystemExit("most pods have no node")
@@ -72,12 +86,18 @@ def check(program: str, cluster: pathlib.Path, *flags: str) -> None:
 def measure_size(program: str, folder: pathlib.Path, gates: dict[str, int], rounds: int) -> bool:
     cluster, trace = folder / "cluster.json", folder / "trace.csv"
     with cluster.open("w") as out:
-        subprocess.run([sys.executable, HERE / "make_cluster.py", str(gates["nodes"]), str(gates["pods"])], stdout=out, check=True)
+        subprocess.run(
+            [sys.executable, HERE / "make_cluster.py", str(gates["nodes"]), str(gates["pods"])], stdout=out, check=True
+        )
     write_trace(cluster, trace)
     check(program, cluster)
     check(program, cluster, "--from-empty")
-    commands = {"reading": ["nodes", "-o", "name"], "simulate": ["simulate"], "from_empty": ["simulate", "--from-empty"],
-                "trace": ["simulate", "--trace", str(trace), "-o", "csv"]}
+    commands = {
+        "reading": ["nodes", "-o", "name"],
+        "simulate": ["simulate"],
+        "from_empty": ["simulate", "--from-empty"],
+        "trace": ["simulate", "--trace", str(trace), "-o", "csv"],
+    }
     runs = [{name: run(program, *words, "-f", str(cluster)) for name, words in commands.items()} for _ in range(rounds)]
     if runs[0]["trace"].output.count("\n") <= STEPS // 2:
         raise SystemExit("the answer for the trace lacks steps")
@@ -98,7 +118,9 @@ def main() -> None:
     parser.add_argument("tightfit", help="an optimized build")
     parser.add_argument("--rounds", type=int, default=3)
     parser.add_argument("--most-nodes", type=int, default=5000, help="leave out larger clusters")
-    parser.add_argument("--check", nargs=2, type=pathlib.Path, metavar=("CLUSTER", "ANSWER"), help="only check this placement")
+    parser.add_argument(
+        "--check", nargs=2, type=pathlib.Path, metavar=("CLUSTER", "ANSWER"), help="only check this placement"
+    )
     parser.add_argument("--full", action="store_true", help="with --check: most pods may have no node")
     options = parser.parse_args()
     if options.check:

@@ -40,18 +40,53 @@ def write_jobs(path: pathlib.Path, jobs: Iterable[Job]) -> int:
 def write_cluster(path: pathlib.Path, nodes: int, deployments: int = 0, seed: int = 0) -> None:
     """The nodes have 32 cores. The pods of the Deployments are invented, and spread over the nodes."""
     draw = random.Random(seed)
-    items: list[Object] = [{
-        "apiVersion": "v1", "kind": "Node",
-        "metadata": {"name": f"n{i}", "labels": {"kubernetes.io/hostname": f"n{i}", "topology.kubernetes.io/zone": "abc"[i % 3], "node.kubernetes.io/instance-type": "big"}},
-        "status": {"allocatable": {"cpu": "32", "memory": "128Gi", "pods": "110"}}} for i in range(nodes)]
+    items: list[Object] = [
+        {
+            "apiVersion": "v1",
+            "kind": "Node",
+            "metadata": {
+                "name": f"n{i}",
+                "labels": {
+                    "kubernetes.io/hostname": f"n{i}",
+                    "topology.kubernetes.io/zone": "abc"[i % 3],
+                    "node.kubernetes.io/instance-type": "big",
+                },
+            },
+            "status": {"allocatable": {"cpu": "32", "memory": "128Gi", "pods": "110"}},
+        }
+        for i in range(nodes)
+    ]
     for number in range(deployments):
         cpu, labels = draw.choice([250, 500, 1000, 2000]), {"app": f"s{number}"}
         owner = {"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": f"s{number}-5c8d7", "controller": True}
-        container = {"name": "main", "image": "app", "resources": {"requests": {"cpu": f"{cpu}m", "memory": f"{3 * cpu}Mi"}}}
-        items.append({"apiVersion": "v1", "kind": "Service", "metadata": {"name": f"s{number}", "namespace": "web"}, "spec": {"selector": labels}})
+        container = {
+            "name": "main",
+            "image": "app",
+            "resources": {"requests": {"cpu": f"{cpu}m", "memory": f"{3 * cpu}Mi"}},
+        }
+        items.append(
+            {
+                "apiVersion": "v1",
+                "kind": "Service",
+                "metadata": {"name": f"s{number}", "namespace": "web"},
+                "spec": {"selector": labels},
+            }
+        )
         for replica in range(draw.choice([2, 2, 3, 3, 4, 6, 12])):
-            items.append({"apiVersion": "v1", "kind": "Pod", "status": {"phase": "Running"}, "spec": {"nodeName": f"n{len(items) % nodes}", "containers": [container]},
-                          "metadata": {"name": f"s{number}-{replica}", "namespace": "web", "labels": labels, "ownerReferences": [owner]}})
+            items.append(
+                {
+                    "apiVersion": "v1",
+                    "kind": "Pod",
+                    "status": {"phase": "Running"},
+                    "spec": {"nodeName": f"n{len(items) % nodes}", "containers": [container]},
+                    "metadata": {
+                        "name": f"s{number}-{replica}",
+                        "namespace": "web",
+                        "labels": labels,
+                        "ownerReferences": [owner],
+                    },
+                }
+            )
     path.write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": items}))
 
 
@@ -78,7 +113,10 @@ def saving(tightfit: str, folder: pathlib.Path, gates: Object) -> bool:
         print("skipped: TIGHTFIT_DATA is not set")
         return True
     passes = True
-    print("| Deployments | scoring | node-hours saved | mean wait | 95th percentile | services on one node |\n|---|---|---|---|---|---|")
+    print(
+        "| Deployments | scoring | node-hours saved | mean wait | 95th percentile | services on one node"
+        " |\n|---|---|---|---|---|---|"
+    )
     for deployments in 0, 100:
         runs: dict[str, list[Object]] = {name: [] for name in CONFIGURATIONS}
         for seed in range(1, 21):
@@ -87,9 +125,18 @@ def saving(tightfit: str, folder: pathlib.Path, gates: Object) -> bool:
             for name, measures in runs.items():
                 measures.append(replay(tightfit, folder, jobs, "-c", name, "--rollout-interval=1d")[0])
         for name, measures in runs.items():
-            saved = [100 - 100 * own["nodeHours"] / first["nodeHours"] for own, first in zip(measures, runs["default"], strict=True)]
-            mean, high = (statistics.mean(each[key] for each in measures) for key in ("meanJobWaitSeconds", "p95JobWaitSeconds"))
-            down = f"{sum(each['servicesOnOneNode'] for each in measures)} of {deployments * len(measures):,}" if deployments else ""
+            saved = [
+                100 - 100 * own["nodeHours"] / first["nodeHours"]
+                for own, first in zip(measures, runs["default"], strict=True)
+            ]
+            mean, high = (
+                statistics.mean(each[key] for each in measures) for key in ("meanJobWaitSeconds", "p95JobWaitSeconds")
+            )
+            down = (
+                f"{sum(each['servicesOnOneNode'] for each in measures)} of {deployments * len(measures):,}"
+                if deployments
+                else ""
+            )
             cell = "" if name == "default" else f"{statistics.mean(saved):.1f} % ({min(saved):.1f} to {max(saved):.1f})"
             print(f"| {deployments} | {name} | {cell} | {mean:.0f} s | {high:.0f} s | {down} |", flush=True)
     write_cluster(folder / "cluster.json", 21)
@@ -107,15 +154,23 @@ def invented_jobs(count: int, days: int) -> Iterable[Job]:
     for number in range(count):
         start = draw.randrange(days) * 86400 + round(draw.triangular(0, 86400))
         cores = draw.choice([1, 1, 2, 4, 8])
-        yield Job(number, start, round(60 + draw.expovariate(1 / 1500)), 1000 * cores, draw.choice([2048, 4096]) * cores)
+        yield Job(
+            number, start, round(60 + draw.expovariate(1 / 1500)), 1000 * cores, draw.choice([2048, 4096]) * cores
+        )
 
 
 def growth(tightfit: str, folder: pathlib.Path, gates: Object) -> bool:
     runs = []
     for count, days, nodes in (20_000, 2, 20), (200_000, 2, 200), (1_000_000, 10, 200):
         write_cluster(folder / "cluster.json", nodes)
-        measures, done = replay(tightfit, folder, write_jobs(folder / "jobs.csv", invented_jobs(count, days)), "-c", "pack-nodes")
-        print(f"{count} jobs in {days} days on {measures['nodeHours'] / 24 / days:.0f} nodes: {done.seconds:.2f} s, {done.megabytes:.0f} MB", flush=True)
+        measures, done = replay(
+            tightfit, folder, write_jobs(folder / "jobs.csv", invented_jobs(count, days)), "-c", "pack-nodes"
+        )
+        print(
+            f"{count} jobs in {days} days on {measures['nodeHours'] / 24 / days:.0f} nodes: {done.seconds:.2f} s,"
+            f" {done.megabytes:.0f} MB",
+            flush=True,
+        )
         runs.append(done)
     print(f"ten times the jobs on ten times the nodes take {runs[1].seconds / runs[0].seconds:.1f} times the CPU time")
     return bool(runs[1].seconds <= gates["growth"] * runs[0].seconds and runs[2].megabytes < gates["megabytes"])
@@ -127,9 +182,20 @@ def recorded_pod(number: int, step: int) -> Object:
         return time.strftime("%FT%TZ", time.gmtime(BEGIN + 10 * number + second))
     container = {"name": "main", "image": "ci/runner:1", "resources": {"requests": {"cpu": "10m", "memory": "16Mi"}},
                  "env": [{"name": f"VARIABLE_{i}", "value": f"the value {i} of job {number}"} for i in range(20)]}
-    state = {"terminated": {"startedAt": at(1), "finishedAt": at(9), "exitCode": 0}} if step > 2 else {"running": {"startedAt": at(1)}}
-    status = {"phase": "Succeeded" if step > 2 else "Running", "startTime": at(1), "containerStatuses": [{"name": "main", "state": state}],
-              "conditions": [{"type": each, "status": "True", "lastTransitionTime": at(1)} for each in ("Initialized", "Ready", "PodScheduled")]}
+    state = (
+        {"terminated": {"startedAt": at(1), "finishedAt": at(9), "exitCode": 0}}
+        if step > 2
+        else {"running": {"startedAt": at(1)}}
+    )
+    status = {
+        "phase": "Succeeded" if step > 2 else "Running",
+        "startTime": at(1),
+        "containerStatuses": [{"name": "main", "state": state}],
+        "conditions": [
+            {"type": each, "status": "True", "lastTransitionTime": at(1)}
+            for each in ("Initialized", "Ready", "PodScheduled")
+        ],
+    }
     return {"apiVersion": "v1", "kind": "Pod", "status": status if step > 1 else {"phase": "Pending"},
             "metadata": {"name": f"job-{number}", "namespace": "ci", "uid": str(number), "resourceVersion": str(step),
                          "creationTimestamp": at(0), "labels": {"job-name": f"job-{number}"}},
@@ -148,7 +214,9 @@ def reading(tightfit: str, folder: pathlib.Path, gates: Object) -> bool:
                     print(dumps(pod if indent else {"type": event, "object": pod}), file=file)
             size = file.tell()
         pods = size // len(dumps(recorded_pod(jobs, 2)))
-        (folder / "dump.json").write_text('{"kind":"List","items":[' + ",".join(dumps(recorded_pod(i, 2)) for i in range(pods)) + "]}")
+        (folder / "dump.json").write_text(
+            '{"kind":"List","items":[' + ",".join(dumps(recorded_pod(i, 2)) for i in range(pods)) + "]}"
+        )
         ratios = []
         for _ in range(5):
             answer, own = ask(tightfit, folder, "simulate", "--runs=1", "--duration=1m")
@@ -156,7 +224,10 @@ def reading(tightfit: str, folder: pathlib.Path, gates: Object) -> bool:
             if answer["forecast"]["history"]["jobs"] != jobs or f"job-{pods - 1}" not in str(peer.output):
                 raise SystemExit("a file was not read to its end")
             ratios.append(own.seconds / peer.seconds)
-        print(f"{form}, {size / 1e6:.0f} MB: {statistics.median(ratios):.2f} ({min(ratios):.2f} to {max(ratios):.2f}) times the time of a dump")
+        print(
+            f"{form}, {size / 1e6:.0f} MB: {statistics.median(ratios):.2f} ({min(ratios):.2f} to {max(ratios):.2f})"
+            " times the time of a dump"
+        )
         passes = passes and statistics.median(ratios) <= gates["of_dump"]
     return passes
 

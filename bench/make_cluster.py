@@ -74,7 +74,9 @@ class Cluster:
     def objects(self) -> Iterator[Object]:
         for name, value in self.priorities.items():
             yield api_object("scheduling.k8s.io/v1", "PriorityClass", name, value=value)
-        yield api_object("storage.k8s.io/v1", "StorageClass", "gp3", provisioner=DRIVER, volumeBindingMode="WaitForFirstConsumer")
+        yield api_object(
+            "storage.k8s.io/v1", "StorageClass", "gp3", provisioner=DRIVER, volumeBindingMode="WaitForFirstConsumer"
+        )
         namespaces = [f"team-{i}" for i in range(self.options.namespaces or max(1, self.options.nodes // 10))]
         for name in namespaces:
             yield api_object("v1", "Namespace", name)
@@ -88,20 +90,35 @@ class Cluster:
     def node(self, index: int) -> Iterator[Object]:
         instance, cores, gib = self.random.choice(INSTANCE_TYPES)
         pool = "batch" if index % 10 == 1 else "general"
-        node = Node(f"node-{index}", "eu-1" + "abc"[index % 3], pool, cores * 1000 - 110, gib * 960, self.options.volume_limit or math.inf)
+        node = Node(
+            f"node-{index}",
+            "eu-1" + "abc"[index % 3],
+            pool,
+            cores * 1000 - 110,
+            gib * 960,
+            self.options.volume_limit or math.inf,
+        )
         self.pools[pool].append(node)
         labels = {HOST: node.name, ZONE: node.zone, "pool": pool, "node.kubernetes.io/instance-type": instance}
         spec: Object = {"taints": [{"key": "pool", "value": pool, "effect": "NoSchedule"}]} if pool == "batch" else {}
         allocatable = {"cpu": f"{node.cpu}m", "memory": f"{node.memory}Mi", "pods": "110"}
-        yield api_object("v1", "Node", node.name, metadata={"labels": labels}, spec=spec, status={"allocatable": allocatable})
+        yield api_object(
+            "v1", "Node", node.name, metadata={"labels": labels}, spec=spec, status={"allocatable": allocatable}
+        )
         drivers = [{"name": DRIVER, "nodeID": node.name, "allocatable": {"count": self.options.volume_limit or 25}}]
         yield api_object("storage.k8s.io/v1", "CSINode", node.name, spec={"drivers": drivers})
         for app in ("proxy", "logs"):
             node.take(100, 128)
-            spec = {"containers": containers(app, 100, 128), "priority": 2000001000, "tolerations": [{"operator": "Exists"}]}
+            spec = {
+                "containers": containers(app, 100, 128),
+                "priority": 2000001000,
+                "tolerations": [{"operator": "Exists"}],
+            }
             yield self.pod(f"{app}-{index}", "kube-system", {"app": app}, owned_by("DaemonSet", app), spec, node)
 
-    def pod(self, name: str, namespace: str, labels: Object, owners: list[Object], spec: Object, node: Node | None) -> Object:
+    def pod(
+        self, name: str, namespace: str, labels: Object, owners: list[Object], spec: Object, node: Node | None
+    ) -> Object:
         self.pods += 1
         time = (START + datetime.timedelta(seconds=self.random.randrange(2_000_000))).isoformat() + "Z"
         metadata = {"uid": f"pod-{self.pods}", "labels": labels, "ownerReferences": owners, "creationTimestamp": time}
@@ -112,7 +129,9 @@ class Cluster:
 
     def constraints(self, selector: Object, pool: str, alone: bool) -> Object:
         priority = self.random.choices(list(self.priorities), None if self.options.priorities else [2, 6, 2, 0.3])[0]
-        spec: Object = {"priorityClassName": priority, "priority": self.priorities[priority]} if self.has("priorities", 1) else {}
+        spec: Object = (
+            {"priorityClassName": priority, "priority": self.priorities[priority]} if self.has("priorities", 1) else {}
+        )
         term = {"labelSelector": selector, "topologyKey": HOST}
         if self.has("affinity", 0.25):
             preferred = [{"weight": 100, "podAffinityTerm": term}]
@@ -121,14 +140,18 @@ class Cluster:
             spec["affinity"] = {"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [term]}}
         when = self.random.choice(["DoNotSchedule", "ScheduleAnyway"])
         if self.has("spread", 0.25):
-            spec["topologySpreadConstraints"] = [{"maxSkew": 1, "topologyKey": ZONE, "whenUnsatisfiable": when, "labelSelector": selector}]
+            spec["topologySpreadConstraints"] = [
+                {"maxSkew": 1, "topologyKey": ZONE, "whenUnsatisfiable": when, "labelSelector": selector}
+            ]
         if pool == "batch":
             spec.update(nodeSelector={"pool": pool}, tolerations=[{"key": "pool", "operator": "Exists"}])
         return spec
 
     def workload(self, app: str, namespace: str) -> Iterator[Object]:
         draw = self.random
-        replicas = min(draw.choices([1, 2, 3, 6, 12, 40, 150], [20, 20, 25, 15, 12, 6, 2])[0], self.options.pods - self.pods)
+        replicas = min(
+            draw.choices([1, 2, 3, 6, 12, 40, 150], [20, 20, 25, 15, 12, 6, 2])[0], self.options.pods - self.pods
+        )
         cpu, memory = draw.randrange(50, 750, 10), draw.randrange(64, 2560, 32)
         pending = draw.random() < self.options.pending
         if pending and draw.random() < 0.5:  # waits because it is large
@@ -146,11 +169,21 @@ class Cluster:
         if self.has("services", 0.7):
             yield api_object("v1", "Service", app, namespace, spec={"selector": {"app": app}})
         if self.has("budgets", 0.3):
-            yield api_object("policy/v1", "PodDisruptionBudget", app, namespace,
-                             spec={"selector": selector, "maxUnavailable": 1}, status={"disruptionsAllowed": int(not pending)})
+            yield api_object(
+                "policy/v1",
+                "PodDisruptionBudget",
+                app,
+                namespace,
+                spec={"selector": selector, "maxUnavailable": 1},
+                status={"disruptionsAllowed": int(not pending)},
+            )
         used: set[str] = set()
         for i in range(replicas):
-            node = None if pending else self.place(pool, "eu-1" + "abc"[i % 3] if replicas > 2 else None, cpu, memory, int(stateful), used)
+            node = (
+                None
+                if pending
+                else self.place(pool, "eu-1" + "abc"[i % 3] if replicas > 2 else None, cpu, memory, int(stateful), used)
+            )
             if node and alone:
                 used.add(node.name)
             volumes = {}
@@ -159,7 +192,9 @@ class Cluster:
                 yield from claim(f"data-{app}-{i}", namespace, node)
             yield self.pod(f"{owner}-{i}", namespace, labels, owned_by(kind, owner), {**spec, **volumes}, node)
 
-    def place(self, pool: str, zone: str | None, cpu: int, memory: int, volumes: int, excluded: set[str]) -> Node | None:
+    def place(
+        self, pool: str, zone: str | None, cpu: int, memory: int, volumes: int, excluded: set[str]
+    ) -> Node | None:
         for _ in range(100):
             node = self.random.choice(self.pools[pool])
             if zone in (None, node.zone) and node.name not in excluded and node.take(cpu, memory, volumes):
@@ -174,7 +209,15 @@ def claim(name: str, namespace: str, node: Node | None) -> Iterator[Object]:
         yield api_object("v1", "PersistentVolumeClaim", name, namespace, spec=spec, status={"phase": "Pending"})
         return
     bound = {"annotations": {"pv.kubernetes.io/bind-completed": "yes"}}
-    yield api_object("v1", "PersistentVolumeClaim", name, namespace, bound, spec={**spec, "volumeName": f"pv-{name}"}, status={"phase": "Bound"})
+    yield api_object(
+        "v1",
+        "PersistentVolumeClaim",
+        name,
+        namespace,
+        bound,
+        spec={**spec, "volumeName": f"pv-{name}"},
+        status={"phase": "Bound"},
+    )
     terms = [{"matchExpressions": [{"key": ZONE, "operator": "In", "values": [node.zone]}]}]
     yield api_object("v1", "PersistentVolume", f"pv-{name}", status={"phase": "Bound"}, spec={
         **common, "capacity": {"storage": "10Gi"}, "csi": {"driver": DRIVER, "volumeHandle": f"vol-{name}"},

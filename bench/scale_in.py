@@ -24,7 +24,12 @@ STEPS_A_DAY = 288
 BEGIN = 1795996800  # a midnight
 TARGET = 0.6
 NAMESPACE = "shop"
-TYPES = {"m5.2xlarge": (8, 32, 0.384), "m5.4xlarge": (16, 64, 0.768), "c5.4xlarge": (16, 32, 0.68), "r5.2xlarge": (8, 64, 0.504)}
+TYPES = {
+    "m5.2xlarge": (8, 32, 0.384),
+    "m5.4xlarge": (16, 64, 0.768),
+    "c5.4xlarge": (16, 32, 0.68),
+    "r5.2xlarge": (8, 64, 0.504),
+}
 CASES = [(types, pinned) for types in (1, len(TYPES)) for pinned in (0, 40)]
 
 
@@ -43,7 +48,10 @@ class Workload(NamedTuple):
     def spec(self, pinned: int = 0) -> Object:
         labels = {"app": self.name, "pod-template-hash": "h"}
         notes = {"cluster-autoscaler.kubernetes.io/safe-to-evict": "false"} if self.rank < pinned else {}
-        template = {"metadata": {"labels": labels, "annotations": notes}, "spec": {"containers": containers(self.name, self.cpu, self.memory)}}
+        template = {
+            "metadata": {"labels": labels, "annotations": notes},
+            "spec": {"containers": containers(self.name, self.cpu, self.memory)},
+        }
         return {"replicas": self.replicas, "selector": {"matchLabels": labels}, "template": template}
 
 
@@ -75,14 +83,21 @@ def make_workloads(seed: int) -> Iterator[Workload]:
         kind = draw.choices(["wave", "bursts", "fixed"], [5, 2, 3])[0]
         cpu = draw.choice([100, 250, 250, 500, 500, 1000, 2000])
         memory = cpu * draw.choice([1, 2, 2, 4, 4, 8])
-        peak = (draw.choices([1, 2, 3, 6], [3, 4, 2, 1]) if kind == "fixed" else draw.choices([4, 8, 16, 40], [4, 4, 3, 1]))[0]
+        peak = (
+            draw.choices([1, 2, 3, 6], [3, 4, 2, 1]) if kind == "fixed" else draw.choices([4, 8, 16, 40], [4, 4, 3, 1])
+        )[0]
         rank = 100 * draw.random()
-        load = [] if kind == "fixed" else [share * peak * cpu * TARGET for share in shares_of_peak(draw, kind == "wave")]
+        load = (
+            [] if kind == "fixed" else [share * peak * cpu * TARGET for share in shares_of_peak(draw, kind == "wave")]
+        )
         yield Workload(f"app-{i}", cpu, memory, peak, rank, load)
 
 
 def autoscalers(workloads: list[Workload]) -> Iterator[Object]:
-    metric = {"type": "Resource", "resource": {"name": "cpu", "target": {"type": "Utilization", "averageUtilization": round(100 * TARGET)}}}
+    metric = {
+        "type": "Resource",
+        "resource": {"name": "cpu", "target": {"type": "Utilization", "averageUtilization": round(100 * TARGET)}},
+    }
     for each in workloads:
         yield api_object("apps/v1", "Deployment", each.name, NAMESPACE, spec=each.spec())
         yield api_object("autoscaling/v2", "HorizontalPodAutoscaler", each.name, NAMESPACE, spec={
@@ -91,7 +106,12 @@ def autoscalers(workloads: list[Workload]) -> Iterator[Object]:
 
 
 def running_pod(name: str, namespace: str, owners: list[Object], template: Object, node: Node) -> Object:
-    metadata = {**template.get("metadata", {}), "uid": name, "ownerReferences": owners, "creationTimestamp": "2026-11-29T00:00:00Z"}
+    metadata = {
+        **template.get("metadata", {}),
+        "uid": name,
+        "ownerReferences": owners,
+        "creationTimestamp": "2026-11-29T00:00:00Z",
+    }
     return api_object("v1", "Pod", name, namespace, metadata, spec={**template["spec"], "nodeName": node.name},
                       status={"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]})
 
@@ -100,8 +120,14 @@ def cluster(seed: int, workloads: list[Workload], types: int, pinned: int) -> It
     """Three zones, three quarters full, with the pods at random places."""
     draw = random.Random(seed)
     nodes: list[Node] = []
-    cpu, memory = sum(each.cpu * each.replicas for each in workloads), sum(each.memory * each.replicas for each in workloads)
-    while len(nodes) < 12 or 0.75 * sum(node.cpu for node in nodes) < cpu or 0.75 * sum(node.memory for node in nodes) < memory:
+    cpu, memory = sum(each.cpu * each.replicas for each in workloads), sum(
+        each.memory * each.replicas for each in workloads
+    )
+    while (
+        len(nodes) < 12
+        or 0.75 * sum(node.cpu for node in nodes) < cpu
+        or 0.75 * sum(node.memory for node in nodes) < memory
+    ):
         instance = list(TYPES)[len(nodes) % types]
         cores, gib, _ = TYPES[instance]
         node = Node(f"node-{len(nodes)}", "abc"[len(nodes) % 3], instance, cores * 1000 - 110, gib * 960)
@@ -110,10 +136,23 @@ def cluster(seed: int, workloads: list[Workload], types: int, pinned: int) -> It
         yield api_object("v1", "Node", node.name, metadata={"labels": labels},
                          status={"allocatable": {"cpu": f"{node.cpu}m", "memory": f"{node.memory}Mi", "pods": "110"}})
         node.take(200, 256)
-        yield running_pod(f"agent-{node.name}", "kube-system", owned_by("DaemonSet", "agent"), {"spec": {"containers": containers("agent", 200, 256)}}, node)
+        yield running_pod(
+            f"agent-{node.name}",
+            "kube-system",
+            owned_by("DaemonSet", "agent"),
+            {"spec": {"containers": containers("agent", 200, 256)}},
+            node,
+        )
     for each in sorted(workloads, key=lambda each: -each.memory - 4 * each.cpu):
         name, spec = f"{each.name}-h", each.spec(pinned)
-        yield api_object("apps/v1", "ReplicaSet", name, NAMESPACE, {"uid": f"ReplicaSet-{name}", "ownerReferences": owned_by("Deployment", each.name)}, spec=spec)
+        yield api_object(
+            "apps/v1",
+            "ReplicaSet",
+            name,
+            NAMESPACE,
+            {"uid": f"ReplicaSet-{name}", "ownerReferences": owned_by("Deployment", each.name)},
+            spec=spec,
+        )
         yield api_object("v1", "Service", each.name, NAMESPACE, spec={"selector": {"app": each.name}})
         for i in range(each.replicas):
             node = draw.choice([node for node in nodes if node.cpu >= each.cpu and node.memory >= each.memory])
@@ -141,16 +180,54 @@ class Trial:
     def trace(self, workloads: list[Workload]) -> str:
         scaled = [each for each in workloads if each.load]
         rows = [["time", *(f"{NAMESPACE}/{each.name}:cpu" for each in scaled)]]
-        rows += [[str(BEGIN + step * 86400 // STEPS_A_DAY), *(f"{each.load[step]:.0f}m" for each in scaled)] for step in range(DAYS * STEPS_A_DAY + 1)]
-        replay = self.ask("hpa", "replay", "-f", self.write_list("hpa.json", autoscalers(scaled)), "--sync-period", "150s", "--scrape-period", "150s",
-                          "--series", self.write("load.csv", "".join(",".join(row) + "\n" for row in rows)))
-        changes = sorted((scaling["time"], each["autoscaler"], scaling["to"]) for each in replay["autoscalers"] for scaling in each["scalings"])
-        return self.write("trace.csv", "time,workload,replicas\n" + "".join(f"{time},{name},{replicas}\n" for time, name, replicas in changes))
+        rows += [
+            [str(BEGIN + step * 86400 // STEPS_A_DAY), *(f"{each.load[step]:.0f}m" for each in scaled)]
+            for step in range(DAYS * STEPS_A_DAY + 1)
+        ]
+        replay = self.ask(
+            "hpa",
+            "replay",
+            "-f",
+            self.write_list("hpa.json", autoscalers(scaled)),
+            "--sync-period",
+            "150s",
+            "--scrape-period",
+            "150s",
+            "--series",
+            self.write("load.csv", "".join(",".join(row) + "\n" for row in rows)),
+        )
+        changes = sorted(
+            (scaling["time"], each["autoscaler"], scaling["to"])
+            for each in replay["autoscalers"]
+            for scaling in each["scalings"]
+        )
+        return self.write(
+            "trace.csv",
+            "time,workload,replicas\n" + "".join(f"{time},{name},{replicas}\n" for time, name, replicas in changes),
+        )
 
     def run(self, seed: int, dump: str, trace: str, policy: str) -> Run:
         prices = self.write("prices.csv", "".join(f"{name},{price}\n" for name, (_, _, price) in TYPES.items()))
-        answer = self.ask("simulate", "-f", dump, "--assume-complete", "-c", policy, "--trace", trace, "--duration", f"{DAYS}d",
-                          "--autoscaler", "cluster-autoscaler", "--prices", prices, "--orders", "1", "--seed", str(seed))
+        answer = self.ask(
+            "simulate",
+            "-f",
+            dump,
+            "--assume-complete",
+            "-c",
+            policy,
+            "--trace",
+            trace,
+            "--duration",
+            f"{DAYS}d",
+            "--autoscaler",
+            "cluster-autoscaler",
+            "--prices",
+            prices,
+            "--orders",
+            "1",
+            "--seed",
+            str(seed),
+        )
         then, samples = answer["then"], answer["outcome"]["samples"]
         if then["podsWaiting"] > 0 or then["rolloutsStalled"] > 0:
             raise SystemExit(f"seed {seed}, {policy}: a saving with pods that do not run is none: {then}")
@@ -159,8 +236,14 @@ class Trial:
             nodes[pod["pod"]].append(pod["node"])
         several = [each for name, each in nodes.items() if name.startswith(NAMESPACE) and len(each) > 1]
         counted = samples[len(samples) * SETTLING_DAYS // DAYS:]
-        return Run(sum(float(sample["monthlyPrice"]) for sample in counted), then["downIfNodeFails"], sum(len(set(each)) == 1 for each in several),
-                   then["downIfZoneFails"], then["evictions"], then["waitMinutes"])
+        return Run(
+            sum(float(sample["monthlyPrice"]) for sample in counted),
+            then["downIfNodeFails"],
+            sum(len(set(each)) == 1 for each in several),
+            then["downIfZoneFails"],
+            then["evictions"],
+            then["waitMinutes"],
+        )
 
 
 def main() -> None:
@@ -177,16 +260,30 @@ def main() -> None:
             trace = trial.trace(workloads)
             for case, runs in pairs.items():
                 dump = trial.write_list("cluster.json", cluster(seed, workloads, *case))
-                runs.append((trial.run(seed, dump, trace, "pack-nodes"), trial.run(seed, dump, trace, "pack-nodes-scale-in")))
+                runs.append(
+                    (trial.run(seed, dump, trace, "pack-nodes"), trial.run(seed, dump, trace, "pack-nodes-scale-in"))
+                )
 
-    print("| node types | not evictable | % saved | down if a node fails | on one node | down if a zone fails | evictions | minutes Pending |")
+    print(
+        "| node types | not evictable | % saved | down if a node fails | on one node | down if a zone fails | evictions"
+        " | minutes Pending |"
+    )
     print("|---|---|---|---|---|---|---|---|")
     savings, risks = [], []
     for (types, pinned), runs in pairs.items():
         saved = [100 - 100 * ours.price / plain.price for plain, ours in runs]
-        means = {name: [statistics.mean(getattr(pair[side], name) for pair in runs) for side in (0, 1)] for name in Run._fields[1:]}
-        cells = [" → ".join(f"{value:.{0 if name in ('evictions', 'wait_minutes') else 1}f}" for value in both) for name, both in means.items()]
-        print(f"| {types} | {pinned} % | {statistics.mean(saved):.1f} [{min(saved):.1f} to {max(saved):.1f}] | {' | '.join(cells)} |")
+        means = {
+            name: [statistics.mean(getattr(pair[side], name) for pair in runs) for side in (0, 1)]
+            for name in Run._fields[1:]
+        }
+        cells = [
+            " → ".join(f"{value:.{0 if name in ('evictions', 'wait_minutes') else 1}f}" for value in both)
+            for name, both in means.items()
+        ]
+        print(
+            f"| {types} | {pinned} % | {statistics.mean(saved):.1f} [{min(saved):.1f} to {max(saved):.1f}] |"
+            f" {' | '.join(cells)} |"
+        )
         savings.append(statistics.mean(saved))
         risks += [means["down"], means["on_one_node"]]
     if max(savings) < 3 or min(savings) < -1 or any(ours > 2 * plain for plain, ours in risks):

@@ -37,7 +37,9 @@ def api_object(version: str, kind: str, name: str, metadata: Object | None = Non
 
 def node(name: str) -> Object:
     labels = {HOST: name, "node.kubernetes.io/instance-type": "large"}
-    return api_object("v1", "Node", name, {"labels": labels}, status={"allocatable": {"cpu": "64", "memory": "512Gi", "pods": "110"}})
+    return api_object(
+        "v1", "Node", name, {"labels": labels}, status={"allocatable": {"cpu": "64", "memory": "512Gi", "pods": "110"}}
+    )
 
 
 def write_list(path: pathlib.Path, items: list[Object]) -> str:
@@ -49,8 +51,15 @@ def drain_with_claims(folder: pathlib.Path, nodes: int) -> Job:
     """Each pod has a claim for one GPU."""
     dra, space = "resource.k8s.io/v1", {"namespace": "ml"}
     wanted = {"devices": {"requests": [{"name": "gpu", "exactly": {"deviceClassName": GPU_DRIVER}}]}}
-    items = [api_object(dra, "DeviceClass", GPU_DRIVER, spec={"selectors": [{"cel": {"expression": f"device.driver == '{GPU_DRIVER}'"}}]}),
-             api_object(dra, "ResourceClaimTemplate", "one", space, spec={"spec": wanted})]
+    items = [
+        api_object(
+            dra,
+            "DeviceClass",
+            GPU_DRIVER,
+            spec={"selectors": [{"cel": {"expression": f"device.driver == '{GPU_DRIVER}'"}}]},
+        ),
+        api_object(dra, "ResourceClaimTemplate", "one", space, spec={"spec": wanted}),
+    ]
     for i in range(nodes):
         name = f"n{i}"
         pool = {"name": name, "generation": 1, "resourceSliceCount": 1}
@@ -58,29 +67,83 @@ def drain_with_claims(folder: pathlib.Path, nodes: int) -> Job:
             "driver": GPU_DRIVER, "nodeName": name, "pool": pool, "devices": [{"name": f"g{j}"} for j in range(GPUS)]})]
         for j in range(GPU_PODS):
             pod = f"{name}-{j}"
-            owner = {"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": f"r{(i * GPU_PODS + j) % (nodes // 2)}", "controller": True}
-            allocation = {"devices": {"results": [{"request": "gpu", "driver": GPU_DRIVER, "pool": name, "device": f"g{j}"}]},
-                          "nodeSelector": {"nodeSelectorTerms": [{"matchFields": [{"key": "metadata.name", "operator": "In", "values": [name]}]}]}}
-            items.append(api_object(dra, "ResourceClaim", pod, space, spec=wanted,
-                                    status={"reservedFor": [{"resource": "pods", "name": pod}], "allocation": allocation}))
-            items.append(api_object(
-                "v1", "Pod", pod, {**space, "ownerReferences": [owner]},
-                spec={"nodeName": name, "containers": [{"name": "main", "resources": {"requests": {"cpu": "4", "memory": "16Gi"}}}],
-                      "resourceClaims": [{"name": "gpu", "resourceClaimTemplateName": "one"}]},
-                status={"phase": "Running", "resourceClaimStatuses": [{"name": "gpu", "resourceClaimName": pod}]}))
-    return Job(["drain", "-f", write_list(folder / "cluster.json", items)],
-               lambda answer: bool(sum(each["drained"] for each in answer["nodes"]) == nodes * (GPUS - GPU_PODS) // GPUS))
+            owner = {
+                "apiVersion": "apps/v1",
+                "kind": "ReplicaSet",
+                "name": f"r{(i * GPU_PODS + j) % (nodes // 2)}",
+                "controller": True,
+            }
+            allocation = {
+                "devices": {"results": [{"request": "gpu", "driver": GPU_DRIVER, "pool": name, "device": f"g{j}"}]},
+                "nodeSelector": {
+                    "nodeSelectorTerms": [
+                        {"matchFields": [{"key": "metadata.name", "operator": "In", "values": [name]}]}
+                    ]
+                },
+            }
+            items.append(
+                api_object(
+                    dra,
+                    "ResourceClaim",
+                    pod,
+                    space,
+                    spec=wanted,
+                    status={"reservedFor": [{"resource": "pods", "name": pod}], "allocation": allocation},
+                )
+            )
+            items.append(
+                api_object(
+                    "v1",
+                    "Pod",
+                    pod,
+                    {**space, "ownerReferences": [owner]},
+                    spec={
+                        "nodeName": name,
+                        "containers": [{"name": "main", "resources": {"requests": {"cpu": "4", "memory": "16Gi"}}}],
+                        "resourceClaims": [{"name": "gpu", "resourceClaimTemplateName": "one"}],
+                    },
+                    status={"phase": "Running", "resourceClaimStatuses": [{"name": "gpu", "resourceClaimName": pod}]},
+                )
+            )
+    return Job(
+        ["drain", "-f", write_list(folder / "cluster.json", items)],
+        lambda answer: bool(sum(each["drained"] for each in answer["nodes"]) == nodes * (GPUS - GPU_PODS) // GPUS),
+    )
 
 
 def add_nodes_with_anti_affinity(folder: pathlib.Path, replicas: int) -> Job:
     """Each pod needs a node of its own."""
     labels = {"app": "web"}
-    repels = {"requiredDuringSchedulingIgnoredDuringExecution": [{"topologyKey": HOST, "labelSelector": {"matchLabels": labels}}]}
-    spec = {"affinity": {"podAntiAffinity": repels}, "containers": [{"name": "main", "image": "web", "resources": {"requests": {"cpu": "1"}}}]}
-    web = api_object("apps/v1", "Deployment", "web", spec={
-        "replicas": replicas, "selector": {"matchLabels": labels}, "template": {"metadata": {"labels": labels}, "spec": spec}})
-    words = ["simulate", "-f", write_list(folder / "cluster.json", [node("n0")]), "--pods", write_list(folder / "web.json", [web]),
-             "--add-nodes", "auto", "--orders", "1"]
+    repels = {
+        "requiredDuringSchedulingIgnoredDuringExecution": [
+            {"topologyKey": HOST, "labelSelector": {"matchLabels": labels}}
+        ]
+    }
+    spec = {
+        "affinity": {"podAntiAffinity": repels},
+        "containers": [{"name": "main", "image": "web", "resources": {"requests": {"cpu": "1"}}}],
+    }
+    web = api_object(
+        "apps/v1",
+        "Deployment",
+        "web",
+        spec={
+            "replicas": replicas,
+            "selector": {"matchLabels": labels},
+            "template": {"metadata": {"labels": labels}, "spec": spec},
+        },
+    )
+    words = [
+        "simulate",
+        "-f",
+        write_list(folder / "cluster.json", [node("n0")]),
+        "--pods",
+        write_list(folder / "web.json", [web]),
+        "--add-nodes",
+        "auto",
+        "--orders",
+        "1",
+    ]
     return Job(words, lambda answer: (answer["then"]["nodesAdded"], answer["then"]["podsWaiting"]) == (replicas - 1, 0))
 
 
@@ -88,16 +151,30 @@ def preempting(folder: pathlib.Path, nodes: int, pods: int, *flags: str) -> Job:
     """Places the Pending pods of a cluster that has no room for them."""
     cluster = folder / "cluster.json"
     with cluster.open("w") as out:
-        subprocess.run([sys.executable, HERE / "make_cluster.py", str(nodes), str(pods), *flags], stdout=out, check=True)
+        subprocess.run(
+            [sys.executable, HERE / "make_cluster.py", str(nodes), str(pods), *flags], stdout=out, check=True
+        )
 
     def check(answer: Object) -> bool:
         (folder / "answer.json").write_text(json.dumps(answer))
-        subprocess.run([sys.executable, HERE / "growth.py", "-", "--full", "--check", cluster, folder / "answer.json"], check=True)
+        subprocess.run(
+            [sys.executable, HERE / "growth.py", "-", "--full", "--check", cluster, folder / "answer.json"], check=True
+        )
         items = json.loads(cluster.read_text())["items"]
-        pods = {f"{each['metadata']['namespace']}/{each['metadata']['name']}": each["spec"] for each in items if each["kind"] == "Pod"}
-        limits = {each["metadata"]["name"]: each["spec"]["drivers"][0]["allocatable"]["count"] for each in items if each["kind"] == "CSINode"}
+        pods = {
+            f"{each['metadata']['namespace']}/{each['metadata']['name']}": each["spec"]
+            for each in items
+            if each["kind"] == "Pod"
+        }
+        limits = {
+            each["metadata"]["name"]: each["spec"]["drivers"][0]["allocatable"]["count"]
+            for each in items
+            if each["kind"] == "CSINode"
+        }
         placed = {each["pod"]: each["node"] for each in answer["pods"]}
-        volumes = collections.Counter(placed.get(title, spec.get("nodeName")) for title, spec in pods.items() if "volumes" in spec)
+        volumes = collections.Counter(
+            placed.get(title, spec.get("nodeName")) for title, spec in pods.items() if "volumes" in spec
+        )
         return (len(answer["preempted"]) > nodes and all(volumes[name] <= most for name, most in limits.items())
                 and all(pods[each["pod"]]["priority"] < pods[each["by"]]["priority"] for each in answer["preempted"]))
 
@@ -112,7 +189,9 @@ def forty_priorities(folder: pathlib.Path, nodes: int) -> Job:
     return preempting(folder, nodes, 48 * nodes, "--priorities", "40", "--pending", "0.1")
 
 
-SHAPES = {each.__name__: each for each in (drain_with_claims, add_nodes_with_anti_affinity, volume_limits, forty_priorities)}
+SHAPES = {
+    each.__name__: each for each in (drain_with_claims, add_nodes_with_anti_affinity, volume_limits, forty_priorities)
+}
 
 
 def least_seconds(program: str, job: Job, rounds: int) -> float:
@@ -124,8 +203,16 @@ def least_seconds(program: str, job: Job, rounds: int) -> float:
 
 def refuse_million(program: str, folder: pathlib.Path, gates: Object) -> bool:
     """The baseline is reading a tenth of the pods. Call it first: a child inherits the peak memory of this process."""
-    pod = json.dumps(api_object("v1", "Pod", "p%d", {"namespace": "shop"}, status={"phase": "Running"},
-                                spec={"nodeName": "n0", "containers": [{"name": "main", "resources": {"requests": {"cpu": "1m"}}}]}))
+    pod = json.dumps(
+        api_object(
+            "v1",
+            "Pod",
+            "p%d",
+            {"namespace": "shop"},
+            status={"phase": "Running"},
+            spec={"nodeName": "n0", "containers": [{"name": "main", "resources": {"requests": {"cpu": "1m"}}}]},
+        )
+    )
     runs = []
     for pods in (100_000, 1_000_001):
         with (folder / "dump.json").open("w") as out:
@@ -138,8 +225,12 @@ def refuse_million(program: str, folder: pathlib.Path, gates: Object) -> bool:
         raise SystemExit(f"only the larger dump should be refused: {tenth.errors}{refusal.errors}")
     ratio = refusal.seconds / tenth.seconds
     met: bool = ratio <= gates["refusal_of_tenth"] and refusal.megabytes <= gates["refusal_megabytes"]
-    print(f"a million and one pods are refused in {refusal.seconds:.2f} s, {ratio:.1f} times reading a tenth of them, and {refusal.megabytes:.0f} MB"
-          + ("" if met else "  MISSED"), flush=True)
+    print(
+        f"a million and one pods are refused in {refusal.seconds:.2f} s, {ratio:.1f} times reading a tenth of them, and"
+        f" {refusal.megabytes:.0f} MB"
+        + ("" if met else "  MISSED"),
+        flush=True,
+    )
     return met
 
 
@@ -157,11 +248,18 @@ def main() -> None:
         for shape, make in SHAPES.items():
             if shape not in options.only:
                 continue
-            small, large = (least_seconds(options.tightfit, make(folder, size), options.rounds) for size in (options.size, 10 * options.size))
+            small, large = (
+                least_seconds(options.tightfit, make(folder, size), options.rounds)
+                for size in (options.size, 10 * options.size)
+            )
             passes = large / small <= gates["growth"]
             met = met and passes
-            print(f"{shape:29} {options.size} nodes {small:5.2f} s, {10 * options.size} nodes {large:6.2f} s: {large / small:4.1f} times"
-                  + ("" if passes else "  MISSED"), flush=True)
+            print(
+                f"{shape:29} {options.size} nodes {small:5.2f} s, {10 * options.size} nodes {large:6.2f} s:"
+                f" {large / small:4.1f} times"
+                + ("" if passes else "  MISSED"),
+                flush=True,
+            )
     if not met:
         raise SystemExit("a gate is missed")
 

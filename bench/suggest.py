@@ -47,12 +47,28 @@ def seeded_cluster(seed: int) -> tuple[list[Object], list[str]]:
             labels["disk"], cores = "ssd", 4
         gpus = 4 if kind == "GPUs" and i % 2 else 0
         free[f"n{i}"] = {"cpu": cores * 1000, "all": cores * 1000, GPU: gpus, "labels": labels}
-        allocatable = {"cpu": str(cores), "memory": f"{4 * cores}Gi", "pods": "110", **({GPU: str(gpus)} if gpus else {})}
-        items.append({"apiVersion": "v1", "kind": "Node", "metadata": {"name": f"n{i}", "labels": labels}, "status": {"allocatable": allocatable}})
+        allocatable = {
+            "cpu": str(cores),
+            "memory": f"{4 * cores}Gi",
+            "pods": "110",
+            **({GPU: str(gpus)} if gpus else {}),
+        }
+        items.append(
+            {
+                "apiVersion": "v1",
+                "kind": "Node",
+                "metadata": {"name": f"n{i}", "labels": labels},
+                "status": {"allocatable": allocatable},
+            }
+        )
 
     def deploy(app: str, replicas: int, cpu: int, gpus: int = 0, **selector: str) -> None:
         for i in range(replicas):
-            fitting = [name for name, has in free.items() if has["cpu"] >= cpu and has[GPU] >= gpus and selector.items() <= has["labels"].items()]
+            fitting = [
+                name
+                for name, has in free.items()
+                if has["cpu"] >= cpu and has[GPU] >= gpus and selector.items() <= has["labels"].items()
+            ]
             if not fitting:
                 return
             name = max(fitting, key=lambda each: free[each]["cpu"] / free[each]["all"] + draw.random() / 4)
@@ -61,10 +77,20 @@ def seeded_cluster(seed: int) -> tuple[list[Object], list[str]]:
             requests = {"cpu": f"{cpu}m", "memory": f"{3 * cpu}Mi", **({GPU: str(gpus)} if gpus else {})}
             owner = {"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": f"{app}-5c8d7", "controller": True}
             container = {"name": "main", "image": "app:1", "resources": {"requests": requests, "limits": requests}}
-            items.append({"apiVersion": "v1", "kind": "Pod",
-                          "metadata": {"name": f"{app}-{i}", "namespace": "team", "labels": {"app": app}, "ownerReferences": [owner]},
-                          "spec": {"nodeName": name, "nodeSelector": selector, "containers": [container]},
-                          "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}})
+            items.append(
+                {
+                    "apiVersion": "v1",
+                    "kind": "Pod",
+                    "metadata": {
+                        "name": f"{app}-{i}",
+                        "namespace": "team",
+                        "labels": {"app": app},
+                        "ownerReferences": [owner],
+                    },
+                    "spec": {"nodeName": name, "nodeSelector": selector, "containers": [container]},
+                    "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]},
+                }
+            )
 
     if kind == "required nodes":
         deploy("db", 3, 1800, disk="ssd")
@@ -77,7 +103,9 @@ def seeded_cluster(seed: int) -> tuple[list[Object], list[str]]:
 
 
 def ask(folder: str, *words: str) -> Any:
-    return json.loads(subprocess.run([*words, "-o", "json"], cwd=folder, capture_output=True, text=True, check=True).stdout)
+    return json.loads(
+        subprocess.run([*words, "-o", "json"], cwd=folder, capture_output=True, text=True, check=True).stdout
+    )
 
 
 def agreement(options: argparse.Namespace, gates: Object) -> bool:
@@ -86,10 +114,21 @@ def agreement(options: argparse.Namespace, gates: Object) -> bool:
     for seed in range(options.first, options.first + clusters):
         items, flags = seeded_cluster(seed)
         with tempfile.TemporaryDirectory() as folder:
-            pathlib.Path(folder, "cluster.json").write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": items}))
+            pathlib.Path(folder, "cluster.json").write_text(
+                json.dumps({"apiVersion": "v1", "kind": "List", "items": items})
+            )
             verdicts, choices = [], []
             for orders in all_orders:
-                answer = ask(folder, options.tightfit, "suggest", "-f", "cluster.json", "--assume-complete", f"--orders={orders}", *flags)
+                answer = ask(
+                    folder,
+                    options.tightfit,
+                    "suggest",
+                    "-f",
+                    "cluster.json",
+                    "--assume-complete",
+                    f"--orders={orders}",
+                    *flags,
+                )
                 verdicts.append([step["name"] for step in answer["steps"] if step["advice"] == "do"])
                 # The printed command, which has the default number of runs.
                 for line in answer["next"] if orders == all_orders[0] else []:
@@ -129,9 +168,17 @@ def release(options: argparse.Namespace, gates: Object) -> bool:
     passes = True
     for gate in gates["of_release"]:
         with tempfile.NamedTemporaryFile(suffix=".json") as cluster:
-            subprocess.run([sys.executable, HERE / "make_cluster.py", *gate["cluster"].split()], stdout=cluster, check=True)
-            own, peer = (cpu_time.run(program, "suggest", "-f", cluster.name, "--no-files", "-o", "json") for program in (options.tightfit, options.peer))
-        print(f"make_cluster.py {gate['cluster']}: {own.seconds:.1f} s, and {peer.seconds:.1f} s with the peer: {own.seconds / peer.seconds:.2f} times that")
+            subprocess.run(
+                [sys.executable, HERE / "make_cluster.py", *gate["cluster"].split()], stdout=cluster, check=True
+            )
+            own, peer = (
+                cpu_time.run(program, "suggest", "-f", cluster.name, "--no-files", "-o", "json")
+                for program in (options.tightfit, options.peer)
+            )
+        print(
+            f"make_cluster.py {gate['cluster']}: {own.seconds:.1f} s, and {peer.seconds:.1f} s with the peer:"
+            f" {own.seconds / peer.seconds:.2f} times that"
+        )
         for name, run in ("now", own), ("peer", peer):
             print(f"  {name}: {json.loads(run.output)['verdict']}", flush=True)
         passes = passes and own.seconds / peer.seconds <= gate["share"]
@@ -143,24 +190,48 @@ def karpenter(options: argparse.Namespace, gates: Object) -> bool:
     for nodes in sorted({50, options.nodes}):
         seconds, runs = {}, {}
         with tempfile.NamedTemporaryFile(suffix=".json") as cluster:
-            subprocess.run([sys.executable, HERE / "make_cluster.py", str(nodes), str(30 * nodes)], stdout=cluster, check=True)
+            subprocess.run(
+                [sys.executable, HERE / "make_cluster.py", str(nodes), str(30 * nodes)], stdout=cluster, check=True
+            )
             for name in "cluster-autoscaler", "karpenter":
-                run = cpu_time.run(options.tightfit, "suggest", "-f", cluster.name, "--autoscaler", name, "--no-files", "-o", "json")
+                run = cpu_time.run(
+                    options.tightfit, "suggest", "-f", cluster.name, "--autoscaler", name, "--no-files", "-o", "json"
+                )
                 rows = json.loads(run.output)["options"]
                 if not any(row["evictions"] for row in rows):
                     raise SystemExit(f"too little has happened with {name}: {rows}")
                 seconds[name], runs[name] = run.seconds, sum(row["runs"] for row in rows)
-                print(f"{nodes} nodes with {name}: {run.seconds:.1f} s, and the options have {[row['runs'] for row in rows]} runs")
+                print(
+                    f"{nodes} nodes with {name}: {run.seconds:.1f} s, and the options have"
+                    f" {[row['runs'] for row in rows]} runs"
+                )
         ratio = seconds["karpenter"] / seconds["cluster-autoscaler"]
-        print(f"{nodes} nodes: Karpenter takes {ratio:.2f} times as long, and {ratio * runs['cluster-autoscaler'] / runs['karpenter']:.1f} times for each run", flush=True)
+        print(
+            f"{nodes} nodes: Karpenter takes {ratio:.2f} times as long, and"
+            f" {ratio * runs['cluster-autoscaler'] / runs['karpenter']:.1f} times for each run",
+            flush=True,
+        )
         passes = passes and ratio <= gates["karpenter"]
     return passes
 
 
 def speed(options: argparse.Namespace, gates: Object) -> bool:
     with tempfile.NamedTemporaryFile(suffix=".json") as cluster:
-        subprocess.run([sys.executable, HERE / "make_cluster.py", str(options.nodes), str(options.pods), "--pending", options.pending], stdout=cluster, check=True)
-        baseline = min(cpu_time.run(options.tightfit, "simulate", "-f", cluster.name, "--from-empty").seconds for _ in range(3))
+        subprocess.run(
+            [
+                sys.executable,
+                HERE / "make_cluster.py",
+                str(options.nodes),
+                str(options.pods),
+                "--pending",
+                options.pending,
+            ],
+            stdout=cluster,
+            check=True,
+        )
+        baseline = min(
+            cpu_time.run(options.tightfit, "simulate", "-f", cluster.name, "--from-empty").seconds for _ in range(3)
+        )
         before = os.times()
         answer = ask(".", options.tightfit, "suggest", "-f", cluster.name, "--no-files")
         after = os.times()
@@ -176,7 +247,13 @@ def speed(options: argparse.Namespace, gates: Object) -> bool:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("tightfit", type=os.path.abspath, help="an optimized build")
-    checks = {"agreement": agreement, "properties": properties, "speed": speed, "karpenter": karpenter, "release": release}
+    checks = {
+        "agreement": agreement,
+        "properties": properties,
+        "speed": speed,
+        "karpenter": karpenter,
+        "release": release,
+    }
     parser.add_argument("check", choices=checks)
     parser.add_argument("--peer", type=os.path.abspath)
     parser.add_argument("--clusters", type=int, help="default: 30 for agreement, and 300 for properties")

@@ -92,12 +92,21 @@ def draw_case(seed: int) -> Case:
     provider = [*PROVIDERS, "self-managed", "eks", "gke"][seed % 10]
     autoscalers = ["none", "cluster-autoscaler", "cluster-autoscaler", "fixed nodes"]
     autoscaler = draw.choice(autoscalers + ["karpenter"] * (provider in ("self-managed", "eks", "aks")))
-    today = draw.choice(list(CONFIGURATIONS) if provider in ("self-managed", "aks", "k3s") else ["none", "none", "our chart"])
+    today = draw.choice(
+        list(CONFIGURATIONS) if provider in ("self-managed", "aks", "k3s") else ["none", "none", "our chart"]
+    )
     if provider == "gke-autopilot":
         autoscaler, today = "cluster-autoscaler", "none"
-    return Case(seed, provider, autoscaler, today, draw.choice(["services"] * 4 + ["jobs", "GPUs"]),
-                draw.choice(["complete"] * 6 + ["no budgets", "few pods"]), CONFIGURATIONS[today],
-                has_profile_on=provider == "gke-autopilot" or (provider == "gke" and today == "none" and draw.random() < 0.25))
+    return Case(
+        seed,
+        provider,
+        autoscaler,
+        today,
+        draw.choice(["services"] * 4 + ["jobs", "GPUs"]),
+        draw.choice(["complete"] * 6 + ["no budgets", "few pods"]),
+        CONFIGURATIONS[today],
+        has_profile_on=provider == "gke-autopilot" or (provider == "gke" and today == "none" and draw.random() < 0.25),
+    )
 
 
 class Cluster:
@@ -118,7 +127,9 @@ class Cluster:
             self.deploy(self.draw.randint(1, 3), self.draw.choice([1000, 2000]), self.draw.choice([1, 1, 2, 4]))
         left = (1 - self.draw.uniform(0.35, 0.7)) * sum(node["all"] for node in self.free)
         while sum(node["cpu"] for node in self.free) > left and not (case.dump == "few pods" and self.workloads):
-            self.deploy(1 if case.dump == "few pods" else self.draw.choice([1, 2, 3, 3, 5]), self.draw.randrange(600, 2600, 100))
+            self.deploy(
+                1 if case.dump == "few pods" else self.draw.choice([1, 2, 3, 3, 5]), self.draw.randrange(600, 2600, 100)
+            )
         if case.has_small_pod:
             self.deploy(1, 10)
         if case.dump == "few pods":
@@ -140,7 +151,14 @@ class Cluster:
         return self.case.provider in ("aks", "gke", "gke-autopilot")
 
     def add(self, version: str, kind: str, name: str, namespace: str = "", **fields: Any) -> Object:
-        self.items.append({"apiVersion": version, "kind": kind, "metadata": {"name": name, **({"namespace": namespace} if namespace else {})}, **fields})
+        self.items.append(
+            {
+                "apiVersion": version,
+                "kind": kind,
+                "metadata": {"name": name, **({"namespace": namespace} if namespace else {})},
+                **fields,
+            }
+        )
         metadata: Object = self.items[-1]["metadata"]
         return metadata
 
@@ -148,20 +166,42 @@ class Cluster:
         case = self.case
         name = ("gk3-" if case.provider == "gke-autopilot" else "") + case.name("node", number)
         of_provider, version = PROVIDERS[case.provider]
-        labels = {"kubernetes.io/hostname": name, "topology.kubernetes.io/zone": "abc"[number % 3], **of_provider, **own_labels}
+        labels = {
+            "kubernetes.io/hostname": name,
+            "topology.kubernetes.io/zone": "abc"[number % 3],
+            **of_provider,
+            **own_labels,
+        }
         if case.autoscaler == "karpenter":
             labels["karpenter.sh/nodepool"] = "main"
         gpus = 4 if case.load == "GPUs" and number % 2 else 0
-        allocatable = {"cpu": str(cores), "memory": f"{4 * cores}Gi", "pods": "110", **({GPU: str(gpus)} if gpus else {}),
-                       **({"vpc.amazonaws.com/pod-eni": "9"} if case.is_renamed else {})}
-        status = {"allocatable": allocatable, "nodeInfo": {"kubeletVersion": version}, "images": [{"names": ["pause:3"], "sizeBytes": 300000}]}
+        allocatable = {
+            "cpu": str(cores),
+            "memory": f"{4 * cores}Gi",
+            "pods": "110",
+            **({GPU: str(gpus)} if gpus else {}),
+            **({"vpc.amazonaws.com/pod-eni": "9"} if case.is_renamed else {}),
+        }
+        status = {
+            "allocatable": allocatable,
+            "nodeInfo": {"kubeletVersion": version},
+            "images": [{"names": ["pause:3"], "sizeBytes": 300000}],
+        }
         self.add("v1", "Node", name, status=status)["labels"] = labels
         self.free.append({"name": name, "cpu": cores * 1000, "all": cores * 1000, GPU: gpus, "labels": labels})
 
-    def add_pod(self, app: str, number: int, node: Object, namespace: str, kind: str, container: Object, **spec: Any) -> Object:
+    def add_pod(
+        self, app: str, number: int, node: Object, namespace: str, kind: str, container: Object, **spec: Any
+    ) -> Object:
         status = {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}
-        metadata = self.add("v1", "Pod", f"{app}-{number}", namespace, status=status,
-                            spec={"nodeName": node["name"], "containers": [{"name": "main", "image": "app:1", **container}], **spec})
+        metadata = self.add(
+            "v1",
+            "Pod",
+            f"{app}-{number}",
+            namespace,
+            status=status,
+            spec={"nodeName": node["name"], "containers": [{"name": "main", "image": "app:1", **container}], **spec},
+        )
         owner = {"apiVersion": "batch/v1" if kind == "Job" else "apps/v1", "kind": kind, "controller": True,
                  "name": f"{app}-5c8d7" if kind == "ReplicaSet" else app}
         metadata.update(labels={"app": app}, ownerReferences=[owner])
@@ -171,15 +211,34 @@ class Cluster:
         case = self.case
         small = {"resources": {"requests": {"cpu": "50m", "memory": "64Mi"}}}
         for number, node in enumerate(self.free):
-            self.add_pod("proxy", number, node, "kube-system", "DaemonSet", small, tolerations=[{"operator": "Exists"}], priority=2000001000)
+            self.add_pod(
+                "proxy",
+                number,
+                node,
+                "kube-system",
+                "DaemonSet",
+                small,
+                tolerations=[{"operator": "Exists"}],
+                priority=2000001000,
+            )
         if case.autoscaler == "cluster-autoscaler" and not self.hides_autoscaler():
             command = ["./cluster-autoscaler", f"--{THRESHOLD_FLAG}={case.threshold or 0.5}"]
-            self.add_pod("cluster-autoscaler", 0, self.free[0], "operators", "ReplicaSet",
-                         {**small, "image": "registry.k8s.io/autoscaling/cluster-autoscaler:v1.36.0", "command": command})
+            self.add_pod(
+                "cluster-autoscaler",
+                0,
+                self.free[0],
+                "operators",
+                "ReplicaSet",
+                {**small, "image": "registry.k8s.io/autoscaling/cluster-autoscaler:v1.36.0", "command": command},
+            )
         if case.today == "our chart":
             labels = {"app.kubernetes.io/name": "packer", "tightfit.dev/scheduler": "none"}
-            self.add_pod("packer", 0, self.free[0], "operators", "ReplicaSet", {**small, "name": "tightfit-scheduler"})["labels"] = labels
-            self.add("v1", "ConfigMap", "packer-config", "operators", data={"scheduler-config.yaml": case.configuration})
+            self.add_pod("packer", 0, self.free[0], "operators", "ReplicaSet", {**small, "name": "tightfit-scheduler"})[
+                "labels"
+            ] = labels
+            self.add(
+                "v1", "ConfigMap", "packer-config", "operators", data={"scheduler-config.yaml": case.configuration}
+            )
 
     def deploy(self, replicas: int, cpu: int, gpus: int = 0, selector: dict[str, str] | None = None) -> None:
         case = self.case
@@ -189,15 +248,29 @@ class Cluster:
                      GKE_SCHEDULER if case.has_profile_on else "default-scheduler")
         requests = {"cpu": f"{cpu}m", "memory": f"{3 * cpu}Mi", **({GPU: str(gpus)} if gpus else {})}
         for number in range(replicas):
-            fitting = [node for node in self.free if node["cpu"] >= cpu + 200 and node[GPU] >= gpus and
-                       (selector or {}).items() <= node["labels"].items() and not (is_report and "disk" in node["labels"])]
+            fitting = [
+                node
+                for node in self.free
+                if node["cpu"] >= cpu + 200
+                and node[GPU] >= gpus
+                and (selector or {}).items() <= node["labels"].items()
+                and not (is_report and "disk" in node["labels"])
+            ]
             if not fitting:
                 return
             node = max(fitting, key=lambda each: each["cpu"] / each["all"] + self.draw.random() / 4)
             node["cpu"] -= cpu
             node[GPU] -= gpus
-            self.add_pod(case.name("app", self.workloads), number, node, "team", "Job" if case.load == "jobs" and self.workloads % 3 else "ReplicaSet",
-                         {"resources": {"requests": requests, "limits": requests}}, nodeSelector=selector or {}, schedulerName=scheduler)
+            self.add_pod(
+                case.name("app", self.workloads),
+                number,
+                node,
+                "team",
+                "Job" if case.load == "jobs" and self.workloads % 3 else "ReplicaSet",
+                {"resources": {"requests": requests, "limits": requests}},
+                nodeSelector=selector or {},
+                schedulerName=scheduler,
+            )
 
     def keep_pods_of_one_namespace(self) -> None:
         """This is what kubectl prints without -A."""

@@ -26,10 +26,36 @@ PROPERTIES = {
 }
 
 SCORING_KEYS = {
-    "percentageOfNodesToScore", "plugins", "preScore", "score", "enabled", "disabled", "name", "weight", "pluginConfig", "args", "apiVersion",
-    "kind", "scoringStrategy", "type", "resources", "largestNode", "scarceResources", "scarceNodeLabels", "deviceClasses", "resource", "rules",
-    "requests", "notRequests", "addedAffinity", "preferredDuringSchedulingIgnoredDuringExecution", "preference", "matchExpressions", "key",
-    "operator", "values",
+    "percentageOfNodesToScore",
+    "plugins",
+    "preScore",
+    "score",
+    "enabled",
+    "disabled",
+    "name",
+    "weight",
+    "pluginConfig",
+    "args",
+    "apiVersion",
+    "kind",
+    "scoringStrategy",
+    "type",
+    "resources",
+    "largestNode",
+    "scarceResources",
+    "scarceNodeLabels",
+    "deviceClasses",
+    "resource",
+    "rules",
+    "requests",
+    "notRequests",
+    "addedAffinity",
+    "preferredDuringSchedulingIgnoredDuringExecution",
+    "preference",
+    "matchExpressions",
+    "key",
+    "operator",
+    "values",
 }
 
 # What each step looks like, and the providers that allow it.
@@ -60,11 +86,26 @@ class Asker:
     def text(self, case: Case, *words: str) -> str:
         cluster = Cluster(case)
         with tempfile.TemporaryDirectory() as folder:
-            pathlib.Path(folder, "cluster.json").write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": cluster.items}))
+            pathlib.Path(folder, "cluster.json").write_text(
+                json.dumps({"apiVersion": "v1", "kind": "List", "items": cluster.items})
+            )
             pathlib.Path(folder, "today.yaml").write_text(case.configuration)
             today = ["-c", "today.yaml"] if case.configuration and case.today != "our chart" else []
-            command = [self.tightfit, "suggest", "-f", "cluster.json", "--price=0.4", "--currency=USD", *today, *cluster.flags(), *self.flags, *words]
-            done = subprocess.run(command, cwd=folder, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
+            command = [
+                self.tightfit,
+                "suggest",
+                "-f",
+                "cluster.json",
+                "--price=0.4",
+                "--currency=USD",
+                *today,
+                *cluster.flags(),
+                *self.flags,
+                *words,
+            ]
+            done = subprocess.run(
+                command, cwd=folder, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False
+            )
         if done.returncode != 0:
             raise SystemExit(f"{case}: suggest exits with {done.returncode}: {done.stderr}")
         return done.stdout
@@ -135,9 +176,13 @@ def after_advice(case: Case, answer: Object) -> Case:
         return dataclasses.replace(case, configuration=HIGH_NODE_UTILIZATION)
     values = {each["name"]: each["text"] for each in answer["files"]}.get("values.yaml", "")
     chosen = next((each["name"] for each in answer.get("options", []) if each["recommended"]), "")
-    first_way = next(line for line in lines_of(answer, chosen) if re.search(r"helm |aws eks|az aks update.*upstream|roll-out", line))
+    first_way = next(
+        line for line in lines_of(answer, chosen) if re.search(r"helm |aws eks|az aks update.*upstream|roll-out", line)
+    )
     if case.today == "our chart" or first_way.startswith("helm "):
-        return dataclasses.replace(case, today="our chart", configuration=textwrap.dedent(values.split("\nconfig:\n")[1]))
+        return dataclasses.replace(
+            case, today="our chart", configuration=textwrap.dedent(values.split("\nconfig:\n")[1])
+        )
     return dataclasses.replace(case, configuration=written_configuration(answer))
 
 
@@ -171,20 +216,29 @@ def whole(percent: float) -> int:
 
 def check_figures(asker: Asker, case: Case, answer: Object) -> Iterator[str]:
     headline = re.search(r"aves? about (-?\d+)% \((\S+) USD a month\)", answer["verdict"])
-    if headline and (int(headline[1]), headline[2]) != (whole(answer["saving"]["percent"]), answer["saving"]["monthlyPrice"]):
+    if headline and (int(headline[1]), headline[2]) != (
+        whole(answer["saving"]["percent"]),
+        answer["saving"]["monthlyPrice"],
+    ):
         yield f"the headline has {headline[0]!r}, and the JSON {answer['saving']}"
-    rows = answer["options"][1:] if "options" in answer else [step for step in answer["steps"] if step["advice"] == "do"]
+    rows = (
+        answer["options"][1:] if "options" in answer else [step for step in answer["steps"] if step["advice"] == "do"]
+    )
     if not rows:
         return
     # Each format costs a forecast, so the clusters take turns. The page has the table and the picture.
     form = ["table", "html", "svg"][case.seed % 3]
     shown = asker.text(case, "-o", form)
-    flat = " ".join(html.unescape(re.sub(r"<(style|title|script)>.*?</\1>|<[^>]*>", " ", shown, flags=re.DOTALL)).split())
+    flat = " ".join(
+        html.unescape(re.sub(r"<(style|title|script)>.*?</\1>|<[^>]*>", " ", shown, flags=re.DOTALL)).split()
+    )
     if headline and headline[0] not in flat:
         yield f"-o {form} lacks the headline's {headline[0]!r}"
     for row in rows:
         # Older releases round the JSON and the table apart, so a half may go either way.
-        percent = "|".join({str(whole(row["saving"]["percent"] + off)) for off in ((0,) if "options" in answer else (-0.05, 0.05))})
+        percent = "|".join(
+            {str(whole(row["saving"]["percent"] + off)) for off in ((0,) if "options" in answer else (-0.05, 0.05))}
+        )
         name, money = re.escape(row["name"]), re.escape(row["saving"]["monthlyPrice"])
         if name == "both":  # only the JSON and older releases have this name
             name = r"(both|\S+ \+ \S+)"
@@ -194,12 +248,20 @@ def check_figures(asker: Asker, case: Case, answer: Object) -> Iterator[str]:
         for place, pattern in [("table", in_table)] * (form != "svg") + [("picture", in_picture)] * (form != "table"):
             if not re.search(pattern, flat):
                 yield f"the {place} of -o {form} differs from the JSON for {row['name']}"
-    if headline and "options" not in answer and sum(float(row["saving"]["monthlyPrice"]) for row in rows) != float(headline[2]):
+    if (
+        headline
+        and "options" not in answer
+        and sum(float(row["saving"]["monthlyPrice"]) for row in rows) != float(headline[2])
+    ):
         yield "the rows do not add up to the headline"
 
 
 def check_caveats(case: Case, answer: Object) -> Iterator[str]:
-    recommends = advised(answer) or answer["verdict"].startswith("Change nothing") or any(each["recommended"] for each in answer.get("options", []))
+    recommends = (
+        advised(answer)
+        or answer["verdict"].startswith("Change nothing")
+        or any(each["recommended"] for each in answer.get("options", []))
+    )
     if recommends and not answer["certain"]:
         yield "it recommends although it is not sure"
     elif recommends and (case.dump == "few pods" or case.load == "jobs") and "placed again" not in answer["verdict"]:

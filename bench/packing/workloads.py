@@ -84,7 +84,9 @@ def openb(seed: int, variant: str) -> Script:
     for row in public_data.read_table(f"openb/openb_pod_list_{variant}.csv"):
         request = Size(int(row["cpu_milli"]), int(row["memory_mib"]), int(row["num_gpu"]))
         wanted = [f"m{models.index(model)}" for model in row["gpu_spec"].split("|") if model]
-        if any(all(map(int.__le__, request, node)) and (not wanted or model in wanted) for node, model in kinds_of_nodes):
+        if any(
+            all(map(int.__le__, request, node)) and (not wanted or model in wanted) for node, model in kinds_of_nodes
+        ):
             workloads.append(script.workload(request, "ReplicaSet" if row["qos"] == "LS" else "Job", " ".join(wanted)))
     return script.run([(workload, draw.expovariate(1 / HOUR)) for workload in draw.choices(workloads, k=12_000)])
 
@@ -98,7 +100,10 @@ def philly_jobs(first_half: bool) -> list[dict[str, str]]:
 
 
 def philly(seed: int, nodes: list[tuple[Size, str]], requires_models: bool = False) -> Script:
-    """The trace has only GPUs and times. Each team gets a template for each size and hour, with drawn cpu and memory."""
+    """The trace has only GPUs and times.
+
+    Each team gets a template for each size and hour, with drawn cpu and memory.
+    """
     draw, script = random.Random(seed), Script(nodes)
     templates: dict[tuple[str, int, str], int] = {}
     pods = []
@@ -116,11 +121,15 @@ def philly(seed: int, nodes: list[tuple[Size, str]], requires_models: bool = Fal
 
 
 def large_cpu_pods(seed: int) -> Script:
-    """Jobs without GPUs request about as many cores as the CPU nodes have, and no taint keeps them off the GPU nodes."""
+    """Jobs without GPUs request about as many cores as the CPU nodes have, and no taint keeps them off the GPU
+    nodes.
+    """
     draw, script = random.Random(seed), Script([(GPU_NODE, "m1")] * 48 + [(size(64, 256), "")] * 24)
     requests = [size(cores * gpus, 64 * gpus, gpus) for cores in (4, 8, 11) for gpus in (1, 1, 2, 4, 8)]
     requests += [size(cores, 3 * cores) for cores in (8, 8, 16, 16, 32, 32, 48, 48)]
-    return script.run([(script.workload(request), draw.expovariate(1 / HOUR)) for request in draw.choices(requests, k=8000)])
+    return script.run(
+        [(script.workload(request), draw.expovariate(1 / HOUR)) for request in draw.choices(requests, k=8000)]
+    )
 
 
 class Change(NamedTuple):
@@ -148,7 +157,9 @@ def draw_changes(draw: random.Random, drawn: list[tuple[Size, int]]) -> Iterator
             yield Change(workload, replicas=max(2, usual // 2 + draw.randint(0, usual)) if usual > 2 else 0)
 
 
-INFERENCE = [size(cores * gpus, memory * gpus, gpus) for cores in (4, 8, 12) for memory in (32, 64, 96) for gpus in (1, 1, 1, 2)]
+INFERENCE = [
+    size(cores * gpus, memory * gpus, gpus) for cores in (4, 8, 12) for memory in (32, 64, 96) for gpus in (1, 1, 1, 2)
+]
 SERVICES = [size(cores, cores * memory) for cores in (0.5, 0.5, 1, 2, 4) for memory in (2, 4, 6)]
 
 
@@ -228,7 +239,9 @@ FULL_CLUSTERS = {
     "OpenB, models required": Workload(lambda seed: openb(seed, "gpuspec33"), True),
     "Philly": Workload(lambda seed: philly(seed, [(GPU_NODE, "m1")] * 64), True),
     "Philly, mixed nodes": Workload(lambda seed: philly(seed, MIXED_NODES), True),
-    "Philly, models required": Workload(lambda seed: philly(seed, [(GPU_NODE, f"m{model}") for model in "11112234" * 8], True), True),
+    "Philly, models required": Workload(
+        lambda seed: philly(seed, [(GPU_NODE, f"m{model}") for model in "11112234" * 8], True), True
+    ),
     "large CPU pods": Workload(large_cpu_pods),
     "inference and training": Workload(inference_and_training),
 }

@@ -34,11 +34,31 @@ def budget(name, allowed):
 
 
 AUTOSCALER = meta(pod("autoscaler-0", "n0", cpu="0"), namespace="kube-system")
-AUTOSCALER["spec"]["containers"][0].update(name="cluster-autoscaler", image="registry.k8s.io/autoscaling/cluster-autoscaler:v1.37.0",
-                                           command=["./cluster-autoscaler"])
-KARPENTER = [*filled("600m", "k", **{"karpenter.sh/nodepool": "main", "karpenter.sh/initialized": "true", "karpenter.sh/registered": "true",
-                                     "karpenter.sh/capacity-type": "on-demand", "node.kubernetes.io/instance-type": "m5.xlarge"}),
-             thing("karpenter.sh/v1", "NodePool", "main", "", spec={"disruption": {"consolidationPolicy": "WhenEmpty", "consolidateAfter": "Never"}})]
+AUTOSCALER["spec"]["containers"][0].update(
+    name="cluster-autoscaler",
+    image="registry.k8s.io/autoscaling/cluster-autoscaler:v1.37.0",
+    command=["./cluster-autoscaler"],
+)
+KARPENTER = [
+    *filled(
+        "600m",
+        "k",
+        **{
+            "karpenter.sh/nodepool": "main",
+            "karpenter.sh/initialized": "true",
+            "karpenter.sh/registered": "true",
+            "karpenter.sh/capacity-type": "on-demand",
+            "node.kubernetes.io/instance-type": "m5.xlarge",
+        },
+    ),
+    thing(
+        "karpenter.sh/v1",
+        "NodePool",
+        "main",
+        "",
+        spec={"disruption": {"consolidationPolicy": "WhenEmpty", "consolidateAfter": "Never"}},
+    ),
+]
 
 # What changes the cluster, and what takes that back.
 UNDO = {
@@ -70,16 +90,27 @@ class EveryChange(InputCase):
     CLUSTER = "--context", "eu; it's", "--kubeconfig", "=k"
 
     def routes(self):
-        self.write("bin/kubectl", '#!/bin/sh\ncase "$*" in\n*nodes,pods*) /bin/cat cluster.json;;\n*) exit 1;;\nesac\n').chmod(0o755)
+        self.write(
+            "bin/kubectl", '#!/bin/sh\ncase "$*" in\n*nodes,pods*) /bin/cat cluster.json;;\n*) exit 1;;\nesac\n'
+        ).chmod(0o755)
         self.write("today.yaml", HEAD)
-        for items, flags in ((filled("300m"), "--fixed-nodes --semantics 1.35"), (filled("300m"), "--fixed-nodes -c today.yaml"),
-                             (filled("800m"), ""), (filled("300m"), ""), ([*filled("800m"), AUTOSCALER, *KARPENTER], "--rollout-interval 0")):
+        for items, flags in (
+            (filled("300m"), "--fixed-nodes --semantics 1.35"),
+            (filled("300m"), "--fixed-nodes -c today.yaml"),
+            (filled("800m"), ""),
+            (filled("300m"), ""),
+            ([*filled("800m"), AUTOSCALER, *KARPENTER], "--rollout-interval 0"),
+        ):
             # cluster-autoscaler moves no pod whose ReplicaSet a live cluster lacks.
             owners = [owned(meta(workload(app, kind="ReplicaSet"), name=f"{app}-5c8d7", uid=app), "Deployment", app)
                       for app in (each["metadata"]["labels"]["app"] for each in items if each["kind"] == "Pod")]
             self.write("cluster.json", listed(items + owners))
             for provider in "self-managed", "k3s", "eks", "aks", "gke", "gke-autopilot", "openshift":
-                done = self.tightfit(f"suggest --assume-complete --runs 5 -o json --target {provider} {flags} --output-dir", "my files", *self.CLUSTER)
+                done = self.tightfit(
+                    f"suggest --assume-complete --runs 5 -o json --target {provider} {flags} --output-dir",
+                    "my files",
+                    *self.CLUSTER,
+                )
                 yield from json.loads(done.stdout)["routes"]
 
     def test_each_command_names_the_context_and_has_its_undo(self):
@@ -93,7 +124,9 @@ class EveryChange(InputCase):
                 seen.update(changes)
             for line in route["next"] + route["undo"]:
                 if not re.match("#|sleep|tightfit validate|(aws|az|gcloud) .*CLUSTER", line):
-                    self.assertIn("\n".join(self.CLUSTER), "\n".join(shlex.split(line.replace("--kube-context", "--context"))))
+                    self.assertIn(
+                        "\n".join(self.CLUSTER), "\n".join(shlex.split(line.replace("--kube-context", "--context")))
+                    )
                 if line.startswith("tightfit") and line not in tried:
                     tried.add(line)
                     self.tightfit("", *shlex.split(line)[1:])
@@ -107,12 +140,27 @@ class EveryChange(InputCase):
         wanted = [word for line in route["next"] + route["undo"] for word in shlex.split(line, comments=True)]
         for shell, flag in ("bash", "--norc"), ("zsh", "-f"):
             words = self.write("words", "")
-            subprocess.run([shutil.which(shell), flag, "-i"], input="".join(re.findall("(?s)```sh\n(.*?)```", first)), cwd=self.folder, text=True,
-                           env={"PATH": str(self.folder / "bin"), "HOME": str(self.folder)}, capture_output=True, start_new_session=True, check=True)
+            subprocess.run(
+                [shutil.which(shell), flag, "-i"],
+                input="".join(re.findall("(?s)```sh\n(.*?)```", first)),
+                cwd=self.folder,
+                text=True,
+                env={"PATH": str(self.folder / "bin"), "HOME": str(self.folder)},
+                capture_output=True,
+                start_new_session=True,
+                check=True,
+            )
             self.assertEqual(words.read_text().splitlines(), wanted)
 
     def test_the_example_fits_on_a_screen_and_passes_no_harmful_state(self):
-        text = self.tightfit("suggest -f", str(SHOP / "cluster.json"), "-f", str(SHOP / "metrics.json"), "--prices", str(SHOP / "prices.csv")).stdout
+        text = self.tightfit(
+            "suggest -f",
+            str(SHOP / "cluster.json"),
+            "-f",
+            str(SHOP / "metrics.json"),
+            "--prices",
+            str(SHOP / "prices.csv"),
+        ).stdout
         self.assertLessEqual(text.count("\n"), 40)
         self.assertRegex(text, r"(?s)threshold 0\.7 [^\n]*\(does harm\).*Risks of .*tightfit-suggestion")
         steps, undo = (self.folder / "tightfit-suggestion/steps.md").read_text().split("\n## ")[1:3]
@@ -120,7 +168,9 @@ class EveryChange(InputCase):
         self.assertLess(undo.index("threshold=0.5"), undo.index("helm uninstall"))
 
     def test_few_runs_do_not_clear_a_harmful_option(self):
-        self.assertRegex(self.tightfit("suggest --runs 3 -f", str(SHOP / "cluster.json")).stdout, r"threshold 0\.7 .*\(does harm\)")
+        self.assertRegex(
+            self.tightfit("suggest --runs 3 -f", str(SHOP / "cluster.json")).stdout, r"threshold 0\.7 .*\(does harm\)"
+        )
 
     def test_no_input_is_overwritten_and_other_files_are_named(self):
         ask = "suggest --fixed-nodes --assume-complete --runs 5 --target eks --output-dir in"
@@ -135,26 +185,57 @@ class EveryChange(InputCase):
 
 class Options(unittest.TestCase):
     def test_both_autoscalers_get_their_options(self):
-        answer = document([*filled("800m"), AUTOSCALER, *KARPENTER], "suggest", "--assume-complete", "--runs=3", "--rollout-interval=0")
-        self.assertEqual([each["name"] for each in answer["options"][1:4]], ["threshold 0.7", "consolidation", "threshold + NodePool"])
+        answer = document(
+            [*filled("800m"), AUTOSCALER, *KARPENTER],
+            "suggest",
+            "--assume-complete",
+            "--runs=3",
+            "--rollout-interval=0",
+        )
+        self.assertEqual(
+            [each["name"] for each in answer["options"][1:4]],
+            ["threshold 0.7", "consolidation", "threshold + NodePool"],
+        )
         self.assertIn("without rollouts", answer["assumptions"][0])
         self.assertEqual(run([], "suggest", "--rollout-interval=1s").returncode, 2)
 
     def test_the_chart_gets_nothing_that_its_pod_cannot_reach(self):
-        for extender, has_chart in (("urlPrefix: 'http://127.0.0.1:7070'", False), ("urlPrefix: 'https://LOCALHOST/x'", False), ("urlPrefix: 'http://[::1]:1'", False),
-                                    ("urlPrefix: 'https://disks.ops', tlsConfig: {caFile: /etc/ca}", False), ("urlPrefix: 'http://disks.ops/127.0.0.1'", True)):
-            answer = document(filled("300m"), *FIXED, "-c", "today", today=f"{HEAD}extenders: [{{filterVerb: f, {extender}}}]\n")
-            self.assertEqual([each["name"] for each in answer["files"]], ["scheduler.yaml"] + ["values.yaml"] * has_chart)
+        for extender, has_chart in (
+            ("urlPrefix: 'http://127.0.0.1:7070'", False),
+            ("urlPrefix: 'https://LOCALHOST/x'", False),
+            ("urlPrefix: 'http://[::1]:1'", False),
+            ("urlPrefix: 'https://disks.ops', tlsConfig: {caFile: /etc/ca}", False),
+            ("urlPrefix: 'http://disks.ops/127.0.0.1'", True),
+        ):
+            answer = document(
+                filled("300m"), *FIXED, "-c", "today", today=f"{HEAD}extenders: [{{filterVerb: f, {extender}}}]\n"
+            )
+            self.assertEqual(
+                [each["name"] for each in answer["files"]], ["scheduler.yaml"] + ["values.yaml"] * has_chart
+            )
             self.assertEqual("A second scheduler is no option" in " ".join(answer["details"]), not has_chart)
 
     def test_a_stall_that_happens_anyway_is_no_risk(self):
-        stuck = deployed("proxy", ["n0"], nodeSelector={"kubernetes.io/hostname": "n0"}, affinity={"podAntiAffinity": {
-            "requiredDuringSchedulingIgnoredDuringExecution": [{"topologyKey": "kubernetes.io/hostname", "labelSelector": {"matchLabels": {"app": "proxy"}}}]}})
+        stuck = deployed(
+            "proxy",
+            ["n0"],
+            nodeSelector={"kubernetes.io/hostname": "n0"},
+            affinity={
+                "podAntiAffinity": {
+                    "requiredDuringSchedulingIgnoredDuringExecution": [
+                        {"topologyKey": "kubernetes.io/hostname", "labelSelector": {"matchLabels": {"app": "proxy"}}}
+                    ]
+                }
+            },
+        )
         answer = document(filled("800m") + stuck, "suggest", "--assume-complete", "--autoscaler=cluster-autoscaler")
         self.assertEqual(answer["outcome"], "Change")
         self.assertNotIn("stall", " ".join(answer["risks"]))
         self.assertIn("Rollouts of team/deployment/proxy stall even if you change nothing.", answer["details"])
-        self.assertEqual(document(filled("300m") + stuck, *FIXED)["notRestarted"], [{"workload": "team/deployment/proxy", "reason": "its rollout stalls in the forecast"}])
+        self.assertEqual(
+            document(filled("300m") + stuck, *FIXED)["notRestarted"],
+            [{"workload": "team/deployment/proxy", "reason": "its rollout stalls in the forecast"}],
+        )
 
 
 class Restarts(InputCase):
@@ -165,8 +246,12 @@ class Restarts(InputCase):
             "allows no disruption": [*deployed("kiln", ["n0", "n0"]), budget("kiln", 0)],
             "its maxUnavailable is 2": [*deployed("hasty", ["n0"] * 8), budget("hasty", 1)],
             "emptyDir volume work": deployed("notebook", ["n0"], volumes=[{"name": "work", "emptyDir": {}}]),
-            "hostPath volume logs": deployed("local", ["n0"], volumes=[{"name": "logs", "hostPath": {"path": "/logs"}}]),
-            "do-not-disrupt=true": [meta(pod("protected-0", "n0", cpu="0"), annotations={"karpenter.sh/do-not-disrupt": "true"})],
+            "hostPath volume logs": deployed(
+                "local", ["n0"], volumes=[{"name": "logs", "hostPath": {"path": "/logs"}}]
+            ),
+            "do-not-disrupt=true": [
+                meta(pod("protected-0", "n0", cpu="0"), annotations={"karpenter.sh/do-not-disrupt": "true"})
+            ],
             "not all its pods are Ready": [pod("unready-0", "n0", ready="False", cpu="0")],
         }
         items = filled("300m") + [each for objects in hazards.values() for each in objects]
@@ -178,21 +263,47 @@ class Restarts(InputCase):
 
     def test_no_saving_needs_a_restart_that_is_skipped(self):
         for namespace in "team", "gmp-system":
-            held = filled("300m") + [meta(pod(f"held{i}-0", f"n{i}", cpu="100m"), namespace=namespace,
-                                          annotations={"cluster-autoscaler.kubernetes.io/safe-to-evict": "false"}) for i in range(8)]
-            self.assertRegex(said(held, *FIXED), "^Change nothing.* No option moves 8 workloads that cannot be restarted safely")
-            self.assertRegex(said(held, "suggest", "--assume-complete", "--autoscaler=cluster-autoscaler"), "^Not sure: the saving needs rollouts")
+            held = filled("300m") + [
+                meta(
+                    pod(f"held{i}-0", f"n{i}", cpu="100m"),
+                    namespace=namespace,
+                    annotations={"cluster-autoscaler.kubernetes.io/safe-to-evict": "false"},
+                )
+                for i in range(8)
+            ]
+            self.assertRegex(
+                said(held, *FIXED), "^Change nothing.* No option moves 8 workloads that cannot be restarted safely"
+            )
+            self.assertRegex(
+                said(held, "suggest", "--assume-complete", "--autoscaler=cluster-autoscaler"),
+                "^Not sure: the saving needs rollouts",
+            )
 
     def test_nodes_that_are_empty_now_need_no_restart(self):
         answer = document([*filled("1300m"), *(node(f"empty{i}") for i in range(8))], *FIXED)
-        self.assertEqual((answer["outcome"], answer["saving"]["percent"], answer["otherFiles"]), ("Change", 50, ["steps.md"]))
+        self.assertEqual(
+            (answer["outcome"], answer["saving"]["percent"], answer["otherFiles"]), ("Change", 50, ["steps.md"])
+        )
 
     def test_the_chart_and_the_list_spare_the_same_namespaces(self):
-        template = (ROOT / "configs/deploy/chart/templates/_release.tpl").read_text().split('providerNamespaces"')[1].split("| join")[0]
+        template = (
+            (ROOT / "configs/deploy/chart/templates/_release.tpl")
+            .read_text()
+            .split('providerNamespaces"')[1]
+            .split("| join")[0]
+        )
         patterns = re.findall('"(.*?)"', template)
         tables = "".join(re.findall(r"(?s)\.namespaces = {(.*?)}", (ROOT / "src/cluster/provider.cpp").read_text()))
-        self.assertEqual(["kube-system", *(each.removesuffix(".*") for each in patterns)], re.findall('"(.*?)"', tables))
+        self.assertEqual(
+            ["kube-system", *(each.removesuffix(".*") for each in patterns)], re.findall('"(.*?)"', tables)
+        )
         namespaces = [*(each.replace(".*", "x") for each in patterns), "openshifty"]
-        self.write("cluster.json", listed(filled("300m") + [meta(pod("own-0", "n0", cpu="0"), namespace=each) for each in namespaces]))
+        self.write(
+            "cluster.json",
+            listed(filled("300m") + [meta(pod("own-0", "n0", cpu="0"), namespace=each) for each in namespaces]),
+        )
         self.tightfit(" ".join(FIXED) + " -f cluster.json")
-        self.assertEqual(re.findall(".*/own", (self.folder / "tightfit-suggestion/workloads.txt").read_text()), ["openshifty deployment/own"])
+        self.assertEqual(
+            re.findall(".*/own", (self.folder / "tightfit-suggestion/workloads.txt").read_text()),
+            ["openshifty deployment/own"],
+        )

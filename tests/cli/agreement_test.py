@@ -56,12 +56,26 @@ def budget(app, allowed, name="", generation=1, **spec):
 def with_volume(app, key, value, ephemeral=False, **of_class):
     """A pod whose volume only nodes with that label reach."""
     claim = f"{app}-a-data"
-    source = {"ephemeral": {"volumeClaimTemplate": {"spec": {}}}} if ephemeral else {"persistentVolumeClaim": {"claimName": claim}}
+    source = (
+        {"ephemeral": {"volumeClaimTemplate": {"spec": {}}}}
+        if ephemeral
+        else {"persistentVolumeClaim": {"claimName": claim}}
+    )
     made = bound_claim(claim, app, storageClassName=app, resources={"requests": {"storage": "2Gi"}})
-    return [tiny(app, volumes=[{"name": "data", **source}]),
-            owned(made, "Pod", f"{app}-a", "v1") if ephemeral else made,
-            persistent_volume(app, {key: value.split()}, storageClassName=app),
-            thing("storage.k8s.io/v1", "StorageClass", app, "", provisioner=f"{app}.test", volumeBindingMode="WaitForFirstConsumer", **of_class)]
+    return [
+        tiny(app, volumes=[{"name": "data", **source}]),
+        owned(made, "Pod", f"{app}-a", "v1") if ephemeral else made,
+        persistent_volume(app, {key: value.split()}, storageClassName=app),
+        thing(
+            "storage.k8s.io/v1",
+            "StorageClass",
+            app,
+            "",
+            provisioner=f"{app}.test",
+            volumeBindingMode="WaitForFirstConsumer",
+            **of_class,
+        ),
+    ]
 
 
 def with_capacity(app, capacity):
@@ -73,11 +87,23 @@ def with_capacity(app, capacity):
 
 
 def near(kind, app, key):
-    return {kind: {"requiredDuringSchedulingIgnoredDuringExecution": [{"labelSelector": {"matchLabels": {"app": app}}, "topologyKey": key}]}}
+    return {
+        kind: {
+            "requiredDuringSchedulingIgnoredDuringExecution": [
+                {"labelSelector": {"matchLabels": {"app": app}}, "topologyKey": key}
+            ]
+        }
+    }
 
 
 def spread(app, **more):
-    rule = {"maxSkew": 1, "topologyKey": ZONE, "whenUnsatisfiable": "DoNotSchedule", "labelSelector": {"matchLabels": {"app": app}}, **more}
+    rule = {
+        "maxSkew": 1,
+        "topologyKey": ZONE,
+        "whenUnsatisfiable": "DoNotSchedule",
+        "labelSelector": {"matchLabels": {"app": app}},
+        **more,
+    }
     return [tiny(app, on, topologySpreadConstraints=[rule]) for on in "ab"]
 
 
@@ -97,39 +123,72 @@ FATAL = {
     "anti-affinity to the other zone": [tiny("shy", on, affinity=near("podAntiAffinity", "shy", ZONE)) for on in "ab"],
     "a local volume": with_volume("local", HOST, "a"),
     "a volume of this zone": with_volume("zonal", ZONE, "one"),
-    "an ephemeral volume of a class for this zone": with_volume("bound", ZONE, "one", ephemeral=True, allowedTopologies=ONLY_ZONE_ONE),
+    "an ephemeral volume of a class for this zone": with_volume(
+        "bound", ZONE, "one", ephemeral=True, allowedTopologies=ONLY_ZONE_ONE
+    ),
     "an ephemeral volume that fits on no other disk": with_capacity("full", "1Gi"),
     "a pod without a controller": [tiny("bare", owner="")],
 }
 
 # The reason, who keeps the node, and the inputs.
 DIFFERENCES = [
-    ("a lost node is not asked for evictions", {DRAIN, *AUTOSCALER}, {
-        "a budget that is used up": [tiny("tight"), budget("tight", 0)],
-        "a budget whose status is out of date": [tiny("stale"), tiny("stale", "b"), budget("stale", 1, generation=2)],
-        "two budgets": [tiny("twice"), budget("twice", 1), budget("twice", 1, "again")],
-        "an emptyDir": [tiny("scratch", volumes=[{"name": "tmp", "emptyDir": {}}])],
-    }),
-    ("a cordoned or emptied node still counts for topology spread, a deleted one does not", {DRAIN, *AUTOSCALER}, {
-        "the last node of a zone": spread("even"),
-    }),
-    ("cluster-autoscaler tries the running pod with its volume; the replacement gets a new one", AUTOSCALER, {
-        "an ephemeral volume on a local disk": with_volume("temp", HOST, "a", ephemeral=True),
-        "the same, with capacity elsewhere": with_capacity("roomy", "2Gi"),
-    }),
-    ("cluster-autoscaler has rules of its own", AUTOSCALER, {
-        "a node above the threshold": [tiny("large", more={"memory": "9Gi"})],
-        "safe-to-evict: false": [tiny("dear", notes={CA + "safe-to-evict": "false"})],
-        "a hostPath": [tiny("logs", volumes=[{"name": "logs", "hostPath": {"path": "/var/log"}}])],
-        "a budget that spares a pod that is not Ready": [tiny("sick", ready="False"), budget("sick", 0, unhealthyPodEvictionPolicy="AlwaysAllow")],
-    }),
-    ("cluster-autoscaler gives up pods that are marked as dispensable", {DRAIN, LOSE}, {
-        "a bare pod with safe-to-evict": [tiny("once", owner="", notes={CA + "safe-to-evict": "true"})],
-        "an expendable pod that fits nowhere": [tiny("filler", priority=-11, nodeSelector={HOST: "a"})],
-    }),
-    ("kubectl drain does not read safe-to-evict", {DRAIN}, {
-        "an emptyDir with safe-to-evict": [tiny("cache", notes={CA + "safe-to-evict": "true"}, volumes=[{"name": "tmp", "emptyDir": {}}])],
-    }),
+    (
+        "a lost node is not asked for evictions",
+        {DRAIN, *AUTOSCALER},
+        {
+            "a budget that is used up": [tiny("tight"), budget("tight", 0)],
+            "a budget whose status is out of date": [
+                tiny("stale"),
+                tiny("stale", "b"),
+                budget("stale", 1, generation=2),
+            ],
+            "two budgets": [tiny("twice"), budget("twice", 1), budget("twice", 1, "again")],
+            "an emptyDir": [tiny("scratch", volumes=[{"name": "tmp", "emptyDir": {}}])],
+        },
+    ),
+    (
+        "a cordoned or emptied node still counts for topology spread, a deleted one does not",
+        {DRAIN, *AUTOSCALER},
+        {"the last node of a zone": spread("even")},
+    ),
+    (
+        "cluster-autoscaler tries the running pod with its volume; the replacement gets a new one",
+        AUTOSCALER,
+        {
+            "an ephemeral volume on a local disk": with_volume("temp", HOST, "a", ephemeral=True),
+            "the same, with capacity elsewhere": with_capacity("roomy", "2Gi"),
+        },
+    ),
+    (
+        "cluster-autoscaler has rules of its own",
+        AUTOSCALER,
+        {
+            "a node above the threshold": [tiny("large", more={"memory": "9Gi"})],
+            "safe-to-evict: false": [tiny("dear", notes={CA + "safe-to-evict": "false"})],
+            "a hostPath": [tiny("logs", volumes=[{"name": "logs", "hostPath": {"path": "/var/log"}}])],
+            "a budget that spares a pod that is not Ready": [
+                tiny("sick", ready="False"),
+                budget("sick", 0, unhealthyPodEvictionPolicy="AlwaysAllow"),
+            ],
+        },
+    ),
+    (
+        "cluster-autoscaler gives up pods that are marked as dispensable",
+        {DRAIN, LOSE},
+        {
+            "a bare pod with safe-to-evict": [tiny("once", owner="", notes={CA + "safe-to-evict": "true"})],
+            "an expendable pod that fits nowhere": [tiny("filler", priority=-11, nodeSelector={HOST: "a"})],
+        },
+    ),
+    (
+        "kubectl drain does not read safe-to-evict",
+        {DRAIN},
+        {
+            "an emptyDir with safe-to-evict": [
+                tiny("cache", notes={CA + "safe-to-evict": "true"}, volumes=[{"name": "tmp", "emptyDir": {}}])
+            ]
+        },
+    ),
 ]
 
 CASES = {name: (keep, items) for _, keep, cases in [("", set(), HARMLESS), ("", set(COMMANDS), FATAL), *DIFFERENCES]
@@ -145,10 +204,14 @@ class Agreement(unittest.TestCase):
     def test_seeded_clusters(self):
         for seed in range(60):
             draw = random.Random(seed)
-            names = draw.sample(sorted(HARMLESS), draw.randint(0, 2)) + draw.sample(sorted(CASES.keys() - HARMLESS.keys()), seed % 3)
+            names = draw.sample(sorted(HARMLESS), draw.randint(0, 2)) + draw.sample(
+                sorted(CASES.keys() - HARMLESS.keys()), seed % 3
+            )
             free = [draw.randint(0, 2) for _ in range(draw.randint(1, 3))]
             plain = draw.randint(1, min(3, sum(free) + 1))
-            items = [pod(f"web-{i}", "a", cpu="500m") for i in range(plain)] + [item for name in names for item in CASES[name][1]]
+            items = [pod(f"web-{i}", "a", cpu="500m") for i in range(plain)] + [
+                item for name in names for item in CASES[name][1]
+            ]
             draw.shuffle(items)
             keep = set().union(*(CASES[name][0] for name in names)) if plain <= sum(free) else set(COMMANDS)
             with self.subTest(seed=seed, names=names):
@@ -168,12 +231,24 @@ class Agreement(unittest.TestCase):
         nodes = [node("a", {ZONE: "one"}), node("b", {ZONE: "two"})]
         for key, value, left in (HOST, "a", 2), (ZONE, "one", 2), (ZONE, "one two", 1):
             pods = [*with_volume("temp", key, value, ephemeral=True), tiny("picky", "b", nodeSelector={HOST: "b"})]
-            pods[0]["spec"]["affinity"] = {"nodeAffinity": {"preferredDuringSchedulingIgnoredDuringExecution": [
-                {"weight": 100, "preference": {"matchExpressions": [{"key": HOST, "operator": "In", "values": ["a"]}]}}]}}
-            outcome = ask(nodes + pods, "simulate", "--rollouts=1", "--duration=1h", "--rollout-interval=0", "--orders=3")["outcome"]
+            pods[0]["spec"]["affinity"] = {
+                "nodeAffinity": {
+                    "preferredDuringSchedulingIgnoredDuringExecution": [
+                        {
+                            "weight": 100,
+                            "preference": {"matchExpressions": [{"key": HOST, "operator": "In", "values": ["a"]}]},
+                        }
+                    ]
+                }
+            }
+            outcome = ask(
+                nodes + pods, "simulate", "--rollouts=1", "--duration=1h", "--rollout-interval=0", "--orders=3"
+            )["outcome"]
             self.assertEqual((outcome["lowest"]["nodes"], outcome["highest"]["nodes"]), (left, left), value)
 
     def test_commands_give_a_workload_one_name(self):
-        items = cluster(1) + [owned(tiny("report", notes={CA + "safe-to-evict": "false"}), "Job", "report-29000000", "batch/v1")]
+        items = cluster(1) + [
+            owned(tiny("report", notes={CA + "safe-to-evict": "false"}), "Job", "report-29000000", "batch/v1")
+        ]
         for words in ["drain"], ["simulate", "--remove-nodes=a", "--orders=1"]:
             self.assertIn("team/cronjob/report", json.dumps(ask(items, *words)))

@@ -57,7 +57,13 @@ class Creation(unittest.TestCase):
         self.assertIn("only 1 of 2 pods", document(items, "explain", "daemonset/agent")["answer"])
 
     def test_scopes(self):
-        for scope, count in ("BestEffort", 7), ("NotBestEffort", 0), ("Terminating", 7), ("NotTerminating", 0), ("CrossNamespacePodAffinity", 7):
+        for scope, count in (
+            ("BestEffort", 7),
+            ("NotBestEffort", 0),
+            ("Terminating", 7),
+            ("NotTerminating", 0),
+            ("CrossNamespacePodAffinity", 7),
+        ):
             self.check(count, "", quota({"pods": "0"}, scopes=[scope]))
         usual = thing("scheduling.k8s.io/v1", "PriorityClass", "usual", value=0, globalDefault=True)
         for operator, count in ("In", 0), ("NotIn", 7):
@@ -82,7 +88,12 @@ class Creation(unittest.TestCase):
         self.check(0, "there is no node z", nodeName="z")
         self.check(0, "NodeAffinity", nodeName="a", nodeSelector={ZONE: "west"})
         for effect, count in ("NoSchedule", 4), ("NoExecute", 0):
-            self.check(count, "kubelet of c", node("c", unschedulable=True, taints=[{"key": "k", "effect": effect}]), nodeName="c")
+            self.check(
+                count,
+                "kubelet of c",
+                node("c", unschedulable=True, taints=[{"key": "k", "effect": effect}]),
+                nodeName="c",
+            )
 
     def test_a_trace_frees_quota(self):
         trace = "time,workload,replicas\n2026-12-01T00:00:00Z,team/new,3\n2026-12-01T01:00:00Z,team/old,0\n"
@@ -107,7 +118,11 @@ class Causes(unittest.TestCase):
         volumes = [{"name": name, "persistentVolumeClaim": {"claimName": name}} for name in claims]
         items = [*BASE, *items, pod("p", volumes=volumes, **spec)]
         first = document(items, "explain", "p")["causes"][0]
-        for text in f"{first['message']} {first['change']}", said(items, "explain", "p"), said(items, "explain", "p", "--node", "a"):
+        for text in (
+            f"{first['message']} {first['change']}",
+            said(items, "explain", "p"),
+            said(items, "explain", "p", "--node", "a"),
+        ):
             self.assertIn(cause, text)
             self.assertIn(change, text)
 
@@ -121,12 +136,22 @@ class Causes(unittest.TestCase):
                    *self.bound("log", nodeAffinity={"required": in_zone("west")}), claims=["data", "log"])
         self.check(f"claim log needs {ZONE}=north, which no node has", "Provide a node",
                    *self.bound("data"), *self.bound("log", {ZONE: "north"}), claims=["data", "log"])
-        full = [thing("storage.k8s.io/v1", "CSINode", name, spec={"drivers": [{"name": "disk", "allocatable": {"count": 0}}]}) for name in "ab"]
+        full = [
+            thing(
+                "storage.k8s.io/v1", "CSINode", name, spec={"drivers": [{"name": "disk", "allocatable": {"count": 0}}]}
+            )
+            for name in "ab"
+        ]
         self.check("claim data: the limit of disk is 0", "Provide a node", *full,
                    *self.bound("data", csi={"driver": "disk", "volumeHandle": "1"}), claims=["data"])
 
     def test_waiting_claims(self):
-        claim = thing("v1", "PersistentVolumeClaim", "data", spec={"storageClassName": "fast", "resources": {"requests": {"storage": "5Gi"}}})
+        claim = thing(
+            "v1",
+            "PersistentVolumeClaim",
+            "data",
+            spec={"storageClassName": "fast", "resources": {"requests": {"storage": "5Gi"}}},
+        )
         fast = thing("storage.k8s.io/v1", "StorageClass", "fast", volumeBindingMode="WaitForFirstConsumer")
         self.check("no free volume of class fast with 5Gi", "Create a PersistentVolume", claim,
                    {**fast, "provisioner": "kubernetes.io/no-provisioner"}, claims=["data"])
@@ -135,10 +160,14 @@ class Causes(unittest.TestCase):
                    {**fast, "provisioner": "disk", "allowedTopologies": north}, claims=["data"])
 
     def test_labels_and_features(self):
-        self.check(f"wants {ZONE}=north, has east", "nodeAffinity", affinity={"nodeAffinity": {REQUIRED: in_zone("north")}})
+        self.check(
+            f"wants {ZONE}=north, has east", "nodeAffinity", affinity={"nodeAffinity": {REQUIRED: in_zone("north")}}
+        )
         term = {"topologyKey": ZONE, "labelSelector": {"matchLabels": {"app": "cache"}}}
         self.check("no pod with app=cache", "Start a pod", affinity={"podAffinity": {REQUIRED: [term]}})
-        self.check("has no label rack", "topologyKey", affinity={"podAffinity": {REQUIRED: [{**term, "topologyKey": "rack"}]}})
+        self.check(
+            "has no label rack", "topologyKey", affinity={"podAffinity": {REQUIRED: [{**term, "topologyKey": "rack"}]}}
+        )
         self.check("does not declare UserNamespacesHostNetworkSupport", "kubelet", hostNetwork=True, hostUsers=False)
 
     def test_gate(self):
@@ -157,11 +186,20 @@ class Causes(unittest.TestCase):
         self.assertIn("team/p on a", run(items, "nodes").stderr)
 
     def test_topology_key_on_no_node(self):
-        args = {"defaultingType": "List", "defaultConstraints": [{"maxSkew": 1, "topologyKey": "kubernetes.io/zone", "whenUnsatisfiable": "ScheduleAnyway"}]}
+        args = {
+            "defaultingType": "List",
+            "defaultConstraints": [
+                {"maxSkew": 1, "topologyKey": "kubernetes.io/zone", "whenUnsatisfiable": "ScheduleAnyway"}
+            ],
+        }
         config = build.scheduler_config(profiles=[{"pluginConfig": [{"name": "PodTopologySpread", "args": args}]}])
-        self.assertIn("No node has the label kubernetes.io/zone", said(BASE, "explain", "old-1", "-c", "config", config=config))
+        self.assertIn(
+            "No node has the label kubernetes.io/zone", said(BASE, "explain", "old-1", "-c", "config", config=config)
+        )
         self.assertIn(f'did you mean "{ZONE}"? [label-not-on-nodes]', said(BASE, "validate", "config", config=config))
-        self.assertNotIn("label-not", said(BASE, "validate", "config", config=config.replace("kubernetes.io/zone", ZONE)))
+        self.assertNotIn(
+            "label-not", said(BASE, "validate", "config", config=config.replace("kubernetes.io/zone", ZONE))
+        )
 
     def test_sentences_have_whole_names(self):
         first, second = "basement-rack-worker-001", "basement-rack-worker-002"
@@ -171,39 +209,73 @@ class Causes(unittest.TestCase):
 class Advice(unittest.TestCase):
     """A node may have more obstacles than the first one, which kube-scheduler names."""
     PLANE = node("cp", taints=[{"key": "node-role.kubernetes.io/control-plane", "effect": "NoSchedule"}])
-    CORDONED = node("w-1", unschedulable=True, taints=[{"key": "node.kubernetes.io/unschedulable", "effect": "NoSchedule"}])
+    CORDONED = node(
+        "w-1", unschedulable=True, taints=[{"key": "node.kubernetes.io/unschedulable", "effect": "NoSchedule"}]
+    )
 
     def fixes(self, *items):
-        return [(fix["nodes"], [change.split()[0] for change in fix["changes"]]) for fix in document(list(items), "explain", "p")["fixes"]]
+        return [
+            (fix["nodes"], [change.split()[0] for change in fix["changes"]])
+            for fix in document(list(items), "explain", "p")["fixes"]
+        ]
 
     def test_a_misspelt_label_is_corrected_beside_other_obstacles(self):
         gpu = node("gpu-1", {"pool": "gpu"}, taints=[{"key": "dedicated", "effect": "NoSchedule"}])
         for selector in {"pool": "gpuu"}, {"pooll": "gpu"}:
             text = said([gpu, node("w-2", {"pool": "batch"}), pod("p", nodeSelector=selector)], "explain", "p")
-            self.assertRegex(text, r"What to change: - For gpu-1, all of these: Tolerate the taint dedicated.* Correct pooll?=gpuu? to pool=gpu in the pod's nodeSelector")
+            self.assertRegex(
+                text,
+                r"What to change: - For gpu-1, all of these: Tolerate the taint dedicated.* Correct pooll?=gpuu? to"
+                r" pool=gpu in the pod's nodeSelector",
+            )
             self.assertNotRegex(text, "label a node")
 
     def test_the_reason_of_all_nodes_comes_first(self):
         waiting = pod("p", nodeSelector={"storage": "fast"})
-        waiting["status"]["conditions"] = [{"type": "PodScheduled", "status": "False", "message": (
-            "0/3 nodes are available: 1 node(s) had untolerated taint(s), 2 node(s) didn't match Pod's node affinity/selector.")}]
+        waiting["status"]["conditions"] = [{
+            "type": "PodScheduled",
+            "status": "False",
+            "message": (
+                "0/3 nodes are available: 1 node(s) had untolerated taint(s), 2 node(s) didn't match Pod's node"
+                " affinity/selector."
+            ),
+        }]
         items = [self.PLANE, self.CORDONED, node("w-2"), waiting]
         text = said(items, "explain", "p", "--assume-complete")
         self.assertIn("unschedulable. No node has the label storage=fast. Its status", text)
-        self.assertTrue(text.endswith("What to change: - For w-2: Change the pod's nodeSelector, or label a node with storage=fast."), text)
+        self.assertTrue(
+            text.endswith(
+                "What to change: - For w-2: Change the pod's nodeSelector, or label a node with storage=fast."
+            ),
+            text,
+        )
         self.assertNotIn("no longer", text)
-        self.assertEqual([each["node"] for each in document(items, "explain", "p")["causes"] if each["change"]], ["w-2"])
+        self.assertEqual(
+            [each["node"] for each in document(items, "explain", "p")["causes"] if each["change"]], ["w-2"]
+        )
 
     def test_other_reasons_of_all_nodes(self):
-        items = [self.PLANE, self.CORDONED, node("w-2"), pod("p", affinity={"nodeAffinity": {REQUIRED: in_zone("north")}})]
+        items = [
+            self.PLANE,
+            self.CORDONED,
+            node("w-2"),
+            pod("p", affinity={"nodeAffinity": {REQUIRED: in_zone("north")}}),
+        ]
         self.assertIn("On every node: node(s) didn't match Pod's node affinity", said(items, "explain", "p"))
         self.assertEqual(self.fixes(*items), [(["w-2"], ["Change"])])
-        self.assertEqual(self.fixes(self.PLANE, self.CORDONED, node("w-2"), pod("p", cpu="20")), [(["w-2"], ["Request"])])
+        self.assertEqual(
+            self.fixes(self.PLANE, self.CORDONED, node("w-2"), pod("p", cpu="20")), [(["w-2"], ["Request"])]
+        )
 
     def test_changes_that_work_only_together(self):
-        self.assertEqual(self.fixes(self.PLANE, self.CORDONED, pod("p", cpu="20")), [(["w-1"], ["Uncordon", "Request"])])
+        self.assertEqual(
+            self.fixes(self.PLANE, self.CORDONED, pod("p", cpu="20")), [(["w-1"], ["Uncordon", "Request"])]
+        )
         twice = node("a", taints=[{"key": key, "effect": "NoSchedule"} for key in "xy"])
-        self.assertEqual(self.fixes(twice, node("b"), pod("old-1", "b", cpu="4"), pod("p")), [(["b"], ["Stop"]), (["a"], ["Tolerate"] * 2)])
+        self.assertEqual(
+            self.fixes(twice, node("b"), pod("old-1", "b", cpu="4"), pod("p")),
+            [(["b"], ["Stop"]), (["a"], ["Tolerate"] * 2)],
+        )
         picky = pod("p", nodeSelector={"x": "1", "y": "1"}, affinity={"nodeAffinity": {REQUIRED: in_zone("east")}})
         self.assertEqual(self.fixes(node("a"), picky), [(["a"], ["Change"] * 3)])
         self.assertIn("For a, all of these:", said([node("a"), picky], "explain", "p"))
@@ -214,12 +286,24 @@ class Advice(unittest.TestCase):
 
 class NoSilentCaps(unittest.TestCase):
     def test_every_requested_resource_has_its_rows(self):
-        has = {"pods": "200", "memory": "1Ti", "nvidia.com/gpu": "8", "example.test/nic": "4", "ephemeral-storage": "10Gi"}
-        items = [node("a", has=has), *(pod(f"w{i}-{j}", "a", cpu="1m") for i in range(70) for j in range(2)),
-                 pod("train-1", "a", more={"nvidia.com/gpu": "4"}), pod("agent-1", "a", "DaemonSet", more={"example.test/nic": "1"})]
+        has = {
+            "pods": "200",
+            "memory": "1Ti",
+            "nvidia.com/gpu": "8",
+            "example.test/nic": "4",
+            "ephemeral-storage": "10Gi",
+        }
+        items = [
+            node("a", has=has),
+            *(pod(f"w{i}-{j}", "a", cpu="1m") for i in range(70) for j in range(2)),
+            pod("train-1", "a", more={"nvidia.com/gpu": "4"}),
+            pod("agent-1", "a", "DaemonSet", more={"example.test/nic": "1"}),
+        ]
         new = json.dumps(workload("new", more={"ephemeral-storage": "1Gi"}))
         then = document(items, "simulate", "--from-empty", "--pods", "new", new=new)["then"]["requested"]
-        self.assertEqual([then[name] for name in ("nvidia.com/gpu", "example.test/nic", "ephemeral-storage")], [50, 25, 10])
+        self.assertEqual(
+            [then[name] for name in ("nvidia.com/gpu", "example.test/nic", "ephemeral-storage")], [50, 25, 10]
+        )
 
     def test_a_part_that_002764be_wrote_without_such_a_row_merges(self):
         items = [node("a", has={"ephemeral-storage": "10Gi"}), pod("old-1", "a", more={"ephemeral-storage": "1Gi"})]

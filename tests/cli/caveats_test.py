@@ -28,7 +28,9 @@ def cluster(version="v1.37.0"):
 
 
 def details(items, *words, **files):
-    return {(each["kind"], each["changesVerdict"]) for each in document(items, *words, **files).get("caveatDetails", [])}
+    return {
+        (each["kind"], each["changesVerdict"]) for each in document(items, *words, **files).get("caveatDetails", [])
+    }
 
 
 class Places(unittest.TestCase):
@@ -56,17 +58,25 @@ class Places(unittest.TestCase):
         for cpu, decides in ("1", True), ("9", False):
             items = [*cluster(), pod("db-0", cpu=cpu, volumes=CLAIM)]
             answer = document(items, "explain")
-            self.assertEqual((answer["certain"], answer["notConsidered"]), (not decides, ["persistentVolumeClaim data"]))
+            self.assertEqual(
+                (answer["certain"], answer["notConsidered"]), (not decides, ["persistentVolumeClaim data"])
+            )
             lines = run(items, "explain").stdout.splitlines()
-            self.assertEqual(lines[0 if decides else -1],
-                             ("Not sure: {}." if decides else "note: {}").format("this does not consider persistentVolumeClaim data"))
+            self.assertEqual(
+                lines[0 if decides else -1],
+                ("Not sure: {}." if decides else "note: {}").format(
+                    "this does not consider persistentVolumeClaim data"
+                ),
+            )
             self.assertEqual(sum("does not consider" in line for line in lines), 1)
 
     def test_every_format_has_them_in_order(self):
         items = [*cluster("v1.33.5"), pod("db-0", "b", volumes=CLAIM)]
         for form, verdict in ("table", "After 1"), ("html", "<h1"), ("svg", "nodes used"):
             done = run(items, "simulate", "--rollouts", "1", "--orders", "1", "-o", form)
-            self.assertRegex(done.stdout, f"(?s)Not sure: this does not consider the volumes.*{verdict}.*note: rules of")
+            self.assertRegex(
+                done.stdout, f"(?s)Not sure: this does not consider the volumes.*{verdict}.*note: rules of"
+            )
             self.assertEqual("warning: not sure" in done.stderr, form != "table")
         for flags in "-o csv", "-o name", "--no-headers":
             done = run(items, "simulate", "--from-empty", *flags.split())
@@ -79,7 +89,10 @@ class Places(unittest.TestCase):
 
     def test_unknown_flags_cannot_lift_an_annotation(self):
         keep = {"cluster-autoscaler.kubernetes.io/safe-to-evict": "false"}
-        for blocker, decides in (meta(pod("db-0", "b", cpu="0"), annotations=keep), False), (pod("db-0", "b", cpu="0", volumes=LOGS), True):
+        for blocker, decides in (meta(pod("db-0", "b", cpu="0"), annotations=keep), False), (
+            pod("db-0", "b", cpu="0", volumes=LOGS),
+            True,
+        ):
             self.assertEqual(details([*cluster(), blocker], "explain", "node/b"), {("NodeAutoscaler", decides)})
 
     def test_budgets_matter_only_if_pods_are_evicted(self):
@@ -91,11 +104,18 @@ class Places(unittest.TestCase):
 class Gates(unittest.TestCase):
     def test_a_gate_passes_unless_a_caveat_could_make_it_fail(self):
         items = [*cluster("v1.33.5"), pod("db-0", volumes=CLAIM)]
-        for flags, status in ("podsWaiting>0", 3), ("podsWaiting>0 --assume-complete", 0), ("nodesUsed>2", 0), ("podsPlaced>0", 1):
+        for flags, status in (
+            ("podsWaiting>0", 3),
+            ("podsWaiting>0 --assume-complete", 0),
+            ("nodesUsed>2", 0),
+            ("podsPlaced>0", 1),
+        ):
             done = run(items, "simulate", "--fail-on", *flags.split())
             self.assertEqual(done.returncode, status, flags)
             self.assertEqual("cannot pass: this does not consider the volumes" in done.stderr, status == 3)
-        self.assertEqual(run([*cluster("v1.33.5"), pod("db-0")], "simulate", "--fail-on", "podsWaiting>0").returncode, 0)
+        self.assertEqual(
+            run([*cluster("v1.33.5"), pod("db-0")], "simulate", "--fail-on", "podsWaiting>0").returncode, 0
+        )
 
 
 class Noise(unittest.TestCase):
@@ -111,10 +131,18 @@ class Noise(unittest.TestCase):
             self.assertIn("is also at", run(items, "nodes", "-f", "more", more=build.listing([copy])).stderr)
 
     def test_replicas_block_once(self):
-        items = [*cluster(), *(pod(f"worker-{i}", "b", cpu="10m", volumes=LOGS) for i in range(10)), pod("zz", "b", owner="", cpu="0")]
+        items = [
+            *cluster(),
+            *(pod(f"worker-{i}", "b", cpu="10m", volumes=LOGS) for i in range(10)),
+            pod("zz", "b", owner="", cpu="0"),
+        ]
         items[1]["status"]["allocatable"]["memory"] = "64Gi"
         text = said(items, "explain", "node/b")
-        self.assertRegex(text, "10 pods of team/replicaset/worker-5c8d7 has the hostPath volume logs.*pod template.*team/zz has no controller")
+        self.assertRegex(
+            text,
+            "10 pods of team/replicaset/worker-5c8d7 has the hostPath volume logs.*pod template.*team/zz has no"
+            " controller",
+        )
         self.assertEqual(text.count("hostPath"), 1)
         self.assertEqual(len(document(items, "explain", "node/b")["blockers"]), 11)
 
@@ -124,7 +152,9 @@ class Noise(unittest.TestCase):
             made["spec"]["volumeClaimTemplates"] = [{"metadata": {"name": "data"}}]
             return made
 
-        member = pod("db-0", "b", "StatefulSet", volumes=[{"name": "data", "persistentVolumeClaim": {"claimName": "data-db-0"}}])
+        member = pod(
+            "db-0", "b", "StatefulSet", volumes=[{"name": "data", "persistentVolumeClaim": {"claimName": "data-db-0"}}]
+        )
         member["metadata"]["ownerReferences"][0]["name"] = "db"
         items = [*cluster(), member, meta(stateful_set(1, "1"), uid="u"), build.bound_claim("data-db-0", "disk"),
                  build.persistent_volume("disk", csi={"driver": "disk.example.com", "volumeHandle": "v"}),
@@ -137,7 +167,9 @@ class Noise(unittest.TestCase):
         words = "compare", "default", "pack-nodes", "-o", "name"
         self.assertRegex(run(cluster(), *words).stdout, r"\Anode/[ab]\n\Z")
         trace = "time,workload,replicas\n2026-12-01T12:00:00Z,team/replicaset/web-5c8d7,1\n"
-        for done in run(cluster(), *words, "--rollouts", "1"), run(cluster(), "simulate", "--trace", "t", "-o", "name", t=trace):
+        for done in run(cluster(), *words, "--rollouts", "1"), run(
+            cluster(), "simulate", "--trace", "t", "-o", "name", t=trace
+        ):
             self.assertEqual((done.returncode, done.stdout), (0, ""), done.stderr)
             self.assertIn("-o name lists nothing", done.stderr)
 
@@ -151,7 +183,10 @@ class Forecasts(unittest.TestCase):
 class Terminal(unittest.TestCase):
     def test_warnings_and_findings_wrap(self):
         config = build.scheduler_config(percentageOfNodesToScore=101)
-        for words, text in (["nodes", "-o", "name", "-f"], build.listing([node("a"), node("b")])), (["validate"], config):
+        for words, text in (["nodes", "-o", "name", "-f"], build.listing([node("a"), node("b")])), (
+            ["validate"],
+            config,
+        ):
             with tempfile.TemporaryDirectory() as folder:
                 pathlib.Path(folder, "in").write_text(text)
                 command = ["--color", "never", *words, "in"]

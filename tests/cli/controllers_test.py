@@ -25,7 +25,15 @@ def rolling(surge, unavailable):
 
 
 def spread(app, **more):
-    return [{"maxSkew": 1, "topologyKey": ZONE, "whenUnsatisfiable": "DoNotSchedule", "labelSelector": {"matchLabels": {"app": app}}, **more}]
+    return [
+        {
+            "maxSkew": 1,
+            "topologyKey": ZONE,
+            "whenUnsatisfiable": "DoNotSchedule",
+            "labelSelector": {"matchLabels": {"app": app}},
+            **more,
+        }
+    ]
 
 
 def apart(app):
@@ -47,12 +55,18 @@ def saved(items, *flags):
 
 class DaemonSets(unittest.TestCase):
     def update(self, third, ready="True", **strategy):
-        pods = [owned(pod(f"agent-{on}", on, ready=ready if on == "c" else "True"), "DaemonSet", "agent") for on in "abc"]
+        pods = [
+            owned(pod(f"agent-{on}", on, ready=ready if on == "c" else "True"), "DaemonSet", "agent") for on in "abc"
+        ]
         manifest = with_spec(workload("agent", kind="DaemonSet", cpu="2"), updateStrategy=strategy)
         return outcome([node("a"), node("b"), third, *pods], "--pods", "new", new=json.dumps(manifest))["updates"][0]
 
     def test_a_pod_on_an_unreachable_node_uses_up_max_unavailable(self):
-        lost = node("c", ready="Unknown", taints=[{"key": UNREACHABLE, "effect": effect} for effect in ("NoSchedule", "NoExecute")])
+        lost = node(
+            "c",
+            ready="Unknown",
+            taints=[{"key": UNREACHABLE, "effect": effect} for effect in ("NoSchedule", "NoExecute")],
+        )
         stall = self.update(lost, "False")
         self.assertEqual([stall[key] for key in ("verdict", "updated", "pods", "cause", "settings")],
                          ["Stalls", 0, 2, "it waits for a pod on node c, which is not ready", "maxUnavailable: 2"])
@@ -84,7 +98,9 @@ class StatefulSets(unittest.TestCase):
             return with_spec(workload("db", 2, "StatefulSet"), ordinals={"start": start})
 
         def changes(items, start):
-            found = json.loads(said(items, "simulate", "--pods", "new", "--orders=1", "-o", "json", new=json.dumps(db(start))))
+            found = json.loads(
+                said(items, "simulate", "--pods", "new", "--orders=1", "-o", "json", new=json.dumps(db(start)))
+            )
             return sorted(each["nodeNow"] or "" for each in found["pods"]), found["outcome"]["updates"][0]["peakPods"]
         items = [*map(node, "abc"), member("db-3", "a"), member("db-4", "b"), stored(db(3))]
         for each in items, saved(items):
@@ -92,7 +108,10 @@ class StatefulSets(unittest.TestCase):
             self.assertEqual(changes(each, 4), ([""], 3))  # db-5 comes, then db-3 goes
             self.assertEqual(changes(each, 0), (["", ""], 4))
         self.assertEqual(saved(items, "--redact")[-1]["spec"]["ordinals"], {"start": 3})
-        self.assertIn("spec.ordinals.start: expected an integer of at least 0", run(items, "simulate", "--pods", "new", new=json.dumps(db(-1))).stderr)
+        self.assertIn(
+            "spec.ordinals.start: expected an integer of at least 0",
+            run(items, "simulate", "--pods", "new", new=json.dumps(db(-1))).stderr,
+        )
 
 
 class Spread(unittest.TestCase):
@@ -107,7 +126,10 @@ class Spread(unittest.TestCase):
         first, text = forecast()
         self.assertEqual(first["verdict"], "Finishes")
         self.assertTrue(0 < first["skewedRuns"] < 40, first)
-        self.assertIn(f"In {first['skewedRuns']} of 40 runs the pods of team/deployment/proxy end beyond maxSkew 1 of {ZONE}", text)
+        self.assertIn(
+            f"In {first['skewedRuns']} of 40 runs the pods of team/deployment/proxy end beyond maxSkew 1 of {ZONE}",
+            text,
+        )
         self.assertIn("Add matchLabelKeys: [pod-template-hash]", text)
         cured, text = forecast(matchLabelKeys=["pod-template-hash"])
         self.assertEqual((cured["skewedRuns"], "maxSkew" in text), (0, False))
@@ -120,8 +142,14 @@ class ControlPlane(unittest.TestCase):
         for number, zone in enumerate(zones):
             name = f"cp{number}"
             roles = ["control-plane", "etcd"] if etcd == "labels" else ["control-plane"]
-            items.append(node(name, {ZONE: zone} | {"node-role.kubernetes.io/" + role: "" for role in roles}, ready=str(name != not_ready),
-                              taints=[{"key": "node-role.kubernetes.io/control-plane", "effect": "NoSchedule"}]))
+            items.append(
+                node(
+                    name,
+                    {ZONE: zone} | {"node-role.kubernetes.io/" + role: "" for role in roles},
+                    ready=str(name != not_ready),
+                    taints=[{"key": "node-role.kubernetes.io/control-plane", "effect": "NoSchedule"}],
+                )
+            )
             if etcd == "pods":
                 items.append(owned(pod("etcd-" + name, name), "Node", name))
         return items
@@ -131,16 +159,26 @@ class ControlPlane(unittest.TestCase):
 
     def test_the_zone_with_the_quorum_is_the_worst_and_no_pod_is_replaced(self):
         found = document(self.cluster(), "simulate", "--remove-nodes=worst-zone", "--orders=3")
-        self.assertEqual(found["forecast"]["summary"], [
-            "The control plane fails: 1 of 3 etcd members is left, which is no quorum, so no pod is replaced.",
-            "The worst zone to lose is a. Without its 3 nodes, 1 pod needs a new node.", "In the end 1 fewer pod runs than now.",
-            "The worst loss that the control plane outlives is that of c."])
+        self.assertEqual(
+            found["forecast"]["summary"],
+            [
+                "The control plane fails: 1 of 3 etcd members is left, which is no quorum, so no pod is replaced.",
+                "The worst zone to lose is a. Without its 3 nodes, 1 pod needs a new node.",
+                "In the end 1 fewer pod runs than now.",
+                "The worst loss that the control plane outlives is that of c.",
+            ],
+        )
         self.assertEqual([found["then"][key] for key in ("podsLost", "podsPlaced", "workloadsDown")], [1, 0, 1])
 
     def test_the_gate_fails_even_if_no_workload_loses_a_pod(self):
         for lost, status in (["cp0"], 0), (["cp0", "cp2"], 1):
             flags = ["--remove-nodes=" + name for name in lost]
-            self.assertEqual(run(self.cluster(), "simulate", *flags, "--fail-on", "workloadsDown > 0", "--assume-complete").returncode, status)
+            self.assertEqual(
+                run(
+                    self.cluster(), "simulate", *flags, "--fail-on", "workloadsDown > 0", "--assume-complete"
+                ).returncode,
+                status,
+            )
 
     def test_members_are_known_by_pods_or_labels_and_else_assumed(self):
         for etcd, cause in ("pods", "QuorumLost"), ("labels", "QuorumLost"), ("", "QuorumAssumedLost"):
@@ -153,21 +191,29 @@ class ControlPlane(unittest.TestCase):
         self.assertEqual(self.failure(self.cluster("a"), "worst-node"), "NoAPIServer")
 
     def test_neither_new_nodes_nor_time_help(self):
-        self.assertIn("No new node would help.", said(self.cluster(), "simulate", "--remove-nodes=worst-zone", "--add-nodes=auto"))
+        self.assertIn(
+            "No new node would help.", said(self.cluster(), "simulate", "--remove-nodes=worst-zone", "--add-nodes=auto")
+        )
         later = outcome(self.cluster(), "--remove-nodes=worst-zone", "--duration=10h")["lowest"]
         self.assertEqual([later[key] for key in ("podsLost", "nodeHours", "evictions")], [1, 30, 0])
 
 
 class NodeLoss(unittest.TestCase):
     def delayed(self, *items):
-        found = document([*(node(name, {ZONE: name}) for name in "abc"), *items], "simulate", "--remove-nodes=a", "--orders=3")
+        found = document(
+            [*(node(name, {ZONE: name}) for name in "abc"), *items], "simulate", "--remove-nodes=a", "--orders=3"
+        )
         self.assertEqual(found["then"]["podsLost"], 0)
         self.text = " ".join(found["forecast"]["summary"])
         return [(each["workload"], each["pods"], each["cause"]) for each in found["outcome"]["loss"]["untilDeleted"]]
 
     def test_a_not_ready_zone_still_counts_for_spread(self):
         def web(**more):
-            return [pod(f"web-{on}{number}", on, cpu="500m", topologySpreadConstraints=spread("web", **more)) for on in "abc" for number in "12"]
+            return [
+                pod(f"web-{on}{number}", on, cpu="500m", topologySpreadConstraints=spread("web", **more))
+                for on in "abc"
+                for number in "12"
+            ]
         self.assertEqual(self.delayed(*web()), [("team/deployment/web", 2, "TopologySpread")])
         self.assertIn("Until the Node objects are deleted, team/deployment/web lacks 2 pods", self.text)
         self.assertIn("nodeTaintsPolicy: Honor", self.text)
@@ -175,33 +221,55 @@ class NodeLoss(unittest.TestCase):
         self.assertNotIn("Until", self.text)
 
     def test_explain_suggests_the_policy_only_for_a_tainted_zone(self):
-        pods = [pod(f"web-{on}1", on, topologySpreadConstraints=spread("web")) for on in "ab"] + [pod("web-new", topologySpreadConstraints=spread("web"))]
-        for third, suggests in (node("c", {ZONE: "c"}, taints=[{"key": UNREACHABLE, "effect": "NoSchedule"}]), True), (node("c", {ZONE: "c"}, {"cpu": "0"}), False):
+        pods = [pod(f"web-{on}1", on, topologySpreadConstraints=spread("web")) for on in "ab"] + [
+            pod("web-new", topologySpreadConstraints=spread("web"))
+        ]
+        for third, suggests in (node("c", {ZONE: "c"}, taints=[{"key": UNREACHABLE, "effect": "NoSchedule"}]), True), (
+            node("c", {ZONE: "c"}, {"cpu": "0"}),
+            False,
+        ):
             text = said([node("a", {ZONE: "a"}), node("b", {ZONE: "b"}), third, *pods], "explain", "web-new")
             self.assertEqual("Set nodeTaintsPolicy: Honor" in text, suggests, text)
 
     def test_other_pods_that_wait_for_the_deletion(self):
-        self.assertEqual(self.delayed(member("db-0", "a"), member("db-1", "b"), member("cache-0", "c"), pod("web-1", "a")),
-                         [("team/statefulset/db", 1, "StatefulSet")])
-        self.assertEqual(self.delayed(pod("chat-1", "a", volumes=DATA), *attached_volume()), [("team/deployment/chat", 1, "Volume")])
+        self.assertEqual(
+            self.delayed(member("db-0", "a"), member("db-1", "b"), member("cache-0", "c"), pod("web-1", "a")),
+            [("team/statefulset/db", 1, "StatefulSet")],
+        )
+        self.assertEqual(
+            self.delayed(pod("chat-1", "a", volumes=DATA), *attached_volume()), [("team/deployment/chat", 1, "Volume")]
+        )
         self.assertEqual(self.delayed(pod("chat-1", "a", volumes=DATA), *attached_volume("ReadWriteMany")), [])
-        self.assertEqual(self.delayed(pod("dns-1", "a", tolerations=[{"operator": "Exists"}])), [("team/deployment/dns", 1, "Toleration")])
+        self.assertEqual(
+            self.delayed(pod("dns-1", "a", tolerations=[{"operator": "Exists"}])),
+            [("team/deployment/dns", 1, "Toleration")],
+        )
 
     def test_a_pending_pod_that_fits_does_not_run_before_the_loss(self):
         items = [node("a", has={"cpu": "64"}), node("b"), pod("late-1")]
         found = outcome(items, "--remove-nodes=a")
-        self.assertEqual((found["highest"]["workloadsDown"], found["highest"]["podsWaiting"], found["loss"]["workloads"]), (0, 0, []))
+        self.assertEqual(
+            (found["highest"]["workloadsDown"], found["highest"]["podsWaiting"], found["loss"]["workloads"]), (0, 0, [])
+        )
         # Nor is it a survivor.
         items = [node("a", has={"cpu": "1"}), node("b"), pod("web-1", "a"), pod("web-2")]
         self.assertEqual(outcome(items, "--remove-nodes=a")["lowest"]["workloadsDown"], 1)
 
     def test_the_node_that_no_group_has_is_named(self):
-        in_b = {"required": {"nodeSelectorTerms": [{"matchExpressions": [{"key": ZONE, "operator": "In", "values": ["b"]}]}]}}
+        in_b = {
+            "required": {
+                "nodeSelectorTerms": [{"matchExpressions": [{"key": ZONE, "operator": "In", "values": ["b"]}]}]
+            }
+        }
         items = [node("a", {ZONE: "a"}), member("db-0", volumes=DATA), *attached_volume(nodeAffinity=in_b)]
-        self.assertIn(f"No node of the known groups would help: team/statefulset/db needs one with {ZONE}=b (--node-group).",
-                      said(items, "simulate", "--add-nodes=auto"))
-        self.assertIn("The cheapest addition found is 1 node",
-                      said(items, "simulate", "--add-nodes=auto", "--node-group=new", new=json.dumps(node("b", {ZONE: "b"}))))
+        self.assertIn(
+            f"No node of the known groups would help: team/statefulset/db needs one with {ZONE}=b (--node-group).",
+            said(items, "simulate", "--add-nodes=auto"),
+        )
+        self.assertIn(
+            "The cheapest addition found is 1 node",
+            said(items, "simulate", "--add-nodes=auto", "--node-group=new", new=json.dumps(node("b", {ZONE: "b"}))),
+        )
         self.assertIn("No node of the known groups would help; --node-group takes another one.",
                       said([node("a"), pod("big-1", cpu="40")], "simulate", "--add-nodes=auto"))
 
@@ -209,7 +277,10 @@ class NodeLoss(unittest.TestCase):
 def drained(items, *words):
     """By node: whether it is drained, and the reasons of its holds and warnings."""
     found = json.loads(run(items, "drain", "--max-utilization=100", *words, "-o", "json").stdout)
-    return {each["name"]: (each["drained"], [hold["reason"] for hold in each["holds"] + each["warnings"]]) for each in found["nodes"]}
+    return {
+        each["name"]: (each["drained"], [hold["reason"] for hold in each["holds"] + each["warnings"]])
+        for each in found["nodes"]
+    }
 
 
 def listed(items):
@@ -218,18 +289,29 @@ def listed(items):
 
 class SharedVolumes(unittest.TestCase):
     def cluster(self, mode="ReadWriteOnce", others="bc"):
-        return [*map(node, "a" + others), member("app-0", "a", volumes=DATA), member("backup-0", "a", volumes=DATA), *attached_volume(mode)]
+        return [
+            *map(node, "a" + others),
+            member("app-0", "a", volumes=DATA),
+            member("backup-0", "a", volumes=DATA),
+            *attached_volume(mode),
+        ]
 
     def test_pods_that_share_one_must_not_part_in_a_drain(self):
         self.assertEqual(drained(self.cluster(), "a")["a"], (False, ["SharedVolume"]))
         self.assertEqual(drained(self.cluster(others="b"), "a")["a"], (True, []))
         self.assertEqual(drained(self.cluster("ReadWriteMany"), "a")["a"], (True, []))
         daemon = owned(pod("agent-a", "a", volumes=DATA), "DaemonSet", "agent")
-        self.assertEqual(drained([node("a"), node("b"), member("app-0", "a", volumes=DATA), daemon, *attached_volume()], "a")["a"], (False, ["SharedVolume"]))
+        self.assertEqual(
+            drained([node("a"), node("b"), member("app-0", "a", volumes=DATA), daemon, *attached_volume()], "a")["a"],
+            (False, ["SharedVolume"]),
+        )
 
     def test_after_a_loss_only_one_of_them_starts(self):
         self.assertEqual(outcome(self.cluster(), "--remove-nodes=a")["lowest"]["podsLost"], 1)
-        self.assertIn("does not start: the volume of claim data is ReadWriteOnce", said(self.cluster(), "simulate", "--remove-nodes=a"))
+        self.assertIn(
+            "does not start: the volume of claim data is ReadWriteOnce",
+            said(self.cluster(), "simulate", "--remove-nodes=a"),
+        )
         for items in self.cluster(others="b"), self.cluster("ReadWriteMany"):
             self.assertEqual(outcome(items, "--remove-nodes=a")["highest"]["podsLost"], 0)
 
@@ -241,12 +323,18 @@ class SharedVolumes(unittest.TestCase):
 class NextRollout(unittest.TestCase):
     def api(self, spare="d", **spec):
         pods = [pod("api-" + on, on, affinity=apart("api")) for on in "abc"]
-        return [*map(node, "abc" + spare), *pods, *([stored(with_spec(workload("api", 3, affinity=apart("api")), **spec))] if spec else [])]
+        return [
+            *map(node, "abc" + spare),
+            *pods,
+            *([stored(with_spec(workload("api", 3, affinity=apart("api")), **spec))] if spec else []),
+        ]
 
     def test_the_node_for_the_surge_stays(self):
         self.assertEqual(drained(self.api()), {name: (False, ["RolloutStalls"]) for name in "abcd"})
         self.assertEqual(len(listed(self.api("def"))), 2)
-        self.assertIn("d the next rollout would stall: team/deployment/api: 0/4 nodes are available", said(self.api(), "drain"))
+        self.assertIn(
+            "d the next rollout would stall: team/deployment/api: 0/4 nodes are available", said(self.api(), "drain")
+        )
         self.assertIn("With maxUnavailable: 1 it needs no spare room.", json.dumps(document(self.api(), "drain")))
 
     def test_a_named_node_gets_a_warning(self):
@@ -267,19 +355,37 @@ class NextRollout(unittest.TestCase):
 
     def test_it_goes_if_the_new_pod_can_preempt(self):
         def cluster(priority):
-            return [node("a"), node("b"), pod("api-1", "a", cpu="2", priority=priority), member("batch-0", "a", cpu="2")]
+            return [
+                node("a"),
+                node("b"),
+                pod("api-1", "a", cpu="2", priority=priority),
+                member("batch-0", "a", cpu="2"),
+            ]
         self.assertEqual((listed(cluster(0)), listed(cluster(10))), ([], ["b"]))
 
     def test_a_pool_keeps_room_for_its_large_pod(self):
         pool = {"pool": "memory"}
-        items = [*(node("m" + number, pool) for number in "1234"), *map(node, "abc"), pod("cache-1", "m1", cpu="3", nodeSelector=pool), pod("web-1", "a")]
+        items = [
+            *(node("m" + number, pool) for number in "1234"),
+            *map(node, "abc"),
+            pod("cache-1", "m1", cpu="3", nodeSelector=pool),
+            pod("web-1", "a"),
+        ]
         self.assertEqual(sum(name.startswith("m") for name in listed(items)), 2)
 
     def test_a_zone_keeps_room_if_the_spread_needs_it(self):
         # The second new pod of a template has to go to the other zone.
         rule = spread("web", matchLabelKeys=["pod-template-hash"])
-        rule[0]["labelSelector"]["matchExpressions"] = [{"key": "pod-template-hash", "operator": "In", "values": ["5c8d7"]}]
-        pods = [meta(pod("web-" + on, on, cpu="3", topologySpreadConstraints=rule), labels={"app": "web", "pod-template-hash": "5c8d7"}) for on in ("a1", "b1")]
+        rule[0]["labelSelector"]["matchExpressions"] = [
+            {"key": "pod-template-hash", "operator": "In", "values": ["5c8d7"]}
+        ]
+        pods = [
+            meta(
+                pod("web-" + on, on, cpu="3", topologySpreadConstraints=rule),
+                labels={"app": "web", "pod-template-hash": "5c8d7"},
+            )
+            for on in ("a1", "b1")
+        ]
         items = [*(node(zone + number, {ZONE: zone}) for zone in "ab" for number in "123"), *pods]
         self.assertIn(len(listed(items)), (2, 3))
         self.assertEqual(self.stalls(items, listed(items)), 0)
@@ -314,17 +420,25 @@ class NextRollout(unittest.TestCase):
 
 
 class ArgoRollouts(unittest.TestCase):
-    ROUTED = {"trafficRouting": {"nginx": {"stableIngress": "web"}}, "steps": [{"setWeight": 25}, {"pause": {}}, {"setWeight": 50}, {"setWeight": 75}]}  # noqa: RUF012
+    ROUTED = {  # noqa: RUF012
+        "trafficRouting": {"nginx": {"stableIngress": "web"}},
+        "steps": [{"setWeight": 25}, {"pause": {}}, {"setWeight": 50}, {"setWeight": 75}],
+    }
 
     def rollout(self, strategy, image="app:2"):
-        made = with_spec(workload("web", 6, "Rollout", cpu="1200m"), strategy=strategy) | {"apiVersion": "argoproj.io/v1alpha1"}
+        made = with_spec(workload("web", 6, "Rollout", cpu="1200m"), strategy=strategy) | {
+            "apiVersion": "argoproj.io/v1alpha1"
+        }
         made["spec"]["template"]["spec"]["containers"][0]["image"] = image
         return made
 
     def cluster(self, nodes="abc"):
         """Six pods run, and each node has room for three."""
         labels = {"app": "web", "rollouts-pod-template-hash": "5c8d7"}
-        return [*map(node, nodes), *(meta(pod(f"web-{on}{number}", on, cpu="1200m"), labels=labels) for on in "abc" for number in "12")]
+        return [
+            *map(node, nodes),
+            *(meta(pod(f"web-{on}{number}", on, cpu="1200m"), labels=labels) for on in "abc" for number in "12"),
+        ]
 
     def forecast(self, strategy, nodes="abc"):
         found = outcome(self.cluster(nodes), "--pods", "new", new=json.dumps(self.rollout(strategy)))["updates"][0]
@@ -332,7 +446,10 @@ class ArgoRollouts(unittest.TestCase):
         return found
 
     def test_the_stable_pods_stay_until_all_new_ones_are_available(self):
-        for strategy, settings in ({"canary": self.ROUTED}, "dynamicStableScale: true"), ({"blueGreen": {"activeService": "web"}}, None):
+        for strategy, settings in ({"canary": self.ROUTED}, "dynamicStableScale: true"), (
+            {"blueGreen": {"activeService": "web"}},
+            None,
+        ):
             found = self.forecast(strategy)
             self.assertEqual([found[key] for key in ("verdict", "updated", "settings")], ["Stalls", 3, settings])
             self.assertIn("Make room for 12 pods", found["remedy"])
@@ -351,10 +468,16 @@ class ArgoRollouts(unittest.TestCase):
             self.assertEqual((found["verdict"], found["leastAvailable"]), ("Finishes", least))
 
     def test_a_stored_one_counts_for_restarts_and_drains_also_in_a_snapshot(self):
-        for strategy, stalls in ({"canary": self.ROUTED}, 1), ({"blueGreen": {}}, 1), ({"canary": self.ROUTED | {"dynamicStableScale": True}}, 0):
+        for strategy, stalls in (
+            ({"canary": self.ROUTED}, 1),
+            ({"blueGreen": {}}, 1),
+            ({"canary": self.ROUTED | {"dynamicStableScale": True}}, 0),
+        ):
             own = stored(self.rollout(strategy, "app:1"))
             for save in list, saved, lambda items: saved(items, "--redact"):
-                self.assertEqual(outcome(save([*self.cluster(), own]), "--rollouts=1")["highest"]["rolloutsStalled"], stalls)
+                self.assertEqual(
+                    outcome(save([*self.cluster(), own]), "--rollouts=1")["highest"]["rolloutsStalled"], stalls
+                )
                 self.assertEqual(len(listed(save([*self.cluster("abcde"), own]))), 2 - stalls)
 
     def test_what_cannot_be_forecast_is_said(self):
@@ -363,5 +486,8 @@ class ArgoRollouts(unittest.TestCase):
         referring = with_spec(self.rollout({"blueGreen": {}}), workloadRef={"kind": "Deployment", "name": "web"})
         del referring["spec"]["template"]
         self.assertIn("Rollout web in new has no template", errors(referring))
-        self.assertIn("spec.strategy.canary.steps[0].setWeight: expected", errors(self.rollout({"canary": self.ROUTED | {"steps": [{"setWeight": "half"}]}})))
+        self.assertIn(
+            "spec.strategy.canary.steps[0].setWeight: expected",
+            errors(self.rollout({"canary": self.ROUTED | {"steps": [{"setWeight": "half"}]}})),
+        )
         self.assertIn("spec.strategy.blueGreen: expected an object", errors(self.rollout({"blueGreen": True})))

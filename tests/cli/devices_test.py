@@ -52,8 +52,13 @@ def holder(name, on, devices):
 
 def shared(value="40Gi", **policy):
     """For `each`. A request takes no cores unless it names them."""
-    return lambda i: {"allowMultipleAllocations": True,
-                      "capacity": {"memory": {"value": value, **policy}, "cores": {"value": "100", "requestPolicy": {"default": "0"}}}}
+    return lambda i: {
+        "allowMultipleAllocations": True,
+        "capacity": {
+            "memory": {"value": value, **policy},
+            "cores": {"value": "100", "requestPolicy": {"default": "0"}},
+        },
+    }
 
 
 def wants_share(memory, count=1, **exactly):
@@ -64,7 +69,9 @@ def share_holder(name, on, device, memory):
     running, held = holder(name, on, [device])
     running["spec"]["resourceClaims"] = [{"name": "g", "resourceClaimTemplateName": name}]
     held["spec"] = wants_share(memory)
-    held["status"]["allocation"]["devices"]["results"][0].update(shareID=f"{name}-share", consumedCapacity={"memory": memory, "cores": "0"})
+    held["status"]["allocation"]["devices"]["results"][0].update(
+        shareID=f"{name}-share", consumedCapacity={"memory": memory, "cores": "0"}
+    )
     return [running, held, template(held["spec"], name)]
 
 
@@ -92,26 +99,42 @@ class Explain(unittest.TestCase):
         items = cluster(wants(2), *holders, a=8, b=0)
         self.assertEqual(causes(items), {"a": "8 match, 7 are in use by team/train-0 and 6 more, 2 are needed",
                                          "b": f"no device of class {GPU}"})
-        self.assertIn("fits nowhere: 0/3 nodes are available: 3 cannot allocate all claims.", said(items, "explain", "new-1"))
+        self.assertIn(
+            "fits nowhere: 0/3 nodes are available: 3 cannot allocate all claims.", said(items, "explain", "new-1")
+        )
 
     def test_other_causes(self):
         def each(i):
             return {"attributes": {"numa": {"int": i}}}
 
-        rule = thing(API, "DeviceTaintRule", "repair", spec={"deviceSelector": {"device": "g0"}, "taint": {"key": "repair", "effect": "NoSchedule"}})
+        rule = thing(
+            API,
+            "DeviceTaintRule",
+            "repair",
+            spec={"deviceSelector": {"device": "g0"}, "taint": {"key": "repair", "effect": "NoSchedule"}},
+        )
         for spec, more, expected in (
-                (wants(selectors=cel(f"device.attributes['{GPU}'].numa > 1")), [], f"2 of class {GPU}, but none matches"),
-                (wants(2), [rule], "2 match, 1 has the taint repair, 2 are needed"),
-                (wants(2, [{"matchAttribute": f"{GPU}/numa"}]), [], f"but not for all with the same {GPU}/numa"),
-                (wants(selectors=cel(f"device.attributes['{GPU}'].none")), [], f"CEL runtime error on device {GPU}/a/g0")):
+            (wants(selectors=cel(f"device.attributes['{GPU}'].numa > 1")), [], f"2 of class {GPU}, but none matches"),
+            (wants(2), [rule], "2 match, 1 has the taint repair, 2 are needed"),
+            (wants(2, [{"matchAttribute": f"{GPU}/numa"}]), [], f"but not for all with the same {GPU}/numa"),
+            (wants(selectors=cel(f"device.attributes['{GPU}'].none")), [], f"CEL runtime error on device {GPU}/a/g0"),
+        ):
             self.assertIn(expected, causes(cluster(spec, *more, each=each))["a"])
-        self.assertIsNotNone(document(cluster(wants(2, tolerations=[{"operator": "Exists"}]), rule), "explain", "new-1")["node"])
+        self.assertIsNotNone(
+            document(cluster(wants(2, tolerations=[{"operator": "Exists"}]), rule), "explain", "new-1")["node"]
+        )
 
     def test_missing_objects(self):
-        self.assertIn("request r: device class tpu does not exist", said(cluster(wants(deviceClassName="tpu")), "explain", "new-1"))
+        self.assertIn(
+            "request r: device class tpu does not exist",
+            said(cluster(wants(deviceClassName="tpu")), "explain", "new-1"),
+        )
         items = [*cluster(wants(deviceClassName="gpu.amd.com")), node("d", has={"amd.com/gpu": "1"})]
-        self.assertRegex(said(items, "explain", "new-1"), f"ResourceClaimTemplate t asks for DeviceClass gpu.amd.com. The cluster has only {GPU}. "
-                                                          "No ResourceSlice is from a driver of that name. .* Or request amd.com/gpu")
+        self.assertRegex(
+            said(items, "explain", "new-1"),
+            f"ResourceClaimTemplate t asks for DeviceClass gpu.amd.com. The cluster has only {GPU}. "
+            "No ResourceSlice is from a driver of that name. .* Or request amd.com/gpu",
+        )
         items = cluster(wants(), claim("other"), sharer("use-1"))
         self.assertIn('could not find ResourceClaim "team/shared"', said(items, "explain", "use-1"))
 
@@ -143,8 +166,14 @@ class Explain(unittest.TestCase):
         self.assertIn("waits for team/train-0 to end on a", said(items, "explain", "new-1"))
 
     def test_extended_resources(self):
-        items = [node("a"), node("b", has={RESOURCE: "1"}), node("c"), gpu_class(extendedResourceName=RESOURCE), gpus("a", 2),
-                 pod("new-1", limits={RESOURCE: "2"})]
+        items = [
+            node("a"),
+            node("b", has={RESOURCE: "1"}),
+            node("c"),
+            gpu_class(extendedResourceName=RESOURCE),
+            gpus("a", 2),
+            pod("new-1", limits={RESOURCE: "2"}),
+        ]
         self.assertEqual(document(items, "explain", "new-1")["node"], "a")
         self.assertIsNone(document(items, "explain", "new-1", "--semantics", "k8s-1.35")["node"])
         self.assertEqual(causes(items)["c"], f"no device of class {GPU}")
@@ -158,7 +187,9 @@ class ManyPods(unittest.TestCase):
 
     def test_each_replica_gets_its_own_claim(self):
         items = cluster(wants(), *holder("train-0", "a", [0]))
-        answer = said(items, "simulate", "--pods", "more", more=json.dumps(workload("job", 5, cpu="100m", **WITH_TEMPLATE)))
+        answer = said(
+            items, "simulate", "--pods", "more", more=json.dumps(workload("job", 5, cpu="100m", **WITH_TEMPLATE))
+        )
         self.assertRegex(answer, r"^3 of 6 .*cannot allocate all claims")
 
     def test_drain(self):
@@ -176,7 +207,9 @@ class ManyPods(unittest.TestCase):
     def test_nodes(self):
         items = cluster(wants(), *holder("train-0", "a", [1]), a=8)
         items[3] = gpu_class(extendedResourceName=RESOURCE)
-        self.assertRegex(said(items, "nodes", "--assume-complete"), r"^NODE .* GPU a .* 1/8 b .* 0/2 c .* - TOTAL .* 1/10$")
+        self.assertRegex(
+            said(items, "nodes", "--assume-complete"), r"^NODE .* GPU a .* 1/8 b .* 0/2 c .* - TOTAL .* 1/10$"
+        )
 
 
 class Twins(unittest.TestCase):
@@ -204,11 +237,21 @@ class Twins(unittest.TestCase):
             for policy in ("pack-gpus", "pack-gpus-spread-cpu"):
                 plugin, claims = self.twins(seed)
                 for name in ("new0-1", "new1-1", "new2-1", "new3-1"):
-                    totals = [{each["node"]: each.get("score") for each in document(items, "explain", name, "-c", policy)["nodes"]}
-                              for items in (plugin, claims)]
+                    totals = [
+                        {
+                            each["node"]: each.get("score")
+                            for each in document(items, "explain", name, "-c", policy)["nodes"]
+                        }
+                        for items in (plugin, claims)
+                    ]
                     self.assertEqual(*totals)
-                places = [[row.split(",")[:3] for row in run(items, "simulate", "-c", policy, "-o", "csv").stdout.splitlines()]
-                          for items in (plugin, claims)]
+                places = [
+                    [
+                        row.split(",")[:3]
+                        for row in run(items, "simulate", "-c", policy, "-o", "csv").stdout.splitlines()
+                    ]
+                    for items in (plugin, claims)
+                ]
                 self.assertEqual(len(places[0]), 9)
                 self.assertEqual(*places)
 
@@ -226,7 +269,12 @@ class NotSure(unittest.TestCase):
     def assert_not_sure(self, items, reason):
         self.assertIn(reason, said(items, "explain", "new-1"))
         self.assertFalse(document(items, "explain", "new-1")["certain"])
-        for command in (["explain", "new-1"], ["capacity", "new-1"], ["simulate"], ["compare", "default", "pack-nodes", "--orders", "1"]):
+        for command in (
+            ["explain", "new-1"],
+            ["capacity", "new-1"],
+            ["simulate"],
+            ["compare", "default", "pack-nodes", "--orders", "1"],
+        ):
             self.assertRegex(said(items, *command, "--assume-complete"), "^Not sure: ")
             for form in ("csv", "json"):
                 self.assertRegex(run(items, *command, "--assume-complete", "-o", form).stderr, "not sure|given up")
@@ -234,17 +282,33 @@ class NotSure(unittest.TestCase):
     def test_shares_partitions_and_selectors(self):
         fractional = shared(requestPolicy={"default": "1", "validRange": {"min": "500m", "step": "500m"}})
         self.assert_not_sure(cluster(wants(), each=fractional), "a capacity with a fractional step")
-        self.assert_not_sure(cluster(wants(), each=lambda i: {"consumesCounters": [{"counterSet": "s"}]}), "partitions of devices")
-        self.assert_not_sure(cluster(wants(selectors=cel("size(device.driver) > 0"))), "a selector that is not evaluated")
+        self.assert_not_sure(
+            cluster(wants(), each=lambda i: {"consumesCounters": [{"counterSet": "s"}]}), "partitions of devices"
+        )
+        self.assert_not_sure(
+            cluster(wants(selectors=cel("size(device.driver) > 0"))), "a selector that is not evaluated"
+        )
 
     def test_shares_that_contradict_their_device(self):
-        self.assert_not_sure(cluster(wants(), *holder("train-0", "a", [0]), each=shared()), "a claim has it without a shareID")
-        self.assert_not_sure(cluster(wants(), *share_holder("train-0", "a", 0, "1Gi")), "has shares in use, but does not allow them")
-        self.assert_not_sure(cluster(wants(), *share_holder("train-0", "a", 0, "41Gi"), each=shared()), "more in use than its capacity")
+        self.assert_not_sure(
+            cluster(wants(), *holder("train-0", "a", [0]), each=shared()), "a claim has it without a shareID"
+        )
+        self.assert_not_sure(
+            cluster(wants(), *share_holder("train-0", "a", 0, "1Gi")), "has shares in use, but does not allow them"
+        )
+        self.assert_not_sure(
+            cluster(wants(), *share_holder("train-0", "a", 0, "41Gi"), each=shared()), "more in use than its capacity"
+        )
 
     def test_shares_by_older_releases(self):
-        for spec, release, sure in ((wants(), "1.35", False), (wants(), "1.36", True), (wants(0, allocationMode="All"), "1.36", False)):
-            answer = said(cluster(spec, each=shared()), "explain", "new-1", "--semantics", f"k8s-{release}", "--assume-complete")
+        for spec, release, sure in (
+            (wants(), "1.35", False),
+            (wants(), "1.36", True),
+            (wants(0, allocationMode="All"), "1.36", False),
+        ):
+            answer = said(
+                cluster(spec, each=shared()), "explain", "new-1", "--semantics", f"k8s-{release}", "--assume-complete"
+            )
             self.assertEqual(not answer.startswith("Not sure"), sure, answer)
 
     def test_a_claim_whose_pod_is_gone(self):
@@ -274,45 +338,67 @@ class Input(InputCase):
 
         refuse = "echo 'Error from server (Forbidden): resourceslices.resource.k8s.io is forbidden' >&2; exit 1"
         discovery = say(json.dumps({"resources": [{"name": name} for name in served]}))
-        self.write("bin/kubectl", f"""#!/bin/sh
+        self.write(
+            "bin/kubectl",
+            f"""#!/bin/sh
 case "$*" in
-*/apis/resource.k8s.io/v1) {discovery if served else "echo 'Error from server (NotFound): no such resource' >&2; exit 1"};;
+*/apis/resource.k8s.io/v1)
+  {discovery if served else "echo 'Error from server (NotFound): no such resource' >&2; exit 1"};;
 *devicetaintrules*) echo 'error: the server doesn'"'"'t have a resource type "devicetaintrules"' >&2; exit 1;;
 *resourceslices*) {refuse if forbidden else say(listed([each for each in items if each["apiVersion"] == API]))};;
 *horizontalpod*) {say(listed([]))};;
 *--all-namespaces*) {say(listed([each for each in items if each["apiVersion"] != API]))};;
 esac
-""").chmod(0o755)
+""",
+        ).chmod(0o755)
 
     def test_live_clusters_and_their_snapshots(self):
         items = cluster(wants(), *holder("train-0", "a", [0, 1]), meta(workload("new", **WITH_TEMPLATE), uid="u"))
         no_slices = [each for each in items if each["kind"] != "ResourceSlice"]
-        for objects, served, forbidden, expected in ((items, ["resourceslices"], False, "^A pod of team/deployment/new would go to b"),
-                                                     (no_slices, ["resourceslices"], False, "^A pod of team/deployment/new would fit nowhere"),
-                                                     (items, ["resourceslices"], True, "^Not sure: .*resourceClaim g"),
-                                                     (items, [], False, "^Not sure: .*resourceClaim g")):
+        for objects, served, forbidden, expected in (
+            (items, ["resourceslices"], False, "^A pod of team/deployment/new would go to b"),
+            (no_slices, ["resourceslices"], False, "^A pod of team/deployment/new would fit nowhere"),
+            (items, ["resourceslices"], True, "^Not sure: .*resourceClaim g"),
+            (items, [], False, "^Not sure: .*resourceClaim g"),
+        ):
             self.kubectl(objects, served, forbidden)
             live = self.tightfit("explain deployment/new")
             self.assertRegex(live.stdout, expected)
             self.assertEqual("resourceslices is forbidden" in live.stderr, forbidden)
             self.write("saved", self.tightfit("snapshot").stdout)
-            self.assertEqual(self.tightfit("explain deployment/new -f saved").stdout.split(".")[0], live.stdout.split(".")[0])
+            self.assertEqual(
+                self.tightfit("explain deployment/new -f saved").stdout.split(".")[0], live.stdout.split(".")[0]
+            )
 
     @staticmethod
     def private_cluster(expression):
         def each(i):
-            return {"attributes": {"zebra_model": {"string": f"zebra {i}"}, "zebra.io/numa": {"int": i // 2}, "firmware": {"version": f"1.{i}.0"}},
-                    "capacity": {"zebra": {"value": f"{i}Gi"}}, "taints": [{"key": "zebra", "effect": "NoSchedule"}] * (i == 4)}
+            return {
+                "attributes": {
+                    "zebra_model": {"string": f"zebra {i}"},
+                    "zebra.io/numa": {"int": i // 2},
+                    "firmware": {"version": f"1.{i}.0"},
+                },
+                "capacity": {"zebra": {"value": f"{i}Gi"}},
+                "taints": [{"key": "zebra", "effect": "NoSchedule"}] * (i == 4),
+            }
 
-        spec = wants(2, [{"matchAttribute": "zebra.io/numa", "requests": ["r"]}], selectors=cel(expression), capacity={"requests": {"zebra": "1Gi"}})
+        spec = wants(
+            2,
+            [{"matchAttribute": "zebra.io/numa", "requests": ["r"]}],
+            selectors=cel(expression),
+            capacity={"requests": {"zebra": "1Gi"}},
+        )
         return cluster(spec, *holder("zebra-0", "a", [2]), a=10, b=8, each=each)
 
     def test_redaction(self):
         attributes = f"device.attributes['{GPU}']"
-        for expression, expected in ((f"{attributes}.zebra_model != 'zebra 7' // zebra", "2 more"),
-                                     (f"'zebra.io' in device.attributes && {attributes}.firmware.isLessThan(semver('1.8.0'))", "3 more"),
-                                     (f"device.capacity['{GPU}'].zebra.isLessThan(quantity('4Gi'))", "1 more"),
-                                     (f"{attributes}.zebra_model.startsWith('zebra')", None)):
+        for expression, expected in (
+            (f"{attributes}.zebra_model != 'zebra 7' // zebra", "2 more"),
+            (f"'zebra.io' in device.attributes && {attributes}.firmware.isLessThan(semver('1.8.0'))", "3 more"),
+            (f"device.capacity['{GPU}'].zebra.isLessThan(quantity('4Gi'))", "1 more"),
+            (f"{attributes}.zebra_model.startsWith('zebra')", None),
+        ):
             self.write("plain", listed(self.private_cluster(expression)))
             text = self.tightfit("snapshot --redact -f plain").stdout
             self.assertNotIn("zebra", text)
@@ -341,7 +427,9 @@ esac
     def test_redaction_of_any_string(self):
         items = self.private_cluster("device.attributes.zebra.x == 'y'")
         items += share_holder("zebra-1", "a", 0, "1Gi")[1:2]
-        items[4]["spec"]["devices"][0].update(shared(requestPolicy={"default": "1", "validValues": ["1"], "validRange": {"min": "1"}})(0))
+        items[4]["spec"]["devices"][0].update(
+            shared(requestPolicy={"default": "1", "validValues": ["1"], "validRange": {"min": "1"}})(0)
+        )
         items[4]["spec"]["devices"][5:] = items[5]["spec"]["devices"] = []
         copies = [json.loads(json.dumps(each)) for item in items for each in planted(item, "{}okapi")]
         for i, each in enumerate(copies):

@@ -15,7 +15,9 @@ HEAD = "apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfigura
 ARGS = "pluginConfig:\n- name: NodeResourcesFit\n  args:\n    scoringStrategy:\n      type: LeastAllocated\n"
 PROFILES = "profiles:\n- schedulerName: default-scheduler\n" + textwrap.indent(ARGS, "  ")
 MAP = "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: scheduler\ndata:\n  config.yaml: "
-CLUSTER = listing([node(f"n{i}") for i in range(8)] + [each for i in range(8) for each in deployment(f"w{i}", [f"n{i}"], cpu="500m")])
+CLUSTER = listing(
+    [node(f"n{i}") for i in range(8)] + [each for i in range(8) for each in deployment(f"w{i}", [f"n{i}"], cpu="500m")]
+)
 
 
 def as_yaml(item):
@@ -24,8 +26,18 @@ def as_yaml(item):
 
 def separated(first, second):
     one, two = as_yaml(first), as_yaml(second)
-    for mark in ("---", "--- ", "---\t", "--- # next", "---# next", "---#", "---\n---", "---\n# nothing\n---", "...\n---",
-                 "---\nnull\n---"):
+    for mark in (
+        "---",
+        "--- ",
+        "---\t",
+        "--- # next",
+        "---# next",
+        "---#",
+        "---\n---",
+        "---\n# nothing\n---",
+        "...\n---",
+        "---\nnull\n---",
+    ):
         yield f"{one}{mark}\n{two}"
         yield f"{one}{mark}\n{two}{mark}".replace("\n", "\r\n")
         if mark[0] == "-":
@@ -82,16 +94,20 @@ class Forms(unittest.TestCase):
     def test_every_style_of_text_is_rewritten(self):
         for text in embedded(HEAD + PROFILES):
             with self.subTest(text):
-                done = self.call(text, "suggest -f cluster --fixed-nodes --runs 3 --assume-complete -c file --output-dir out")
+                done = self.call(
+                    text, "suggest -f cluster --fixed-nodes --runs 3 --assume-complete -c file --output-dir out"
+                )
                 self.assertNotIn("cannot be", " ".join(done.stdout.split()))
                 self.assertIn("MostAllocated", (self.folder / "out/scheduler.yaml").read_text())
 
     def test_templates_are_called_what_they_are(self):
-        for text, way in ((f"locals {{\n  packer = <<-END\n{textwrap.indent(HEAD, '    ')}  END\n}}\n", "terraform console"),
-                          ("{% if leader %}\n" + HEAD + "{% endif %}\n", "Jinja"),
-                          ("{{- if .Values.on }}\n" + HEAD + "{{- end }}\n", "helm template"),
-                          (HEAD + "parallelism: {{ .Values.threads }}\n", "helm template"),
-                          (HEAD + "parallelism: ${THREADS}\n", "envsubst")):
+        for text, way in (
+            (f"locals {{\n  packer = <<-END\n{textwrap.indent(HEAD, '    ')}  END\n}}\n", "terraform console"),
+            ("{% if leader %}\n" + HEAD + "{% endif %}\n", "Jinja"),
+            ("{{- if .Values.on }}\n" + HEAD + "{{- end }}\n", "helm template"),
+            (HEAD + "parallelism: {{ .Values.threads }}\n", "helm template"),
+            (HEAD + "parallelism: ${THREADS}\n", "envsubst"),
+        ):
             for line in ("validate file", "explain deployment/w0 -f cluster -c file"):
                 done = self.call(text, line)
                 self.assertEqual(done.returncode, 4)

@@ -27,7 +27,9 @@ def node(name, cpu=4, labels=None, meta=None, **spec):
 
 def pod(name, on, cpu=1, owner="apps/v1/ReplicaSet", meta=None, phase="Running", ready=True, **spec):
     app = name.split("-")[0]
-    made = build.meta(build.bare_pod(name, "default", str(cpu), nodeName=on, **spec), **{"labels": {"app": app}, **(meta or {})})
+    made = build.meta(
+        build.bare_pod(name, "default", str(cpu), nodeName=on, **spec), **{"labels": {"app": app}, **(meta or {})}
+    )
     if owner:
         version, kind = owner.rsplit("/", 1)
         build.owned(made, kind, app, version, uid=app)
@@ -53,7 +55,12 @@ def budget(allowed=0, healthy=0, name="web", meta=None, **spec):
 
 
 def pinned(on):
-    return [pod("cam-1", on), build.meta(build.workload("cam", kind="ReplicaSet", nodeName=on, containers=[{"name": "c"}]), namespace="default")]
+    return [
+        pod("cam-1", on),
+        build.meta(
+            build.workload("cam", kind="ReplicaSet", nodeName=on, containers=[{"name": "c"}]), namespace="default"
+        ),
+    ]
 
 
 def run(items, *words, cwd=None):
@@ -97,7 +104,9 @@ class AsKubectl(unittest.TestCase):
         self.assertEqual(run([node("a"), pod("big", "a", 2), *others], "drain", "a").returncode, 1)
 
     def test_pods_that_return(self):
-        self.assertEqual(self.holds([pod("x", "a", tolerations=[{"operator": "Exists"}]), *kept("b", 2)]), ["ToleratesCordon"])
+        self.assertEqual(
+            self.holds([pod("x", "a", tolerations=[{"operator": "Exists"}]), *kept("b", 2)]), ["ToleratesCordon"]
+        )
         self.assertEqual(self.holds([*pinned("a"), *kept("b", 2)]), ["Pinned"])
 
     def test_bare_pods_are_gone_for_good(self):
@@ -124,7 +133,13 @@ class AsKubectl(unittest.TestCase):
             self.assertEqual(self.holds([node("b"), *pods]), expected)
 
     def test_a_pod_waits_for_the_pod_that_it_has_affinity_to(self):
-        near = {"podAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [{"topologyKey": HOST, "labelSelector": selector("db")}]}}
+        near = {
+            "podAffinity": {
+                "requiredDuringSchedulingIgnoredDuringExecution": [
+                    {"topologyKey": HOST, "labelSelector": selector("db")}
+                ]
+            }
+        }
         self.assertEqual(self.holds([pod("web", "a", affinity=near), stateful("db-0", "a"), *kept("b", 4)]), [])
 
     def test_budgets_as_the_eviction_api_of_1_37(self):
@@ -159,12 +174,21 @@ class Advice(unittest.TestCase):
             ("HostPath", [node("a"), pod("x", "a", volumes=[{"name": "data", "hostPath": {"path": "/srv"}}])]),
             ("NotSimulated", [node("a"), pod("x", "a", resourceClaims=[{"name": "gpu", "resourceClaimName": "gpu"}])]),
             ("NotSimulated", [node("a"), pod("x", "a", volumes=CLAIM)]),
-            ("NotSimulated", [node("a"), pod("x", "a", volumes=CLAIM),
-                              thing("v1", "PersistentVolumeClaim", "data", {"uid": "1"}, spec={"volumeName": "pv"})]),
+            (
+                "NotSimulated",
+                [
+                    node("a"),
+                    pod("x", "a", volumes=CLAIM),
+                    thing("v1", "PersistentVolumeClaim", "data", {"uid": "1"}, spec={"volumeName": "pv"}),
+                ],
+            ),
             ("NotSimulated", [node("a"), pod("x", "a", schedulingGroup={"podGroupName": "gang"})]),
             ("NotSimulated", [node("a"), pod("x", "a", owner="example.test/v1/Disk", meta=sets_node)]),
             ("NotSimulated", [node("a"), stateful("db-10", "a"), stateful("db-9", "b", ready=False)]),
-            ("Unreachable", [node("a", taints=[{"key": "node.kubernetes.io/unreachable", "effect": "NoSchedule"}]), pod("x", "a")]),
+            (
+                "Unreachable",
+                [node("a", taints=[{"key": "node.kubernetes.io/unreachable", "effect": "NoSchedule"}]), pod("x", "a")],
+            ),
             ("ControlPlane", [node("a", labels={"node-role.kubernetes.io/control-plane": ""})]),
             ("LastOfZone", [node("a", labels={ZONE: "z"}), *kept("c", 1, labels={ZONE: "z"}, unschedulable=True)]),
             ("MaxUtilization", [node("a"), pod("x", "a", 3.501)]),
@@ -177,8 +201,12 @@ class Advice(unittest.TestCase):
 
     def test_warnings_come_first_and_reach_stderr(self):
         items = [node("a", meta=DO_NOT_DISRUPT), pod("web-1", "a"), *kept("b", 4)]
-        self.assertRegex(run(items, "drain", "a").stdout, "^Not sure: .*PodDisruptionBudgets.*\nWarning: .*do-not-disrupt")
-        self.assertRegex(run(items, "drain", "a", "-o", "html").stdout, "(?s)role=alert>Warning: [^<]*do-not-disrupt.*<h1>")
+        self.assertRegex(
+            run(items, "drain", "a").stdout, "^Not sure: .*PodDisruptionBudgets.*\nWarning: .*do-not-disrupt"
+        )
+        self.assertRegex(
+            run(items, "drain", "a", "-o", "html").stdout, "(?s)role=alert>Warning: [^<]*do-not-disrupt.*<h1>"
+        )
         for form in ("table", "wide", "json", "yaml", "csv", "name", "html"):
             self.assertRegex(run(items, "drain", "a", "-o", form).stderr, "(?s)do-not-disrupt.*PodDisruptionBudgets")
 
@@ -224,7 +252,10 @@ class Advice(unittest.TestCase):
 
     def test_an_overdrawn_quota(self):
         for hard, expected in ("2", []), ("1", ["NotRecreated"]):
-            quota = build.meta(build.quota_of("q", {"pods": hard}, {"hard": {"pods": hard}, "used": {"pods": "2"}}), namespace="default")
+            quota = build.meta(
+                build.quota_of("q", {"pods": hard}, {"hard": {"pods": hard}, "used": {"pods": "2"}}),
+                namespace="default",
+            )
             self.assertEqual(reasons(plan([node("a"), pod("x", "a"), quota, *kept("b", 4)])["a"]), expected)
 
     def test_a_template_that_has_grown(self):
@@ -234,9 +265,15 @@ class Advice(unittest.TestCase):
             self.assertEqual(listed([node("a"), stateful("db-0", "a"), owner, *kept("b", 4)]), expected)
 
     def test_risks_that_hold_no_node(self):
-        items = [node("a", labels={"kubernetes.io/arch": "amd64"}), pod("job", "a", owner="batch/v1/Job"),
-                 pod("other", "", phase="Pending", schedulerName="volcano"), *kept("b", 4, labels={"kubernetes.io/arch": "arm64"})]
-        self.assertRegex(run(items, "drain", "-o", "name").stderr, "(?s)Pending.*default/other.*backoffLimit.*architecture")
+        items = [
+            node("a", labels={"kubernetes.io/arch": "amd64"}),
+            pod("job", "a", owner="batch/v1/Job"),
+            pod("other", "", phase="Pending", schedulerName="volcano"),
+            *kept("b", 4, labels={"kubernetes.io/arch": "arm64"}),
+        ]
+        self.assertRegex(
+            run(items, "drain", "-o", "name").stderr, "(?s)Pending.*default/other.*backoffLimit.*architecture"
+        )
 
     def test_empty_nodes_come_first(self):
         self.assertEqual(listed([node("a"), node("b"), node("c"), pod("x", "a")]), ["b", "c"])
@@ -251,11 +288,18 @@ class Advice(unittest.TestCase):
         half_full = [each for name in "abcd" for each in (node(name), pod(f"web-{name}", name, 1.5))]
         self.assertEqual(staying([*half_full, *(pod(name, "", 3, phase="Pending") for name in ("x", "y"))]), 2)
         # One node lacks cpu, and the other lacks memory.
-        unequal = [node("a"), node("b"), pod("web-1", "a", 2), build.pod("db-1", "b", cpu="100m", more={"memory": "10Gi"})]
+        unequal = [
+            node("a"),
+            node("b"),
+            pod("web-1", "a", 2),
+            build.pod("db-1", "b", cpu="100m", more={"memory": "10Gi"}),
+        ]
         self.assertEqual(staying([*unequal, build.pod("x-1", cpu="3", more={"memory": "10Gi"})]), 1)
 
     def test_as_many_pending_pods_as_possible_keep_a_node(self):
-        half_full = [each for name in "abcde" for each in (node(name, labels={ZONE: name}), pod(f"web-{name}", name, 1.5))]
+        half_full = [
+            each for name in "abcde" for each in (node(name, labels={ZONE: name}), pod(f"web-{name}", name, 1.5))
+        ]
 
         def waiting(name, zones):
             terms = [{"matchExpressions": [{"key": ZONE, "operator": "In", "values": list(zones)}]}]
@@ -268,7 +312,9 @@ class Advice(unittest.TestCase):
         chance = random.Random(1)
         drawn = [[chance.sample("abcde", chance.randint(1, 3)) for _ in range(4)] for _ in range(8)]
         # With the second pattern, all pods belong to one workload.
-        for wishes, pattern in itertools.product([["ab", "a"], ["ab", "bc", "a"], ["a", "a", "e"], *drawn], ["x{}", "x-{}"]):
+        for wishes, pattern in itertools.product(
+            [["ab", "a"], ["ab", "bc", "a"], ["a", "a", "e"], *drawn], ["x{}", "x-{}"]
+        ):
             with self.subTest(wishes=wishes, pattern=pattern):
                 nodes = plan([*half_full, *(waiting(pattern.format(i), zones) for i, zones in enumerate(wishes))])
                 staying = [name for name, each in nodes.items() if "PendingPod" in reasons(each)]
@@ -303,7 +349,11 @@ class Advice(unittest.TestCase):
                 self.assertLessEqual({"a2", "b1", "b2"}, set(held(
                     *nodes("a1 a2", more=more), *busy("b1 b2", more), large("x-0", "a1", more, **spread),
                     *(large(f"x-{i}", "", more, **spread) for i in (1, 2, 3))).split()))
-                databases = [*busy("a1", more), *nodes("a2 a3 b1", 2), *(pod(f"db-{on}", on) for on in ("a2", "a3", "b1"))]
+                databases = [
+                    *busy("a1", more),
+                    *nodes("a2 a3 b1", 2),
+                    *(pod(f"db-{on}", on) for on in ("a2", "a3", "b1")),
+                ]
                 self.assertEqual(held(*databases, large("x-1", "", more, **near("db"))), "a1 a2")
                 self.assertEqual(held(*databases, pod("db-a1", "a1"), large("x-1", "", more, **near("db"))), "a1")
                 self.assertEqual(held(*databases, large("x-1", "", more, **near("db", namespaces=["other"]))), "")
@@ -314,17 +364,40 @@ class Advice(unittest.TestCase):
                 self.assertEqual(held(*busy("a1 b1"), *busy("b2", more), large("leader-1"),
                                       large("x-1", "", more, nodeSelector={HOST: "b2"}, **near("leader"))), "a1 b1 b2")
                 # Beside the required pod, a1 never has room.
-                self.assertEqual(held(*nodes("a1", 4, more), *nodes("a2", 8, more), pod("db-1", "a1", 2), pod("db-2", "a2", 2),
-                                      pod("web-1", "a2", 5), large("x-1", "", more, **near("db", HOST))), "a2")
-                self.assertEqual(held(*busy("a1 a2", more), *nodes("a3", 8, more), pod("web-1", "a3", 7), large("leader-1"),
-                                      large("x-1", "", more, **near("leader", HOST))), "a1 a3")
+                self.assertEqual(
+                    held(
+                        *nodes("a1", 4, more),
+                        *nodes("a2", 8, more),
+                        pod("db-1", "a1", 2),
+                        pod("db-2", "a2", 2),
+                        pod("web-1", "a2", 5),
+                        large("x-1", "", more, **near("db", HOST)),
+                    ),
+                    "a2",
+                )
+                self.assertEqual(
+                    held(
+                        *busy("a1 a2", more),
+                        *nodes("a3", 8, more),
+                        pod("web-1", "a3", 7),
+                        large("leader-1"),
+                        large("x-1", "", more, **near("leader", HOST)),
+                    ),
+                    "a1 a3",
+                )
         small = [pod(f"x-{i}", "", 0.1, phase="Pending", **near("leader")) for i in range(5)]
         self.assertEqual(held(*busy("a1 a2 a3 b1"), large("leader-1", nodeSelector={ZONE: "a"}), *small), "a1 a2")
         self.assertEqual(held(*busy("a1 b1 b2 b3"), *(large(f"x-{i}", **near("x")) for i in (1, 2))), "a1 b1 b2")
-        self.assertEqual(held(*busy("a1 a2 a3"), large("leader-1"), pod("x-1", "", phase="Pending", **near("leader", HOST))), "a1")
+        self.assertEqual(
+            held(*busy("a1 a2 a3"), large("leader-1"), pod("x-1", "", phase="Pending", **near("leader", HOST))), "a1"
+        )
         for name in "w-1", "y-1":
-            self.assertEqual(held(*busy("a1 b1"), large("x-1", **spread), large(name, nodeSelector={ZONE: "a"})), "a1 b1")
-        self.assertIn("evicted pods can make the wait longer", run([*busy("a1 a2"), large("x-1")], "drain", "-o", "name").stderr)
+            self.assertEqual(
+                held(*busy("a1 b1"), large("x-1", **spread), large(name, nodeSelector={ZONE: "a"})), "a1 b1"
+            )
+        self.assertIn(
+            "evicted pods can make the wait longer", run([*busy("a1 a2"), large("x-1")], "drain", "-o", "name").stderr
+        )
 
     def test_a_pending_pod_keeps_the_nodes_that_it_would_fit(self):
         def held(*items):
@@ -339,8 +412,16 @@ class Advice(unittest.TestCase):
             return pod(name, "", cpu, phase="Pending", **spec)
 
         # A DaemonSet's pod never makes room.
-        self.assertEqual(held(node("a"), pod("agent-a", "a", 0.2, "apps/v1/DaemonSet"), node("b", 8), pod("web-1", "b", 5),
-                              waiting(cpu=3.9)), {"b": "cpu"})
+        self.assertEqual(
+            held(
+                node("a"),
+                pod("agent-a", "a", 0.2, "apps/v1/DaemonSet"),
+                node("b", 8),
+                pod("web-1", "b", 5),
+                waiting(cpu=3.9),
+            ),
+            {"b": "cpu"},
+        )
         # A free GPU on one node does not hide the busy one of another.
         gpu = {"nvidia.com/gpu": "1"}
         self.assertEqual(held(*(build.node(name, None, {"cpu": "4", **gpu}) for name in "ab"), pod("web-1", "a", 2),
@@ -372,7 +453,10 @@ class Compare(unittest.TestCase):
 
     def test_says_what_a_saving_rests_on(self):
         items = [node("a"), node("b"), pod("x", "a", 0.5)]
-        self.assertRegex(self.headline([*items, pod("y", "b")]), "^If all pods are placed again.*730.00 less.*Draining alone.*Not a forecast")
+        self.assertRegex(
+            self.headline([*items, pod("y", "b")]),
+            "^If all pods are placed again.*730.00 less.*Draining alone.*Not a forecast",
+        )
         protected = self.headline([*items, pod("y", "b", meta=DO_NOT_DISRUPT)])
         self.assertIn("do-not-disrupt", protected)
         self.assertNotIn("Draining alone", protected)

@@ -26,7 +26,9 @@ def runs(items, *words):
 class EnoughRuns(unittest.TestCase):
     def test_the_same_harm_in_three_runs_is_enough(self):
         self.assertEqual(runs(FULL), 3)
-        self.assertIn("--runs 101 may give wider ranges", " ".join(said(FULL, "simulate", "--remove-nodes", "a").split()))
+        self.assertIn(
+            "--runs 101 may give wider ranges", " ".join(said(FULL, "simulate", "--remove-nodes", "a").split())
+        )
         self.assertEqual(said(FULL, *PACK), said(FULL, *PACK, "--orders", "3"))
 
     def test_runs_without_harm_are_never_enough(self):

@@ -55,7 +55,9 @@ class Layout(unittest.TestCase):
                 flags = flags_in(text)
                 self.assertEqual(len(flags), len(set(flags)))
                 if len(flags) > 10:
-                    heading, first = re.search(r"^(\S.*):\n((?:  (?:-\w|    --).*\n)(?: .*\n)*)", text, re.MULTILINE).groups()
+                    heading, first = re.search(
+                        r"^(\S.*):\n((?:  (?:-\w|    --).*\n)(?: .*\n)*)", text, re.MULTILINE
+                    ).groups()
                     self.assertEqual(heading, "Common flags")
                     self.assertLessEqual(len(flags_in(first)), 7)
 
@@ -113,8 +115,12 @@ class OlderNames(unittest.TestCase):
             self.assertNotEqual(answer, printed("hpa", "replay", *REPLAY))
 
     def test_errors_use_the_plain_name(self):
-        for words, message in (("simulate --orders 0", "--runs: must be"), ("simulate --orders 2", "--runs: needs a forecast"),
-                               ("simulate --pods=", "--manifests: must not be empty"), ("simulate --replicas 2", "needs --manifests")):
+        for words, message in (
+            ("simulate --orders 0", "--runs: must be"),
+            ("simulate --orders 2", "--runs: needs a forecast"),
+            ("simulate --pods=", "--manifests: must not be empty"),
+            ("simulate --replicas 2", "needs --manifests"),
+        ):
             done = run(CLUSTER, *words.split())
             self.assertEqual(done.returncode, 2, words)
             self.assertIn(message, done.stderr)
@@ -128,7 +134,9 @@ class Reference(unittest.TestCase):
     def test_it_has_every_flag_of_the_help(self):
         shared = flags_in(printed("--help"))
         for command in commands():
-            self.assertCountEqual([*reference_of(command), *shared], flags_in(printed("help", *command.split())), command)
+            self.assertCountEqual(
+                [*reference_of(command), *shared], flags_in(printed("help", *command.split())), command
+            )
 
     def test_a_flag_with_two_meanings_has_two_descriptions(self) -> None:
         self.assertIn("provider", reference_of("suggest")["--target"])

@@ -51,12 +51,21 @@ class Tables(unittest.TestCase):
         self.assertIn("MetricAboveTarget", clean.stdout)
         times = ["%Y%m%d%H%M%S", "%m/%d/%Y %H:%M", "%d/%m/%Y %H:%M", "%d.%m.%Y %T", "%m/%d/%y %I:%M %p", "%F %T UTC"]
         for text in [table(row="{t:" + time + "},{v}") for time in times] + [
-                table(points=POINTS[::-1]), table("timestamp,value", "{s}000,{v}"), table("CPU of web\n\nTime,cpu"),
-                table("time,cpu (millicores)", "{s},{milli}"), table(row="{s},{v} cores"), table(",time,cpu", "7,{s},{v}"),
-                *(table(f"time,cpu ({unit})", "{s},0.00{milli}") for unit in ["thousands", "in thousands", "k cores", "x1000"]),
-                table("Time,web-a,web-b", "{s},{half},{half}"), table("time,cpu,Remarks", "{s},{v},checked"),
-                table("Time,Metric,Value", "{s},web-a,{half}\n{s},web-b,{half}"),
-                table(row="{s},{v}\n{s}.2,null\n{s}.4,undefined")]:
+            table(points=POINTS[::-1]),
+            table("timestamp,value", "{s}000,{v}"),
+            table("CPU of web\n\nTime,cpu"),
+            table("time,cpu (millicores)", "{s},{milli}"),
+            table(row="{s},{v} cores"),
+            table(",time,cpu", "7,{s},{v}"),
+            *(
+                table(f"time,cpu ({unit})", "{s},0.00{milli}")
+                for unit in ["thousands", "in thousands", "k cores", "x1000"]
+            ),
+            table("Time,web-a,web-b", "{s},{half},{half}"),
+            table("time,cpu,Remarks", "{s},{v},checked"),
+            table("Time,Metric,Value", "{s},web-a,{half}\n{s},web-b,{half}"),
+            table(row="{s},{v}\n{s}.2,null\n{s}.4,undefined"),
+        ]:
             with self.subTest(text):
                 self.same(replay(text), clean)
         self.same(replay(table("time,cpu,Remarks", "{s},{v},checked"), series="FILE"), clean)
@@ -71,7 +80,9 @@ class Tables(unittest.TestCase):
 
     def test_totals_are_no_pods(self):
         for flags in [], ["--pod-columns"]:
-            self.same(replay(table("Time,web-a,web-b,Total,web-a limit", "{s},{half},{half},{v},9"), *flags), replay(table()))
+            self.same(
+                replay(table("Time,web-a,web-b,Total,web-a limit", "{s},{half},{half},{v},9"), *flags), replay(table())
+            )
 
     def test_a_wrong_format_is_named_once(self):
         for text, cause in [(table("Date,Time,cpu", "{t:%F,%T},{v}"), "join"), (table("Time (CET),cpu"), "time zone"),
@@ -96,7 +107,9 @@ class Tables(unittest.TestCase):
             text = (ROOT / f"plugins/autoscaler/testdata/record-1-{name}.jsonl").read_text()
             lines = [json.loads(line) for line in text.splitlines()]
             clean = record(text)
-            self.assertEqual([json.loads(line) for line in clean.stdout.splitlines()], [line["decision"] for line in lines])
+            self.assertEqual(
+                [json.loads(line) for line in clean.stdout.splitlines()], [line["decision"] for line in lines]
+            )
             for got in (record(text + "\n\n"), record(text, "utf-16"), record(json.dumps(lines, indent=2)),
                         record("\r\n".join(json.dumps(line, sort_keys=True) for line in lines))):
                 self.same(got, clean)

@@ -1,5 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
-"""What scales a workload besides its autoscaler's arithmetic: KEDA, its target and selector, the metrics API's version."""
+"""What scales a workload besides its autoscaler's arithmetic: KEDA, its target and selector, the metrics
+API's version.
+"""
+
 import json
 import os
 import pathlib
@@ -24,12 +27,16 @@ def deployment(replicas, name="web", app="web"):
 
 def stored(item, *owner):
     """As the API server has it; `owner` is the version, kind and name of its controller."""
-    references = [{**dict(zip(["apiVersion", "kind", "name"], owner, strict=True)), "controller": True}] if owner else []
+    references = (
+        [{**dict(zip(["apiVersion", "kind", "name"], owner, strict=True)), "controller": True}] if owner else []
+    )
     return {**item, "metadata": {**item["metadata"], "uid": "1", "ownerReferences": references}}
 
 
 def replica_set(name, replicas, owner="web", kind="Deployment"):
-    return stored({**deployment(replicas, name), "kind": "ReplicaSet"}, ARGO if kind == "Rollout" else "apps/v1", kind, owner)
+    return stored(
+        {**deployment(replicas, name), "kind": "ReplicaSet"}, ARGO if kind == "Rollout" else "apps/v1", kind, owner
+    )
 
 
 def usage(name, cpu):
@@ -37,8 +44,14 @@ def usage(name, cpu):
 
 
 def pod(owner):
-    made = build.meta(build.bare_pod(owner + "-1", "shop", **CONTAINERS), labels={"app": "web", "pod-template-hash": "5d"})
-    made["status"] = {"phase": "Running", "startTime": "2026-12-01T06:00:00Z", "conditions": [{"type": "Ready", "status": "True"}]}
+    made = build.meta(
+        build.bare_pod(owner + "-1", "shop", **CONTAINERS), labels={"app": "web", "pod-template-hash": "5d"}
+    )
+    made["status"] = {
+        "phase": "Running",
+        "startTime": "2026-12-01T06:00:00Z",
+        "conditions": [{"type": "Ready", "status": "True"}],
+    }
     return build.owned(made, "ReplicaSet", owner + "-5d", uid=owner)
 
 
@@ -51,10 +64,23 @@ def autoscaler(name="web", version="apps/v1", source=None, metric=None, kind="De
 
 
 def scaled(annotation=None, value="true", trigger="kafka", last="07:00:00", **spec):
-    return thing("keda.sh/v1alpha1", "ScaledObject", "web", annotation and {"annotations": {"autoscaling.keda.sh/" + annotation: value}},
-                 spec={"scaleTargetRef": {"name": "web"}, **spec, "triggers": [{"type": trigger, "metadata": {
-                     "topic": "a", "queueName": "jobs:high", "value": "10", "activationLagThreshold": "5"}}]},
-                 status={"lastActiveTime": f"2026-12-01T{last}Z"})
+    return thing(
+        "keda.sh/v1alpha1",
+        "ScaledObject",
+        "web",
+        annotation and {"annotations": {"autoscaling.keda.sh/" + annotation: value}},
+        spec={
+            "scaleTargetRef": {"name": "web"},
+            **spec,
+            "triggers": [
+                {
+                    "type": trigger,
+                    "metadata": {"topic": "a", "queueName": "jobs:high", "value": "10", "activationLagThreshold": "5"},
+                }
+            ],
+        },
+        status={"lastActiveTime": f"2026-12-01T{last}Z"},
+    )
 
 
 def lag(value, name="s0-kafka-a"):
@@ -81,18 +107,31 @@ class Targets(unittest.TestCase):
 
     def test_keda(self):
         for keda, replicas, value, want in [
-                (scaled(), 0, 6, 1), (scaled(), 0, 5, 0), (scaled(), 2, 5, 0), (scaled(last="07:58:00"), 2, 5, 1),
-                (scaled(minReplicaCount=1), 2, 0, 1), (scaled(minReplicaCount=3, idleReplicaCount=0), 0, 6, 3),
-                (scaled("paused"), 2, 40, 2), (scaled("paused", "false"), 2, 40, 4), (scaled("paused-replicas", "7"), 2, 0, 7),
-                (scaled("paused-scale-out"), 2, 40, 2), (scaled("paused-scale-in"), 2, 0, 2), (scaled("force-activation"), 0, 0, 1)]:
+            (scaled(), 0, 6, 1),
+            (scaled(), 0, 5, 0),
+            (scaled(), 2, 5, 0),
+            (scaled(last="07:58:00"), 2, 5, 1),
+            (scaled(minReplicaCount=1), 2, 0, 1),
+            (scaled(minReplicaCount=3, idleReplicaCount=0), 0, 6, 3),
+            (scaled("paused"), 2, 40, 2),
+            (scaled("paused", "false"), 2, 40, 4),
+            (scaled("paused-replicas", "7"), 2, 0, 7),
+            (scaled("paused-scale-out"), 2, 40, 2),
+            (scaled("paused-scale-in"), 2, 0, 2),
+            (scaled("force-activation"), 0, 0, 1),
+        ]:
             with self.subTest(keda=keda, replicas=replicas, value=value):
                 self.assertEqual(self.answer([keda, deployment(replicas), lag(value)])["to"], want)
 
     def test_names_of_triggers(self):
-        self.assertEqual(self.answer([scaled(trigger="rabbitmq"), deployment(2), lag(40, "s0-rabbitmq-jobs-3Ahigh")])["to"], 4)
+        self.assertEqual(
+            self.answer([scaled(trigger="rabbitmq"), deployment(2), lag(40, "s0-rabbitmq-jobs-3Ahigh")])["to"], 4
+        )
         objects = [scaled(trigger="novel"), deployment(2), lag(40, "s0-novel")]
         self.assertIn("add the HorizontalPodAutoscaler keda-hpa-web", run(objects, "explain").stderr)
-        self.assertEqual(self.answer([*objects, autoscaler("keda-hpa-web", source="External", metric="s0-novel")])["to"], 4)
+        self.assertEqual(
+            self.answer([*objects, autoscaler("keda-hpa-web", source="External", metric="s0-novel")])["to"], 4
+        )
 
     def test_replay_wakes_and_sleeps(self):
         with tempfile.NamedTemporaryFile("w") as series:
@@ -123,7 +162,9 @@ class Targets(unittest.TestCase):
         other = [stored(deployment(1, "other")), replica_set("other-5d", 1, "other")]
         self.assertIn("also matches the pods of Deployment/other, which", run([*own, *other], "lint").stdout)
         self.assertIn("also matches the pods of Deployment/other, which", run([*own, other[1]], "lint").stdout)
-        self.assertIn("also matches other-1 (Deployment/other), which", run([*own, *other, pod("other")], "lint").stdout)
+        self.assertIn(
+            "also matches other-1 (Deployment/other), which", run([*own, *other, pod("other")], "lint").stdout
+        )
 
     def test_what_an_operator_owns_is_no_overlap(self):
         app = stored({**deployment(1, "app"), "apiVersion": "example.test/v1", "kind": "App"})
@@ -158,7 +199,13 @@ class Targets(unittest.TestCase):
 
     def test_status_that_says_it_fails(self):
         def with_status(reason, name="web"):
-            condition = {"type": "ScalingActive", "status": "False", "reason": reason, "message": "no API", "lastTransitionTime": NOW}
+            condition = {
+                "type": "ScalingActive",
+                "status": "False",
+                "reason": reason,
+                "message": "no API",
+                "lastTransitionTime": NOW,
+            }
             return {**autoscaler(name), "status": {"currentReplicas": 1, "conditions": [condition]}}
 
         own, quote = [stored(deployment(1)), pod("web")], f"not scaling since {NOW}: FailedGetResourceMetric (no API)"
@@ -168,12 +215,18 @@ class Targets(unittest.TestCase):
         self.assertEqual((got.returncode, got.stderr), (0, ""))
         self.assertIn("shop/web: " + quote, " ".join(got.stdout.split()))
         self.assertEqual(self.answer(broken)["statusFailure"]["reason"], "FailedGetResourceMetric")
-        self.assertRegex(" ".join(run([*broken, usage("web-1", "1600m")], "explain").stdout.split()), "probably scales from 1 to 2.*its status: not scaling")
+        self.assertRegex(
+            " ".join(run([*broken, usage("web-1", "1600m")], "explain").stdout.split()),
+            "probably scales from 1 to 2.*its status: not scaling",
+        )
         self.assertIn(quote, run([*broken, autoscaler("other", target="other")], "explain").stderr)
         self.assertEqual(run([with_status("ScalingDisabled"), *own], "lint").stdout, "")
 
     def test_lists_of_the_api_server(self):
-        cpu = {"type": "Resource", "resource": {"name": "cpu", "target": {"type": "Utilization", "averageUtilization": 40}}}
+        cpu = {
+            "type": "Resource",
+            "resource": {"name": "cpu", "target": {"type": "Utilization", "averageUtilization": 40}},
+        }
         for version, target in ("v2", {"metrics": [cpu]}), ("v1", {"targetCPUUtilizationPercentage": 40}):
             item = {"metadata": autoscaler()["metadata"], "spec": {**autoscaler()["spec"], **target}}
             listed = {"kind": "HorizontalPodAutoscalerList", "apiVersion": "autoscaling/" + version, "items": [item]}
@@ -182,15 +235,36 @@ class Targets(unittest.TestCase):
     def test_adapter_with_only_v1beta1(self):
         group = "custom.metrics.k8s.io"
         answers = {
-            "*horizontalpod*": {"apiVersion": "v1", "kind": "List",
-                                "items": [autoscaler(source="Pods", metric="rps"), deployment(1), pod("web")]},
-            f"*{group}/v1beta1/*": {"apiVersion": group + "/v1beta1", "kind": "MetricValueList", "items": [{
-                "describedObject": {"kind": "Pod", "namespace": "shop", "name": "web-1"},
-                "metricName": "rps", "timestamp": NOW, "value": "30"}]},
-            f"*{group}' '*": {"apiVersion": "v1", "kind": "APIGroup", "name": group, "versions": [{"version": "v1beta1"}]}}
+            "*horizontalpod*": {
+                "apiVersion": "v1",
+                "kind": "List",
+                "items": [autoscaler(source="Pods", metric="rps"), deployment(1), pod("web")],
+            },
+            f"*{group}/v1beta1/*": {
+                "apiVersion": group + "/v1beta1",
+                "kind": "MetricValueList",
+                "items": [
+                    {
+                        "describedObject": {"kind": "Pod", "namespace": "shop", "name": "web-1"},
+                        "metricName": "rps",
+                        "timestamp": NOW,
+                        "value": "30",
+                    }
+                ],
+            },
+            f"*{group}' '*": {
+                "apiVersion": "v1",
+                "kind": "APIGroup",
+                "name": group,
+                "versions": [{"version": "v1beta1"}],
+            },
+        }
         with tempfile.TemporaryDirectory() as folder:
             kubectl = pathlib.Path(folder, "kubectl")
-            kubectl.write_text('#!/bin/sh\ncase "$* " in\n' + "".join(
-                f"{words}) echo '{json.dumps(answer)}' ;;\n" for words, answer in answers.items()) + "*) exit 1 ;;\nesac\n")
+            kubectl.write_text(
+                '#!/bin/sh\ncase "$* " in\n'
+                + "".join(f"{words}) echo '{json.dumps(answer)}' ;;\n" for words, answer in answers.items())
+                + "*) exit 1 ;;\nesac\n"
+            )
             kubectl.chmod(0o755)
             self.assertEqual(self.answer([], env={**os.environ, "PATH": folder})["to"], 3)

@@ -16,7 +16,9 @@ def node(name: str, kubelet: str = "") -> Object:
 
 
 def pod(name: str, on: str = "", namespace: str = "shop", image: str = "web", cpu: str = "1") -> Object:
-    return owned(bare_pod(name, namespace, cpu, {"name": "main", "image": image}, nodeName=on), "ReplicaSet", "web", uid="u")
+    return owned(
+        bare_pod(name, namespace, cpu, {"name": "main", "image": image}, nodeName=on), "ReplicaSet", "web", uid="u"
+    )
 
 
 def listed(items: list[Object], kind: str = "List", metadata: Object | None = None) -> str:
@@ -38,7 +40,13 @@ class InputCase(unittest.TestCase):
 
     def tightfit(self, words: str, *more: str, status: int | None = 0) -> subprocess.CompletedProcess[str]:
         """PATH has the test's bin only, so no real kubectl can run."""
-        done = launch(*words.split(), *more, cwd=self.folder, env={**os.environ, "PATH": str(self.folder / "bin")}, encoding="utf-8")
+        done = launch(
+            *words.split(),
+            *more,
+            cwd=self.folder,
+            env={**os.environ, "PATH": str(self.folder / "bin")},
+            encoding="utf-8"
+        )
         if status is not None:
             self.assertEqual(done.returncode, status, done)
         return done

@@ -45,7 +45,9 @@ class Files(InputCase):
         self.write("1", listed(PODS[:1], "PodList", {"resourceVersion": "7", "continue": "x"}))
         self.write("2", listed(PODS[1:], "PodList", {"resourceVersion": "7"}))
         for command in WHOLE_CLUSTER:
-            self.assertIn("last page is missing", self.tightfit(command + " -f n -f 1 --assume-complete", status=3).stderr)
+            self.assertIn(
+                "last page is missing", self.tightfit(command + " -f n -f 1 --assume-complete", status=3).stderr
+            )
         self.assert_whole("-f n -f 2 -f 1")
         for flag in ("", "--redact"):
             self.write("saved", self.tightfit("snapshot -f n -f 1 " + flag).stdout)
@@ -74,7 +76,9 @@ class Files(InputCase):
         self.assertIn("complete: false", self.tightfit("drain -f c -o yaml").stdout)
         self.assertIn("probably incomplete", self.tightfit("nodes -f c -o csv").stderr)
         self.assertIn("probably incomplete", self.tightfit("simulate --from-empty -f c -o html").stdout)
-        self.assertIn("cannot pass", self.tightfit("simulate --from-empty -f c --fail-on podsWaiting>0", status=3).stderr)
+        self.assertIn(
+            "cannot pass", self.tightfit("simulate --from-empty -f c --fail-on podsWaiting>0", status=3).stderr
+        )
         self.tightfit("simulate --from-empty -f c --fail-on podsWaiting>0 --assume-complete")
 
     def test_some_namespaces(self):
@@ -114,7 +118,9 @@ class Files(InputCase):
         mark = "==== {} logs for container main of pod shop/web-1 ====\n"
         logs = mark.format("START") + json.dumps(pod("logged", "ash")) + '\n{"open\n' + mark.format("END")
         others = listed([], "EventList") + listed([], "ReplicationControllerList")
-        parts = [listed(NODES, "NodeList")] + [others + listed(pods, "PodList") + logs for pods in (PODS[:1], PODS[1:], [], [])]
+        parts = [listed(NODES, "NodeList")] + [
+            others + listed(pods, "PodList") + logs for pods in (PODS[:1], PODS[1:], [], [])
+        ]
         for end in ("\n", "\r\n"):
             self.write("dump", "".join(parts).replace("\n", end))
             self.assert_whole("-f dump")
@@ -163,7 +169,9 @@ class Clusters(InputCase):
         def say(text):
             return "printf %s " + shlex.quote(text)
 
-        errors = "".join(f'Error from server (Forbidden): {kind} is forbidden: User "dev" cannot list it\n' for kind in forbidden)
+        errors = "".join(
+            f'Error from server (Forbidden): {kind} is forbidden: User "dev" cannot list it\n' for kind in forbidden
+        )
         self.write("bin/kubectl", f"""#!/bin/sh
 case "$*" in
 */version*) {say(json.dumps({"major": "1", "minor": "35+"}))};;
@@ -225,5 +233,8 @@ esac
     def test_unsupported_release(self):
         for release, nearest in (("1.29", "1.34"), ("1.50", "1.38")):
             self.write("c", listed([node("ash", f"v{release}.0"), node("oak")] + PODS))
-            self.assertRegex(self.unwrapped("explain web-1 -f c"), f"^shop/web-1 .* note: rules of Kubernetes {nearest}; the cluster runs {release}")
+            self.assertRegex(
+                self.unwrapped("explain web-1 -f c"),
+                f"^shop/web-1 .* note: rules of Kubernetes {nearest}; the cluster runs {release}",
+            )
             self.assertEqual(self.semantics("-f c"), "k8s-" + nearest)

@@ -1,5 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The example's jobs, as other programs export them. Each gives the clean table's result, or a message that names the cause."""
+"""The example's jobs, as other programs export them.
+
+Each gives the clean table's result, or a message that names the cause.
+"""
+
 import csv
 import datetime
 import io
@@ -19,41 +23,84 @@ def example_jobs():
             start, seconds = datetime.datetime.fromisoformat(row["start"]), int(row["duration"])
             milli = int(row["cpu"][:-1]) if row["cpu"].endswith("m") else 1000 * int(row["cpu"])
             mebi = int(row["memory"][:-2]) * (1024 if row["memory"].endswith("Gi") else 1)
-            yield row | {"at": start, "end": start + datetime.timedelta(seconds=seconds), "seconds": seconds, "cores": milli / 1000,
-                         "milli": milli, "mebi": mebi, "gibi": mebi / 1024, "h": seconds // 3600, "m": seconds // 60 % 60, "s": seconds % 60,
-                         "late": start + datetime.timedelta(seconds=seconds + 900),
-                         "ms": int(start.timestamp()) * 1000, "serial": 25569 + start.timestamp() / 86400, "days": seconds / 86400}
+            yield row | {
+                "at": start,
+                "end": start + datetime.timedelta(seconds=seconds),
+                "seconds": seconds,
+                "cores": milli / 1000,
+                "milli": milli,
+                "mebi": mebi,
+                "gibi": mebi / 1024,
+                "h": seconds // 3600,
+                "m": seconds // 60 % 60,
+                "s": seconds % 60,
+                "late": start + datetime.timedelta(seconds=seconds + 900),
+                "ms": int(start.timestamp()) * 1000,
+                "serial": 25569 + start.timestamp() / 86400,
+                "days": seconds / 86400,
+            }
 
 
 def table(heading, cells, separator=","):
     text = io.StringIO()
-    csv.writer(text, delimiter=separator).writerows([heading.split("|"), *(cells.format(**job).split("|") for job in example_jobs())])
+    csv.writer(text, delimiter=separator).writerows(
+        [heading.split("|"), *(cells.format(**job).split("|") for job in example_jobs())]
+    )
     return text.getvalue()
 
 
 REST, SAME = "|cpu|memory|count", "|{cpu}|{memory}|{count}"
 CLOCK = "{h:02}:{m:02}:{s:02}"
 READABLE = {
-    "sacct -P": ("JobID|JobName|Submit|Start|End|ReqCPUS|ReqMem|State|count",
-                 "7|{name}|{at:%FT%T}|{at:%FT%T}|{end:%FT%T}|{cores}|{mebi}M|COMPLETED|{count}", "|"),
-    "sacct with days": ("JobName|Submit|Elapsed|NCPUS|ReqMem|count", "{name}|{at:%FT%T}|0-" + CLOCK + "|{cores}|{gibi}Gn|{count}", "|"),
-    "sacct in seconds": ("JobName|Start|ElapsedRaw|AllocCPUS|ReqMem|count", "{name}|{at:%FT%T}|{seconds}|{cores}|{mebi}M|{count}"),
+    "sacct -P": (
+        "JobID|JobName|Submit|Start|End|ReqCPUS|ReqMem|State|count",
+        "7|{name}|{at:%FT%T}|{at:%FT%T}|{end:%FT%T}|{cores}|{mebi}M|COMPLETED|{count}",
+        "|",
+    ),
+    "sacct with days": (
+        "JobName|Submit|Elapsed|NCPUS|ReqMem|count",
+        "{name}|{at:%FT%T}|0-" + CLOCK + "|{cores}|{gibi}Gn|{count}",
+        "|",
+    ),
+    "sacct in seconds": (
+        "JobName|Start|ElapsedRaw|AllocCPUS|ReqMem|count",
+        "{name}|{at:%FT%T}|{seconds}|{cores}|{mebi}M|{count}",
+    ),
     "sacct with a queue": ("JobName|Submit|End|Elapsed" + REST, "{name}|{start}|{late:%FT%T}|" + CLOCK + SAME),
-    "Spark's history": ("App Name|startTime|endTime|spark.executor.cores|spark.executor.memory|spark.executor.instances",
-                        "{name}|{at:%FT%T}.000GMT|{end:%FT%T}.000GMT|{cores}|{mebi}m|{count}"),
-    "other uses of known headings": ("name|start|duration|cpu|memory|count|queued|created",
-                                     "{name}|{ms}|{seconds}|{cores}|{gibi}Gi|{count}|30|by a schedule"),
-    "Spark in ms": ("appName|startTimeEpoch|durationMs|cores|mem|executors", "{name}|{ms}|{seconds}000|{cores}|{gibi}g|{count}"),
-    "GitHub Actions": ("name|created_at|started_at|completed_at|vCPU|RAM|pods", "{name}|{start}|{start}|{end:%FT%TZ}|{cores}|{gibi} GiB|{count}"),
-    "GitLab": ("id|name|started_at|finished_at|duration|cpu_requests|memory_requests|parallelism",
-               "#12|{name}|{at:%F %T} UTC|{end:%F %T} UTC|{seconds}.0" + SAME),
+    "Spark's history": (
+        "App Name|startTime|endTime|spark.executor.cores|spark.executor.memory|spark.executor.instances",
+        "{name}|{at:%FT%T}.000GMT|{end:%FT%T}.000GMT|{cores}|{mebi}m|{count}",
+    ),
+    "other uses of known headings": (
+        "name|start|duration|cpu|memory|count|queued|created",
+        "{name}|{ms}|{seconds}|{cores}|{gibi}Gi|{count}|30|by a schedule",
+    ),
+    "Spark in ms": (
+        "appName|startTimeEpoch|durationMs|cores|mem|executors",
+        "{name}|{ms}|{seconds}000|{cores}|{gibi}g|{count}",
+    ),
+    "GitHub Actions": (
+        "name|created_at|started_at|completed_at|vCPU|RAM|pods",
+        "{name}|{start}|{start}|{end:%FT%TZ}|{cores}|{gibi} GiB|{count}",
+    ),
+    "GitLab": (
+        "id|name|started_at|finished_at|duration|cpu_requests|memory_requests|parallelism",
+        "#12|{name}|{at:%F %T} UTC|{end:%F %T} UTC|{seconds}.0" + SAME,
+    ),
     "Jenkins": ("fullDisplayName|timestamp|duration" + REST, "{name}|{ms}|{h} hr {m} min {s} sec" + SAME),
     "ISO 8601": ("workflow|startedAt|duration" + REST, "{name}|{start}|PT{h}H{m}M{s}S" + SAME),
     "PowerShell": ("Name|StartTime|Duration" + REST, "{name}|{at:%m/%d/%Y %I:%M:%S %p}|0." + CLOCK + SAME),
-    "pandas": ("|task_id|start_date|runtime|cpu_millicores|mem_mib|replicas", "0|{name}|{at}|0 days " + CLOCK + "|{milli}|{mebi}|{count}"),
+    "pandas": (
+        "|task_id|start_date|runtime|cpu_millicores|mem_mib|replicas",
+        "0|{name}|{at}|0 days " + CLOCK + "|{milli}|{mebi}|{count}",
+    ),
     "a time of day": ("name|start|time|duration" + REST, "{name}|{at:%F}|{at:%T}|{seconds}" + SAME),
     "one date for two times": ("Job|Date|Start|End" + REST, "{name}|{at:%d.%m.%Y}|{at:%T}|{end:%T}" + SAME, ";"),
-    "two dates": ("Job|Start Date|Start Time|End Date|End Time" + REST, "{name}|{at:%F}|{at:%T}|{end:%F}|{end:%T}" + SAME, "\t"),
+    "two dates": (
+        "Job|Start Date|Start Time|End Date|End Time" + REST,
+        "{name}|{at:%F}|{at:%T}|{end:%F}|{end:%T}" + SAME,
+        "\t",
+    ),
 }
 DOUBTFUL = {
     "sacct -X": ("JobID|Start|Elapsed" + REST, "7.batch|{start}|" + CLOCK + SAME),
@@ -79,7 +126,17 @@ DOUBTFUL = {
 def simulate(text, *words):
     with tempfile.TemporaryDirectory() as folder:
         pathlib.Path(folder, "jobs").write_text(text)
-        return launch("simulate", "-f", EXAMPLE / "cluster.json", "--trace=jobs", "--runs=1", "--assume-complete", "-ojson", *words, cwd=folder)
+        return launch(
+            "simulate",
+            "-f",
+            EXAMPLE / "cluster.json",
+            "--trace=jobs",
+            "--runs=1",
+            "--assume-complete",
+            "-ojson",
+            *words,
+            cwd=folder
+        )
 
 
 class Exports(unittest.TestCase):
@@ -97,7 +154,9 @@ class Exports(unittest.TestCase):
     def test_these_are_refused_or_doubted_with_their_cause(self):
         stray = (EXAMPLE / "jobs.csv").read_text() + "old,2026-11-02T00:00:00Z,60,1,1Gi,1\n"
         texts = {cause: table(*form) for cause, form in DOUBTFUL.items()}
-        for cause, text in (texts | {"the 1 job before it": stray, "no history": (EXAMPLE / "cluster.json").read_text()}).items():
+        for cause, text in (
+            texts | {"the 1 job before it": stray, "no history": (EXAMPLE / "cluster.json").read_text()}
+        ).items():
             with self.subTest(cause):
                 self.assertRegex(simulate(text, "--duration=1m").stderr, r"(error: jobs:\d+:|not sure:).*" + cause)
 
@@ -107,4 +166,7 @@ class Exports(unittest.TestCase):
         self.assertEqual(*(json.loads(simulate(each).stdout)["now"]["nodeHours"] for each in (clean, stuck)))
 
     def test_the_answer_names_the_columns(self):
-        self.assertRegex(simulate(table(*READABLE["sacct -P"]), "-otable").stdout.replace("\n", " "), '"ReqCPUS" as cpu.*leaves out "JobID", +"State"')
+        self.assertRegex(
+            simulate(table(*READABLE["sacct -P"]), "-otable").stdout.replace("\n", " "),
+            '"ReqCPUS" as cpu.*leaves out "JobID", +"State"',
+        )

@@ -31,8 +31,13 @@ def program() -> pathlib.Path:
     return built("bin/tightfit", "tightfit_cli")
 
 
-def launch(*words: str | pathlib.Path, tightfit: str | pathlib.Path = "", **options: Any) -> "subprocess.CompletedProcess[Any]":
-    """Takes the options of subprocess.run. By default the program runs in ROOT, reads nothing, and its output is returned as text."""
+def launch(
+    *words: str | pathlib.Path, tightfit: str | pathlib.Path = "", **options: Any
+) -> "subprocess.CompletedProcess[Any]":
+    """Takes the options of subprocess.run.
+
+    By default the program runs in ROOT, reads nothing, and its output is returned as text.
+    """
     defaults: dict[str, Any] = {"cwd": ROOT, "stdout": subprocess.PIPE, "stderr": subprocess.PIPE, "text": True}
     if options.get("input") is None:
         defaults["stdin"] = subprocess.DEVNULL
@@ -44,7 +49,10 @@ def start(*words: str, **options: Any) -> "subprocess.Popen[bytes]":
 
 
 def bash(script: str, cwd: str | pathlib.Path, stand_ins: str | pathlib.Path) -> "subprocess.CompletedProcess[str]":
-    """Runs a script up to its first failure. PATH begins with the folder `stand_ins`, and then has the built executable."""
+    """Runs a script up to its first failure.
+
+    PATH begins with the folder `stand_ins`, and then has the built executable.
+    """
     path = os.pathsep.join([str(stand_ins), str(program().parent), os.environ["PATH"]])
     return subprocess.run(["bash", "-eo", "pipefail", "-c", script], cwd=cwd, env={**os.environ, "PATH": path},
                           stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)

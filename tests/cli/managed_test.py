@@ -15,8 +15,14 @@ def setting(kind="MostAllocated", resources=RESOURCES, **more):
 
 def forms(value):
     """With the path of the value: alone, in a request, and in the answer of describe-cluster."""
-    return [("", json.dumps(value, indent=1)), ("kubeSchedulerConfig.", "name: shop\nkubeSchedulerConfig: " + json.dumps(value)),
-            ("cluster.kubeSchedulerConfig.", json.dumps({"cluster": {"name": "shop", "kubeSchedulerConfig": value}}, indent=1))]
+    return [
+        ("", json.dumps(value, indent=1)),
+        ("kubeSchedulerConfig.", "name: shop\nkubeSchedulerConfig: " + json.dumps(value)),
+        (
+            "cluster.kubeSchedulerConfig.",
+            json.dumps({"cluster": {"name": "shop", "kubeSchedulerConfig": value}}, indent=1),
+        ),
+    ]
 
 
 def problems(text, *words):
@@ -29,19 +35,24 @@ class Eks(unittest.TestCase):
         for _, text in forms(setting()):
             self.assertEqual(problems(text), (0, []))
             self.assertEqual(problems(text, "--target", "eks"), (0, []))
-            compared = document(SPREAD_OUT, "compare", "default", "MostAllocated", "config", config=text)["configurations"]
+            compared = document(SPREAD_OUT, "compare", "default", "MostAllocated", "config", config=text)[
+                "configurations"
+            ]
             self.assertEqual([each["runs"][0]["nodesUsed"] for each in compared], [3, 1, 1])
-            self.assertIn("1 of 3 nodes would be used", said(SPREAD_OUT, "simulate", "--from-empty", "-c", "config", config=text))
+            self.assertIn(
+                "1 of 3 nodes would be used", said(SPREAD_OUT, "simulate", "--from-empty", "-c", "config", config=text)
+            )
 
     def test_problems_name_the_fields_of_the_file(self):
         strategy = "nodeResourcesFit.scoringStrategy"
         shape = {"shape": [{"utilization": 0, "score": 0}, {"utilization": 100, "score": 10}]}
         for value, rule, field in (
-                (setting("MostAlocated"), "not-supported", strategy + ".type"),
-                (setting("RequestedToCapacityRatio", requestedToCapacityRatio=shape), "target-eks", strategy + ".type"),
-                (setting(resources=[{"name": "cpu", "weight": 0}]), "target-eks", strategy + ".resources[0].weight"),
-                ({"nodeResourcesFit": {"ignoredResources": ["a.io/b"]}}, "target-eks", "nodeResourcesFit.ignoredResources"),
-                ({"nodeResourceFit": {}}, "unknown-field", "nodeResourceFit")):
+            (setting("MostAlocated"), "not-supported", strategy + ".type"),
+            (setting("RequestedToCapacityRatio", requestedToCapacityRatio=shape), "target-eks", strategy + ".type"),
+            (setting(resources=[{"name": "cpu", "weight": 0}]), "target-eks", strategy + ".resources[0].weight"),
+            ({"nodeResourcesFit": {"ignoredResources": ["a.io/b"]}}, "target-eks", "nodeResourcesFit.ignoredResources"),
+            ({"nodeResourceFit": {}}, "unknown-field", "nodeResourceFit"),
+        ):
             for path, text in forms(value):
                 with self.subTest(text):
                     status, found = problems(text)
@@ -57,7 +68,10 @@ class Eks(unittest.TestCase):
         self.assertIn("[target-eks]", run(SPREAD_OUT, "compare", "config", config=text).stderr)
 
     def test_a_whole_configuration_under_the_same_key_is_not_of_eks(self):
-        text = "kubeSchedulerConfig:\n  apiVersion: kubescheduler.config.k8s.io/v1\n  kind: KubeSchedulerConfiguration\n  parallelism: 4\n"
+        text = (
+            "kubeSchedulerConfig:\n  apiVersion: kubescheduler.config.k8s.io/v1\n  kind: KubeSchedulerConfiguration\n "
+            " parallelism: 4\n"
+        )
         self.assertEqual(problems(text)[0], 0)
 
     def test_the_last_line_of_a_suggestion_is_the_setting(self):

@@ -21,7 +21,12 @@ def scaled(name="web", replicas=None):
 
 def scaled_object(**spec):
     triggers = [{"type": "cpu", "metricType": "Utilization", "metadata": {"value": "60"}}]
-    return thing("keda.sh/v1alpha1", "ScaledObject", "web", spec={"scaleTargetRef": {"name": "web"}, "triggers": triggers, **spec})
+    return thing(
+        "keda.sh/v1alpha1",
+        "ScaledObject",
+        "web",
+        spec={"scaleTargetRef": {"name": "web"}, "triggers": triggers, **spec},
+    )
 
 
 def ask_live(words, **lists):
@@ -30,18 +35,31 @@ def ask_live(words, **lists):
         folder = pathlib.Path(name)
         for file, items in lists.items():
             (folder / file).write_text(listing(items))
-        (folder / "kubectl").write_text('#!/bin/sh\ncase "$*" in *nodes,*) cat all;; *horizontalpod*) cat hpa;; *rollouts*) cat argo;; *) exit 1;; esac\n')
+        (folder / "kubectl").write_text(
+            '#!/bin/sh\ncase "$*" in *nodes,*) cat all;; *horizontalpod*) cat hpa;; *rollouts*) cat argo;; *) exit 1;;'
+            ' esac\n'
+        )
         (folder / "kubectl").chmod(0o755)
         return launch(*words, cwd=folder, env={"PATH": name + os.pathsep + os.defpath})
 
 
 class Autoscalers(Case):
     def update(self, manifests, items=CLUSTER):
-        [update] = document(items, "simulate", "--pods", "new", "--orders", "1", new=text(*manifests))["outcome"]["updates"]
+        [update] = document(items, "simulate", "--pods", "new", "--orders", "1", new=text(*manifests))["outcome"][
+            "updates"
+        ]
         return update
 
     def test_bounds_of_an_update(self):
-        for written, least, most, pods in (None, 5, 9, 5), (None, 1, 9, 2), (None, 1, 1, 1), (1, 3, 9, 3), (4, 3, 9, 4), (7, 1, 3, 3), (0, 3, 9, 0):
+        for written, least, most, pods in (
+            (None, 5, 9, 5),
+            (None, 1, 9, 2),
+            (None, 1, 1, 1),
+            (1, 3, 9, 3),
+            (4, 3, 9, 4),
+            (7, 1, 3, 3),
+            (0, 3, 9, 0),
+        ):
             with self.subTest(written=written, least=least, most=most):
                 new, own = scaled(replicas=written), autoscaler(least, most)
                 stored = meta(autoscaler(least, most), uid="u")
@@ -53,31 +71,54 @@ class Autoscalers(Case):
         note = "HorizontalPodAutoscaler {0} scales team/deployment/{0} from {1} to its minimum of 20"
         self.assertIn(note.format("web", 2), self.apply([scaled(), autoscaler(20, 30)], *GATE, status=1))
         self.assertIn(note.format("web", 2), self.apply([autoscaler(20, 30)], *GATE, status=1))
-        self.assertIn(note.format("cart", 1), self.apply([scaled("cart"), autoscaler(20, 30, "cart")], *GATE[:3], status=1))
-        self.assertEqual(run(CLUSTER, "compare", "default", "--pods", "new", *GATE[:3], new=text(scaled(), autoscaler(20, 30))).returncode, 1)
-        self.assertIn("its target runs in team; pass -n team", self.apply([workload("cart"), unnamed(autoscaler(20, 30))], *GATE[:3], status=3))
+        self.assertIn(
+            note.format("cart", 1), self.apply([scaled("cart"), autoscaler(20, 30, "cart")], *GATE[:3], status=1)
+        )
+        self.assertEqual(
+            run(
+                CLUSTER, "compare", "default", "--pods", "new", *GATE[:3], new=text(scaled(), autoscaler(20, 30))
+            ).returncode,
+            1,
+        )
+        self.assertIn(
+            "its target runs in team; pass -n team",
+            self.apply([workload("cart"), unnamed(autoscaler(20, 30))], *GATE[:3], status=3),
+        )
         self.apply([workload("cart")], *GATE[:3], items=[*CLUSTER, meta(autoscaler(20, 30), uid="u")])
         self.assertNotIn("minimum", self.apply([scaled(), autoscaler(20, 30)], "--replicas", "1", *GATE[:3]))
 
     def test_a_misspelt_target_fails_a_gate(self):
-        for field, value, status in ("kind", "Deploymnt", 3), ("apiVersion", "app/v1", 3), ("name", "wbe", 3), ("kind", "deployment", 1):
-            answer = self.apply([scaled(), changed(autoscaler(20, 30), f"spec.scaleTargetRef.{field}", value)], *GATE, status=status)
+        for field, value, status in (
+            ("kind", "Deploymnt", 3),
+            ("apiVersion", "app/v1", 3),
+            ("name", "wbe", 3),
+            ("kind", "deployment", 1),
+        ):
+            answer = self.apply(
+                [scaled(), changed(autoscaler(20, 30), f"spec.scaleTargetRef.{field}", value)], *GATE, status=status
+            )
             self.assertIn("scaleTargetRef" if status == 3 else "minimum of 20", answer)
 
     def test_a_written_count_drops_pods_first(self):
         manifests = [scaled(replicas=1), autoscaler(2, 9)]
         self.assertEqual(self.update(manifests)["leastAvailable"], 1)
-        self.assertIn("scales down team/deployment/web from 2 to 1 until its autoscaler raises it to 2.", self.apply(manifests))
+        self.assertIn(
+            "scales down team/deployment/web from 2 to 1 until its autoscaler raises it to 2.", self.apply(manifests)
+        )
 
     def test_scaled_object(self):
         keda = scaled_object(minReplicaCount=4)
         for written in None, 0:
             self.assertEqual(self.update([scaled(replicas=written), keda])["pods"], 4)
-        self.assertEqual(self.update([scaled(), meta(keda, annotations={"autoscaling.keda.sh/paused": "true"})])["pods"], 2)
+        self.assertEqual(
+            self.update([scaled(), meta(keda, annotations={"autoscaling.keda.sh/paused": "true"})])["pods"], 2
+        )
 
     def test_mistakes(self):
         slip = changed(autoscaler(1, 9), "spec.minReplica", 5)
-        self.assertIn("spec.minReplica: unknown field; did you mean minReplicas?", self.apply([scaled(), slip], *GATE, status=3))
+        self.assertIn(
+            "spec.minReplica: unknown field; did you mean minReplicas?", self.apply([scaled(), slip], *GATE, status=3)
+        )
         self.assertIn("did you mean minReplicas?", run([scaled()], "hpa", "lint", "-f", "new", new=text(slip)).stderr)
         # The server has taken this one, by the rules of its day.
         old = meta(changed(autoscaler(3, 9), "spec.scaleTargetRef.apiVersion", None), uid="u")
@@ -86,51 +127,96 @@ class Autoscalers(Case):
 
     def test_mistakes_in_a_scaled_object(self):
         for spec, words in (
-            ({"minReplicas": 20}, "did you mean minReplicaCount?"), ({"maxReplicas": 1}, "did you mean maxReplicaCount?"),
-            ({"minReplicaCount": "20"}, "expected a number"), ({"pollingInterval": "30s"}, "expected a number"),
-            ({"minReplicaCount": 200}, "above maxReplicaCount"), ({"minReplicaCount": 1, "idleReplicaCount": 1}, "below minReplicaCount"),
+            ({"minReplicas": 20}, "did you mean minReplicaCount?"),
+            ({"maxReplicas": 1}, "did you mean maxReplicaCount?"),
+            ({"minReplicaCount": "20"}, "expected a number"),
+            ({"pollingInterval": "30s"}, "expected a number"),
+            ({"minReplicaCount": 200}, "above maxReplicaCount"),
+            ({"minReplicaCount": 1, "idleReplicaCount": 1}, "below minReplicaCount"),
             ({"behavior": {}}, "belongs in spec.advanced.horizontalPodAutoscalerConfig"),
         ):
             self.assertIn(words, self.apply([scaled(), scaled_object(**spec)], *GATE, status=3))
             done = run([scaled()], "hpa", "lint", "--strict", "-f", "new", new=text(scaled_object(**spec)))
             self.assertEqual((done.returncode != 0, words in done.stderr), (True, True), done)
-        for key, value, words in ("pause-replicas", "20", "did you mean"), ("paused-replicas", "all", "must be a number"):
-            self.assertIn(words, self.apply([scaled(), meta(scaled_object(), annotations={"autoscaling.keda.sh/" + key: value})], *GATE, status=3))
+        for key, value, words in ("pause-replicas", "20", "did you mean"), (
+            "paused-replicas",
+            "all",
+            "must be a number",
+        ):
+            self.assertIn(
+                words,
+                self.apply(
+                    [scaled(), meta(scaled_object(), annotations={"autoscaling.keda.sh/" + key: value})],
+                    *GATE,
+                    status=3,
+                ),
+            )
         kafka = scaled_object(triggers=[{"type": "kafka", "metadata": {"topic": "a", "lagThreshhold": "500"}}])
         self.assertIn("it has no lagThreshold", run([scaled()], "hpa", "lint", "-f", "new", new=text(kafka)).stderr)
 
     def test_a_field_of_a_later_keda(self):
         new = [workload("cart"), scaled_object(teleport=True)]
-        self.assertIn("spec.teleport: unknown field (if it is new, --assume-complete accepts it)", self.apply(new, *GATE[:2], status=3))
+        self.assertIn(
+            "spec.teleport: unknown field (if it is new, --assume-complete accepts it)",
+            self.apply(new, *GATE[:2], status=3),
+        )
         self.assertIn("spec.teleport: unknown field", self.apply(new, *GATE[:3]))
 
     def test_bounds_need_no_known_trigger(self):
-        self.apply([scaled(), scaled_object(minReplicaCount=20, triggers=[{"type": "datadog", "metadata": {}}])], *GATE, status=1)
+        self.apply(
+            [scaled(), scaled_object(minReplicaCount=20, triggers=[{"type": "datadog", "metadata": {}}])],
+            *GATE,
+            status=1,
+        )
 
     def test_a_target_that_is_nowhere_fails_a_gate(self):
         elsewhere = meta(workload("cart"), namespace="default")
-        for manifests in ([scaled(), autoscaler(20, 30, "backend")], [scaled(), scaled_object(scaleTargetRef={"name": "backend"})],
-                          [workload("cart", kind="StatefulSet"), autoscaler(20, 30, "cart")], [scaled(), meta(autoscaler(20, 30), namespace="default")],
-                          [elsewhere, autoscaler(20, 30, "cart")], [autoscaler(20, 30, "backend")]):
-            self.assertIn("neither the input nor the manifests have a Deployment", self.apply(manifests, *GATE[:3], status=3))
-        self.assertIn("pass -n team", self.apply([workload("cart"), unnamed(autoscaler(20, 30, "cart"))], *GATE[:3], status=3))
+        for manifests in (
+            [scaled(), autoscaler(20, 30, "backend")],
+            [scaled(), scaled_object(scaleTargetRef={"name": "backend"})],
+            [workload("cart", kind="StatefulSet"), autoscaler(20, 30, "cart")],
+            [scaled(), meta(autoscaler(20, 30), namespace="default")],
+            [elsewhere, autoscaler(20, 30, "cart")],
+            [autoscaler(20, 30, "backend")],
+        ):
+            self.assertIn(
+                "neither the input nor the manifests have a Deployment", self.apply(manifests, *GATE[:3], status=3)
+            )
+        self.assertIn(
+            "pass -n team", self.apply([workload("cart"), unnamed(autoscaler(20, 30, "cart"))], *GATE[:3], status=3)
+        )
         self.apply([scaled(), autoscaler(1, 30, "idle")], *GATE, items=[*CLUSTER, meta(workload("idle", 0), uid="u")])
-        unread = changed(autoscaler(1, 30), "spec.scaleTargetRef", {"apiVersion": "example.com/v1", "kind": "Shop", "name": "s"})
+        unread = changed(
+            autoscaler(1, 30), "spec.scaleTargetRef", {"apiVersion": "example.com/v1", "kind": "Shop", "name": "s"}
+        )
         self.apply([scaled(), unread], *GATE)
 
     def test_patches_are_refused(self):
         for each in autoscaler(20, 30), scaled_object():
             patch = changed(each, "spec", {"minReplicas" if "minReplicas" in each["spec"] else "minReplicaCount": 20})
             for manifests in [patch], [scaled(), patch]:
-                self.assertRegex(self.apply(manifests, status=3), "error: new:.* team/web: spec.scaleTargetRef: required; if this is a patch")
+                self.assertRegex(
+                    self.apply(manifests, status=3),
+                    "error: new:.* team/web: spec.scaleTargetRef: required; if this is a patch",
+                )
 
     def test_a_strict_lint_does_not_pass_on_a_guessed_namespace(self):
-        for manifests in [unnamed(scaled()), unnamed(autoscaler(2, 6))], [unnamed(autoscaler(2, 6))], [unnamed(scaled_object())]:
+        for manifests in (
+            [unnamed(scaled()), unnamed(autoscaler(2, 6))],
+            [unnamed(autoscaler(2, 6))],
+            [unnamed(scaled_object())],
+        ):
             for words, status in ([], 0), (["--strict"], 1), (["--strict", "-n", "team"], 0):
                 done = run(CLUSTER, "hpa", "lint", "-f", "new", *words, new=text(*manifests))
-                self.assertEqual((done.returncode, "pass -n team" in " ".join((done.stderr + done.stdout).split())), (status, "-n" not in words), done)
+                self.assertEqual(
+                    (done.returncode, "pass -n team" in " ".join((done.stderr + done.stdout).split())),
+                    (status, "-n" not in words),
+                    done,
+                )
         self.assertEqual(run(CLUSTER, "validate", "default", "--strict").returncode, 0)
-        self.assertEqual(run(CLUSTER, "validate", "default", "--strict", "-f", "new", new=text(unnamed(scaled()))).returncode, 1)
+        self.assertEqual(
+            run(CLUSTER, "validate", "default", "--strict", "-f", "new", new=text(unnamed(scaled()))).returncode, 1
+        )
 
     def test_a_strict_lint_does_not_pass_without_an_autoscaler_that_it_left_out(self):
         done = run([scaled(), autoscaler(2, 6), autoscaler(7, 6, "cart")], "hpa", "lint", "--strict")
@@ -167,14 +253,25 @@ class Autoscalers(Case):
     def test_live_cluster(self):
         words, stored = ["simulate", "--pods", "new", *GATE], [meta(autoscaler(20, 30), uid="u")]
         self.assertEqual(ask_live(words, all=CLUSTER, hpa=stored, new=[scaled()]).returncode, 1)
-        self.apply([scaled()], *GATE, status=1, items=json.loads(ask_live(["snapshot"], all=CLUSTER, hpa=stored).stdout)["items"])
+        self.apply(
+            [scaled()],
+            *GATE,
+            status=1,
+            items=json.loads(ask_live(["snapshot"], all=CLUSTER, hpa=stored).stdout)["items"],
+        )
         for each in words, ["snapshot"]:
             done = ask_live(each, all=CLUSTER, new=[scaled()])
-            self.assertEqual((done.returncode, "HorizontalPodAutoscalers are not considered" in done.stderr), (0, True), done)
+            self.assertEqual(
+                (done.returncode, "HorizontalPodAutoscalers are not considered" in done.stderr), (0, True), done
+            )
 
     def test_a_live_cluster_is_asked_for_the_rollouts_of_its_pods(self):
         items = [*CLUSTER, meta(pod("cart-1", "a"), labels={"app": "cart", "rollouts-pod-template-hash": "5c8d7"})]
-        rollout = changed({**workload("cart"), "apiVersion": "argoproj.io/v1alpha1", "kind": "Rollout"}, "spec.strategy", {"blueGreen": {"activeService": "a"}})
+        rollout = changed(
+            {**workload("cart"), "apiVersion": "argoproj.io/v1alpha1", "kind": "Rollout"},
+            "spec.strategy",
+            {"blueGreen": {"activeService": "a"}},
+        )
         self.assertIn("blueGreen", ask_live(["snapshot"], all=items, argo=[meta(rollout, uid="u")]).stdout)
         self.assertIn("strategies of Rollouts are not considered", ask_live(["nodes"], all=items).stderr)
         self.assertNotIn("Rollouts", ask_live(["nodes"], all=CLUSTER).stderr)

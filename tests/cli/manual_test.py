@@ -29,8 +29,10 @@ class Manual(unittest.TestCase):
     def test_each_picture_is_what_the_program_draws(self):
         for picture, question in PICTURES.items():
             with self.subTest(picture):
-                self.assertTrue(ask(question).stdout.encode() == (ROOT / picture).read_bytes(),
-                                f"Redraw it in the repository's root: build/release/bin/tightfit {question} > {picture}")
+                self.assertTrue(
+                    ask(question).stdout.encode() == (ROOT / picture).read_bytes(),
+                    f"Redraw it in the repository's root: build/release/bin/tightfit {question} > {picture}",
+                )
 
     def test_plot_writes_an_image(self):
         image = ElementTree.fromstring(ask("plot -c configs/scheduler/most-allocated.yaml -o svg").stdout)

@@ -7,7 +7,6 @@ import tempfile
 import unittest
 from pathlib import Path
 
-
 ROOT = Path(__file__).resolve().parents[2]
 SHELL_TOOLS = ("cut", "dirname", "find", "grep", "mkdir", "realpath", "sed", "sort", "tail", "uname")
 

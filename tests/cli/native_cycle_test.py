@@ -25,7 +25,12 @@ def findings(entry, *words):
 
 class NativeCycle(unittest.TestCase):
     def test_all_nodes_are_scored(self):
-        for entry, is_native in [(", args: {mode: native}", True), ("", True), (", args: {mode: shadow}", False), (", args: {mode: 'off'}", False)]:
+        for entry, is_native in [
+            (", args: {mode: native}", True),
+            ("", True),
+            (", args: {mode: shadow}", False),
+            (", args: {mode: 'off'}", False),
+        ]:
             with self.subTest(entry):
                 answer = document(CLUSTER, "explain", "team/new-1", "--assume-complete", "-c", "c", c=config(entry))
                 self.assertEqual(answer["node"] == "n-299", is_native)

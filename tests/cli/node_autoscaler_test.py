@@ -1,5 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Why a node stays. The expected answers were read from the sources that the classes name; recordings_test.py has those of real runs."""
+"""Why a node stays.
+
+The expected answers were read from the sources that the classes name; recordings_test.py has those of real runs.
+"""
+
 import json
 import unittest
 
@@ -24,7 +28,9 @@ def budget(allowed, name="web", namespace="team", **spec):
 
 
 def autoscaler(version, *args):
-    return pod("scaler-1", "b", containers=[{"name": "c", "image": f"autoscaling/cluster-autoscaler:v{version}", "args": args}])
+    return pod(
+        "scaler-1", "b", containers=[{"name": "c", "image": f"autoscaling/cluster-autoscaler:v{version}", "args": args}]
+    )
 
 
 def pool(spec=None, **disruption):
@@ -81,17 +87,30 @@ class ClusterAutoscaler137At33c3f97(Rules):
         def devices(driver, count):
             return resource_slice(driver, driver, "a", [{"name": f"d{number}"} for number in range(count)])
 
-        results = [{"request": "gpu", "driver": "gpu.example", "pool": "a", "device": f"d{number}"} for number in range(3)]
-        claim = thing("resource.k8s.io/v1", "ResourceClaim", "gpus", status={"allocation": {"devices": {"results": results}}},
-                      spec={"devices": {"requests": [{"name": "gpu", "exactly": {"deviceClassName": "any", "count": 3}}]}})
-        have = devices("gpu.example", 4), devices("nic.example", 8), thing("resource.k8s.io/v1", "DeviceClass", "any", spec={})
+        results = [
+            {"request": "gpu", "driver": "gpu.example", "pool": "a", "device": f"d{number}"} for number in range(3)
+        ]
+        claim = thing(
+            "resource.k8s.io/v1",
+            "ResourceClaim",
+            "gpus",
+            status={"allocation": {"devices": {"results": results}}},
+            spec={"devices": {"requests": [{"name": "gpu", "exactly": {"deviceClassName": "any", "count": 3}}]}},
+        )
+        have = (
+            devices("gpu.example", 4),
+            devices("nic.example", 8),
+            thing("resource.k8s.io/v1", "DeviceClass", "any", spec={}),
+        )
         user = pod("train-1", "a", "DaemonSet", resourceClaims=[{"name": "gpus", "resourceClaimName": "gpus"}])
         self.assertEqual(self.check("NotUnderutilized", user, claim, *have)["utilization"]["value"], 0.75)
         self.check("", web(cpu="3"), *have)
         self.check("NotUnderutilized", web(cpu="3"), *have, autoscaler("1.34.5"))
 
     def test_a_terminating_pod_needs_a_place(self):
-        self.check("NoPlaceToMovePods", meta(web(), deletionTimestamp="2026-12-01T12:00:00Z"), pod("db-1", "b", cpu="4"))
+        self.check(
+            "NoPlaceToMovePods", meta(web(), deletionTimestamp="2026-12-01T12:00:00Z"), pod("db-1", "b", cpu="4")
+        )
 
     def test_all_blockers_of_a_pod_are_named(self):
         self.check("NotReplicated NotSafeToEvictAnnotation LocalStorageRequested NotEnoughPdb",
@@ -110,16 +129,24 @@ class ClusterAutoscaler137At33c3f97(Rules):
             return [each["rule"] for each in self.check("", web(), node("c"), *items)["competition"]]
 
         self.assertEqual(competition(web(name="web-2", on="c"), budget(1)), ["NotEnoughPdb"])
-        self.assertEqual(competition(web(name="web-2", on="c"), pod("db-1", "b", cpu="2001m"), budget(2)), ["NoPlaceToMovePods"])
+        self.assertEqual(
+            competition(web(name="web-2", on="c"), pod("db-1", "b", cpu="2001m"), budget(2)), ["NoPlaceToMovePods"]
+        )
         self.assertEqual(competition(pod("db-1", "b", cpu="3"), budget(1)), [])
 
     def test_rules_of_the_node(self):
-        self.check("ScaleDownDisabledAnnotation", web(), own=meta(node("a"), annotations={CA + "scale-down-disabled": "true"}))
+        self.check(
+            "ScaleDownDisabledAnnotation", web(), own=meta(node("a"), annotations={CA + "scale-down-disabled": "true"})
+        )
         self.check("ScaleDownDisabled", web(), flag="scale-down-enabled=false")
-        self.check("ScaleDownUnreadyDisabled", web(), own=node("a", ready="Unknown"), flag="scale-down-unready-enabled=false")
+        self.check(
+            "ScaleDownUnreadyDisabled", web(), own=node("a", ready="Unknown"), flag="scale-down-unready-enabled=false"
+        )
         self.check("NotAutoscaled", web(), own=node("a", {"node-role.kubernetes.io/control-plane": ""}))
         for least, rules in (1, "NodeGroupMinSizeReached"), (0, ""):
-            self.check(rules, web(), autoscaler("1.37.0", f"--nodes={least}:9:blue"), own=node("a", {"agentpool": "blue"}))
+            self.check(
+                rules, web(), autoscaler("1.37.0", f"--nodes={least}:9:blue"), own=node("a", {"agentpool": "blue"})
+            )
 
     def test_long_terminating_and_expendable_pods_do_not_count(self):
         self.check("", meta(web(owner="", cpu="4"), deletionTimestamp="2026-12-01T11:58:59Z"))
@@ -181,7 +208,9 @@ class KarpenterV1At2266468(Rules):
     labels = POOL
 
     def test_has_no_threshold_and_evicts_bare_pods_with_local_storage(self):
-        self.assertTrue(self.check("", web({SAFE: "false"}, owner="", cpu="4", volumes=SCRATCH), pool(), budget(1))["certain"])
+        self.assertTrue(
+            self.check("", web({SAFE: "false"}, owner="", cpu="4", volumes=SCRATCH), pool(), budget(1))["certain"]
+        )
 
     def test_do_not_disrupt(self):
         self.check("DoNotDisrupt", web(), own=meta(node("a", POOL), annotations={KEEP: "true"}))
@@ -199,7 +228,11 @@ class KarpenterV1At2266468(Rules):
     def test_rules_of_the_node(self):
         self.check("NotAutoscaled", web(), own=node("a"))
         self.check("NotInitialized", web(), own=node("a", {"karpenter.sh/nodepool": "general"}))
-        self.check("NotInitialized", web(), own=node("a", {"karpenter.sh/nodepool": "general", "karpenter.sh/registered": "true"}))
+        self.check(
+            "NotInitialized",
+            web(),
+            own=node("a", {"karpenter.sh/nodepool": "general", "karpenter.sh/registered": "true"}),
+        )
 
     def test_rules_of_the_pool(self):
         self.check("StaticNodePool", web(), {**pool(), "spec": {"replicas": 2}})
@@ -209,10 +242,14 @@ class KarpenterV1At2266468(Rules):
         self.check("", web(owner="DaemonSet"), pool(consolidationPolicy="WhenEmpty"))
 
     def test_budgets_of_the_pool(self):
-        self.check("NodePoolBudget", web(), pool(budgets=[{"nodes": "50%"}, {"nodes": "0", "reasons": ["Underutilized"]}]))
+        self.check(
+            "NodePoolBudget", web(), pool(budgets=[{"nodes": "50%"}, {"nodes": "0", "reasons": ["Underutilized"]}])
+        )
         self.check("NodePoolBudget", web(), pool(), node("c", POOL, ready="False"))
         self.check("", web(), pool(budgets=[{"nodes": "0", "reasons": ["Drifted"]}]))
-        self.assertFalse(self.check("", web(), budget(1), pool(budgets=[{"nodes": "0", "schedule": "@daily"}]))["certain"])
+        self.assertFalse(
+            self.check("", web(), budget(1), pool(budgets=[{"nodes": "0", "schedule": "@daily"}]))["certain"]
+        )
 
     def test_an_empty_list_of_budgets_is_no_limit(self):
         self.check("", web(), pool(budgets=[]), node("c", POOL, ready="False"))
@@ -221,7 +258,12 @@ class KarpenterV1At2266468(Rules):
         self.check("NodePoolNotFound", web(), meta(pool(), name="other"))
 
     def test_a_node_with_pods_needs_the_labels_of_its_price(self):
-        whole = {**POOL, "node.kubernetes.io/instance-type": "m5.large", "karpenter.sh/capacity-type": "spot", ZONE: "a"}
+        whole = {
+            **POOL,
+            "node.kubernetes.io/instance-type": "m5.large",
+            "karpenter.sh/capacity-type": "spot",
+            ZONE: "a",
+        }
         own = node("a", {key: value for key, value in whole.items() if key != ZONE})
         self.check("MissingLabel", web(), pool(), node("c", whole), own=own)
         self.check("", pool(), node("c", whole), own=own)
@@ -258,14 +300,18 @@ class KarpenterV1At2266468(Rules):
             self.check("", *items, node("c", POOL))
             self.check("", *items, flag="preference-policy=Ignore")
             found = document([node("a", POOL), node("b", POOL), *items], "drain")["nodeAutoscaling"]
-            self.assertEqual((found["removable"]["nodes"], found["workloads"][0]["workload"]), ([], "team/deployment/web"))
+            self.assertEqual(
+                (found["removable"]["nodes"], found["workloads"][0]["workload"]), ([], "team/deployment/web")
+            )
         fast = {"weight": 1, "preference": {"matchExpressions": [{"key": "fast", "operator": "Exists"}]}}
         choosy = web(affinity={"nodeAffinity": {PREFERRED: [fast]}})
         self.check("Preference", choosy, pool(), own=node("a", {**POOL, "fast": "true"}))
         self.assertIn("another kind", " ".join(self.check("", choosy, pool())["caveats"]))
 
     def test_a_node_whose_pods_fit_nowhere_may_be_replaced(self):
-        self.assertIn("cheaper", self.check("NoPlaceToMovePods", web(), pod("db-1", "b", cpu="4"), pool())["caveats"][0])
+        self.assertIn(
+            "cheaper", self.check("NoPlaceToMovePods", web(), pod("db-1", "b", cpu="4"), pool())["caveats"][0]
+        )
 
 
 class Limits(unittest.TestCase):
@@ -274,7 +320,9 @@ class Limits(unittest.TestCase):
     def check(self, sentence, labels, *more):
         items = [node("a", labels), pod("db-1", "a", cpu="3"), pod("web-1", cpu="3"), *more]
         self.assertIn("No new node comes for it. " + sentence, said(items, "explain", "web-1"))
-        self.assertEqual([each["message"] for each in document(items, "explain", "web-1")["exceededLimits"]], [sentence])
+        self.assertEqual(
+            [each["message"] for each in document(items, "explain", "web-1")["exceededLimits"]], [sentence]
+        )
         for words, waiting in (["--add-nodes", "auto"], 0), (["--duration", "1h", "--rollout-interval", "0"], 1):
             self.assertIn(sentence, said(items, "simulate", *words))
             outcome = document(items, "simulate", *words)["outcome"]
@@ -293,7 +341,11 @@ class Limits(unittest.TestCase):
     def test_a_limit_is_no_reason_if_another_group_helps_or_none_would(self):
         items = [node("a", {"agentpool": "general"}), pod("db-1", "a", cpu="3")]
         other = node("b", {"agentpool": "other"}), pod("db-2", "b", cpu="3")
-        for more, is_reason in ([pod("web-1", cpu="3")], True), ([pod("web-1", cpu="3"), *other], False), ([pod("web-1", cpu="5")], False):
+        for more, is_reason in (
+            ([pod("web-1", cpu="3")], True),
+            ([pod("web-1", cpu="3"), *other], False),
+            ([pod("web-1", cpu="5")], False),
+        ):
             answer = document([*items, *more], "explain", "web-1", "--autoscaler-flag", "nodes=0:1:general")
             self.assertEqual("exceededLimits" in answer, is_reason)
 
@@ -305,24 +357,42 @@ class Commands(unittest.TestCase):
                  pod("api-1", "c"), pod("api-2", "d", cpu="2400m")]
         found = document(items, "drain", "--price", "1")["nodeAutoscaling"]
         self.assertEqual(found["removable"], {"nodes": ["c"], "monthlyPrice": 730})
-        self.assertEqual([(each["workload"], each["nodes"], each["alone"], each["monthlyPrice"]) for each in found["workloads"]],
-                         [("team/deployment/web", ["a", "b"], 1, 1460), ("team/debug", ["b"], 0, 730)])
+        self.assertEqual(
+            [(each["workload"], each["nodes"], each["alone"], each["monthlyPrice"]) for each in found["workloads"]],
+            [("team/deployment/web", ["a", "b"], 1, 1460), ("team/debug", ["b"], 0, 730)],
+        )
         self.assertEqual(found["higherThreshold"]["nodes"], ["d"])
         self.assertEqual(found["others"], {"NotUnderutilized": 2})
 
     def test_two_nodes_cannot_both_go_to_each_other(self):
         items = [node("a", POOL), node("b", POOL), web({KEEP: "true"}), web({KEEP: "true"}, "web-2", "b")]
-        self.assertIn("Karpenter can remove 0 of 2 nodes. Workloads block 1 more (146.00 a month).", said(items, "drain", "--price", "0.2"))
+        self.assertIn(
+            "Karpenter can remove 0 of 2 nodes. Workloads block 1 more (146.00 a month).",
+            said(items, "drain", "--price", "0.2"),
+        )
 
     def test_an_assumed_autoscaler_is_said_first(self):
         items = [node("a"), node("b"), web()]
-        self.assertRegex(said(items, "explain", "node", "a", "--assume-complete"), "^Not sure: no node autoscaler found")
+        self.assertRegex(
+            said(items, "explain", "node", "a", "--assume-complete"), "^Not sure: no node autoscaler found"
+        )
         for form in "csv", "name":
             self.assertIn("not sure: no node autoscaler", run(items, "explain", "no/a", "-o", form).stderr)
 
     def test_bad_flags_are_refused(self):
-        for flag in "threshold=1", "scale-down-utilization-threshold=70", "scale-down-utilization-threshold=nan", "nodes=1", "nodes=1:2:x", "preference-policy=x":
-            self.assertEqual(run([node("a"), web()], "explain", "node/a", "--autoscaler-flag", flag).returncode, 2, flag)
+        for flag in (
+            "threshold=1",
+            "scale-down-utilization-threshold=70",
+            "scale-down-utilization-threshold=nan",
+            "nodes=1",
+            "nodes=1:2:x",
+            "preference-policy=x",
+        ):
+            self.assertEqual(
+                run([node("a"), web()], "explain", "node/a", "--autoscaler-flag", flag).returncode, 2, flag
+            )
 
     def test_a_namespace_may_be_called_node(self):
-        self.assertEqual(document([node("a"), meta(web(), namespace="node")], "explain", "node/web-1")["kind"], "Explanation")
+        self.assertEqual(
+            document([node("a"), meta(web(), namespace="node")], "explain", "node/web-1")["kind"], "Explanation"
+        )

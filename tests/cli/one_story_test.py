@@ -44,7 +44,9 @@ class OneStory(unittest.TestCase):
             (self.folder / "snapshot").write_text(self.call("snapshot", source=()).stdout)
             for line in ("explain deployment/w1", "explain node/n2", "drain", "simulate --duration 1h --runs 2",
                          "suggest --fixed-nodes --no-files --runs 3"):
-                dump, live, stored = (self.ask(line, source=source) for source in (("-f", "cluster"), (), ("-f", "snapshot")))
+                dump, live, stored = (
+                    self.ask(line, source=source) for source in (("-f", "cluster"), (), ("-f", "snapshot"))
+                )
                 # These members repeat the flags of the question.
                 for key in dump.keys() - {"cluster", "next", "steps", "routes"}:
                     self.assertEqual((line, key, live[key], stored[key]), (line, key, dump[key], dump[key]))
@@ -60,25 +62,33 @@ class OneStory(unittest.TestCase):
 
         def check(seed):
             named = nodes_of(workload("new", cpu="700m"))
-            named |= nodes_of(workload("new", cpu="700m", schedulerName="tightfit" if seed % 2 else "default-scheduler"))
+            named |= nodes_of(
+                workload("new", cpu="700m", schedulerName="tightfit" if seed % 2 else "default-scheduler")
+            )
             self.assertEqual(len(named), 1, named)
         self.on_all(check)
 
     def test_drain_explain_node_and_the_forecast_agree_on_each_node(self):
         def check(_):
             explained = {name: self.ask("explain node/" + name) for name in self.nodes}
-            kept = {name for name, each in explained.items() if LASTING & {blocker["rule"] for blocker in each["blockers"]}}
+            kept = {
+                name for name, each in explained.items() if LASTING & {blocker["rule"] for blocker in each["blockers"]}
+            }
             can_go = {name for name, each in explained.items() if each["removable"]}
             drain = self.ask("drain")
             by_drain = set(drain["nodeAutoscaling"]["removable"]["nodes"])
             for name in by_drain & kept:  # New nodes lift a group above its minimum.
-                self.assertEqual(LASTING & {blocker["rule"] for blocker in explained[name]["blockers"]}, {"NodeGroupMinSizeReached"})
+                self.assertEqual(
+                    LASTING & {blocker["rule"] for blocker in explained[name]["blockers"]}, {"NodeGroupMinSizeReached"}
+                )
                 self.assertIn("also adds", " ".join(drain["nodeAutoscaling"]["caveats"]))
             # What drain holds and the autoscaler removes has a reason of its own, and the reverse has a rule.
             for each in drain["nodes"]:
                 self.assertNotEqual(each["drained"], bool(each["holds"]))
                 rules = {blocker["rule"] for blocker in explained[each["name"]]["blockers"]}
-                self.assertEqual("NotEnoughPdb" in rules, "DisruptionBudget" in {hold["reason"] for hold in each["holds"]})
+                self.assertEqual(
+                    "NotEnoughPdb" in rules, "DisruptionBudget" in {hold["reason"] for hold in each["holds"]}
+                )
                 if each["name"] in can_go and "PendingPod" in {hold["reason"] for hold in each["holds"]}:
                     self.assertIn("Pending pod", " ".join(explained[each["name"]]["caveats"]))
             # A Pending pod brings new nodes, after which the question is another one.
@@ -105,14 +115,19 @@ class OneStory(unittest.TestCase):
                 self.assertIn("Insufficient " + GPU, self.ask("explain")["message"])
                 self.assertFalse([name for name in drained if GPU in self.nodes[name]["status"]["allocatable"]])
             if drained:
-                self.assertEqual(self.ask("simulate --runs 5 --remove-nodes " + ",".join(drained))["outcome"]["median"]["podsLost"], 0)
+                self.assertEqual(
+                    self.ask("simulate --runs 5 --remove-nodes " + ",".join(drained))["outcome"]["median"]["podsLost"],
+                    0,
+                )
         self.on_all(check)
 
     def test_the_check_of_the_worst_zone_fails_exactly_if_that_of_a_named_zone_does(self):
         def check(_):
             zones = {each["metadata"]["labels"].get(ZONE) for each in self.nodes.values()} - {None}
             for condition in ("workloadsDown > 0", "podsLost > 1", "nodesUsed < 3"):
-                fails = {zone: self.call("simulate --runs 5 --remove-nodes", zone, "--fail-on", condition).returncode == 1
-                         for zone in (*zones, "worst-zone")}
+                fails = {
+                    zone: self.call("simulate --runs 5 --remove-nodes", zone, "--fail-on", condition).returncode == 1
+                    for zone in (*zones, "worst-zone")
+                }
                 self.assertEqual(fails.pop("worst-zone"), any(fails.values()), (condition, fails))
         self.on_all(check)

@@ -36,7 +36,9 @@ def with_release(name="acme-packer"):
 
 
 def config_map(text=PACKS):
-    return thing("v1", "ConfigMap", "acme-config", "kube-system", data={"scheduler-config.yaml": text, "other": "acme-secret"})
+    return thing(
+        "v1", "ConfigMap", "acme-config", "kube-system", data={"scheduler-config.yaml": text, "other": "acme-secret"}
+    )
 
 
 class Release(InputCase):
@@ -84,9 +86,13 @@ esac
     def test_without_the_config_map_it_is_assumed_to_pack(self):
         self.kubectl("""echo 'Error from server (Forbidden): configmaps "acme-config" is forbidden' >&2; exit 1""")
         self.assertEqual(self.best_node(), "closed")
-        self.assertIn("the input lacks the ConfigMap kube-system/acme-config, so acme-packer is assumed to score like pack-nodes",
-                      self.unwrapped("explain new-0").replace("The input", "the input"))
-        self.write("invalid", listed([*with_release("tightfit"), config_map("kind: KubeSchedulerConfiguration\nacme: 1\n")]))
+        self.assertIn(
+            "the input lacks the ConfigMap kube-system/acme-config, so acme-packer is assumed to score like pack-nodes",
+            self.unwrapped("explain new-0").replace("The input", "the input"),
+        )
+        self.write(
+            "invalid", listed([*with_release("tightfit"), config_map("kind: KubeSchedulerConfiguration\nacme: 1\n")])
+        )
         self.assertEqual(self.best_node("-f invalid"), "closed")
         self.assertNotIn("acme", self.tightfit("snapshot --redact -f invalid").stdout)
 
@@ -104,9 +110,13 @@ esac
 
 class Snapshots(InputCase):
     def test_a_redacted_one_names_the_provider(self):
-        self.write("c", listed([node("gk3-acme", {"cloud.google.com/gke-nodepool": "acme"}, providerID="gce://acme/z/n")]))
+        self.write(
+            "c", listed([node("gk3-acme", {"cloud.google.com/gke-nodepool": "acme"}, providerID="gce://acme/z/n")])
+        )
         self.assertNotIn("gce://", self.tightfit("snapshot -f c").stdout)
-        self.assertEqual(json.loads(self.tightfit("snapshot --redact -f c").stdout)["snapshot"]["provider"], "gke-autopilot")
+        self.assertEqual(
+            json.loads(self.tightfit("snapshot --redact -f c").stdout)["snapshot"]["provider"], "gke-autopilot"
+        )
 
 
 class Placeholders(InputCase):
@@ -144,14 +154,19 @@ class Doubts(InputCase):
         self.assertNotIn("PodDisruptionBudgets", self.answer(some + others))
 
     def test_only_a_command_that_may_hide_flags_is_doubted(self):
-        for command, is_doubted in ((["./cluster-autoscaler", "--v=4"], False), (["/cluster-autoscaler", "$(FLAGS)"], True),
-                                    (["sh", "-c", "exec ./cluster-autoscaler"], True)):
+        for command, is_doubted in (
+            (["./cluster-autoscaler", "--v=4"], False),
+            (["/cluster-autoscaler", "$(FLAGS)"], True),
+            (["sh", "-c", "exec ./cluster-autoscaler"], True),
+        ):
             autoscaler = pod("scaler-0", "b")
             autoscaler["spec"]["containers"][0].update(name="cluster-autoscaler", command=command)
             items = [node("a"), node("b"), pod("web-0", "a"), autoscaler]
             self.assertEqual("shows no flags" in self.answer(items), is_doubted, command)
             redacted = json.loads(self.tightfit("snapshot --redact -f c").stdout)["items"]
-            self.assertEqual("shows no flags" in self.answer(redacted, "explain node/" + redacted[0]["metadata"]["name"]), is_doubted)
+            self.assertEqual(
+                "shows no flags" in self.answer(redacted, "explain node/" + redacted[0]["metadata"]["name"]), is_doubted
+            )
 
 
 class Eks(InputCase):

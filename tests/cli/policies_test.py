@@ -7,7 +7,7 @@ import unittest
 from collections.abc import Callable
 
 import pytest
-from launcher import built, program
+from launcher import built
 from small_cluster import document
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
@@ -73,11 +73,26 @@ class PublicTraces(unittest.TestCase):
     def test_simulate_places_a_sample_of_openb(self):
         tables = {"nodes.csv": sample("node_list_gpu_node", 6), "pods.csv": sample("pod_list_default", 16)}
         answer = document([], "simulate", "-f", "nodes.csv", "-f", "pods.csv", "--assume-complete", **tables)
-        self.assertEqual(answer["then"], {
-            "nodesUsed": 199, "nodesEmpty": 4, "podsPlaced": 509, "podsWaiting": 1, "podsLost": 0, "podsMoved": 0,
-            "requested": {"cpu": 30.6, "memory": 22.8, GPU: 38.8}, "stranded": {"cpu": 20.5, "memory": 25, GPU: 2.4},
-            "largestPod": {"cpu": {"value": 84100, "quantity": "84100m"}, "memory": {"value": 312437899264, "quantity": "297964Mi"}}})
-        self.assertEqual(answer["fill"], {"not used": 4, "0-20%": 23, "20-40%": 156, "40-60%": 15, "60-80%": 4, "80-100%": 1})
+        self.assertEqual(
+            answer["then"],
+            {
+                "nodesUsed": 199,
+                "nodesEmpty": 4,
+                "podsPlaced": 509,
+                "podsWaiting": 1,
+                "podsLost": 0,
+                "podsMoved": 0,
+                "requested": {"cpu": 30.6, "memory": 22.8, GPU: 38.8},
+                "stranded": {"cpu": 20.5, "memory": 25, GPU: 2.4},
+                "largestPod": {
+                    "cpu": {"value": 84100, "quantity": "84100m"},
+                    "memory": {"value": 312437899264, "quantity": "297964Mi"},
+                },
+            },
+        )
+        self.assertEqual(
+            answer["fill"], {"not used": 4, "0-20%": 23, "20-40%": 156, "40-60%": 15, "60-80%": 4, "80-100%": 1}
+        )
         self.assertEqual(answer["ties"], {"pods": 403, "median": 4, "most": 78})
 
     def test_pack_gpus_beats_the_default(self):

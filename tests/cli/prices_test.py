@@ -30,9 +30,19 @@ CLEAR = [
     "type;price;currency\n{m};0.428;EUR\n{i};0.379;EUR\nhuge;1.752;EUR",
     "type,nodes,cost per node and hour\n{m},9,0.428\n{i},3,0.379",
     "Our prices,\n\ntype,cost\n{m},0.428\n{i},0.379\n{m},0.428",
-    *(f"type,{heading}\n{{m}},3.74928\n{{i}},3.32004" for heading in [
-        "price (k$/year)", "$K per year", "kUSD/yr", "annual cost in thousands", "TEUR p.a.", "yearly price ($'000)", "price per year (x1000)",
-        "annual cost (1000 USD)"]),
+    *(
+        f"type,{heading}\n{{m}},3.74928\n{{i}},3.32004"
+        for heading in [
+            "price (k$/year)",
+            "$K per year",
+            "kUSD/yr",
+            "annual cost in thousands",
+            "TEUR p.a.",
+            "yearly price ($'000)",
+            "price per year (x1000)",
+            "annual cost (1000 USD)",
+        ]
+    ),
     "type,price,unit\n{m},3.74928,k€/year\n{i},0.379,€/h",
     "type,price per year,currency\n{m},3.74928,kEUR\n{i},3320.04,EUR",
     "type,USD millions a year\n{m},0.00374928\n{i},0.00332004",
@@ -49,15 +59,42 @@ AMBIGUOUS = [
     ("type,cost per 24h\n{m},10.272\n{i},9.096", "cost per 24h", "--price-period=day"),
     ("type,nodes,total cost\n{m},1,0.428\n{i},1,0.379", "one node or of several", "--price-column=3"),
     ("Monthly bill,\ntype,cost\n{m},312.44\n{i},276.67", "Monthly bill", "--price-period=month"),
-    *((f"type,{heading}\n{{m}},1874.64\n{{i}},1660.02", heading, "--price-period=6 months") for heading in [
-        "semi-annual price", "Semiannual cost", "biannual price", "bi-annual price", "price per half-year", "price for half a year", "half-yearly price",
-        "price per 6 months", "price for six months", "price per 6 calendar months", "price twice a year", "price per semester", "price per ½ year"]),
-    *((f"type,{heading}\n{{m}},624.88\n{{i}},553.34", heading, "--price-period=2 months") for heading in ["bi-monthly price", "bimonthly", "price every other month"]),
-    *((f"type,{heading}\n{{m}},11247.84\n{{i}},9960.12", heading, "--price-period=3y") for heading in ["3 year price", "three-year price", "price for 3 yrs", "triennial cost"]),
-    *((f"type,{heading}\n{{m}},143.808\n{{i}},127.344", heading, "--price-period=2 weeks") for heading in ["biweekly price", "price per 2 weeks", "fortnightly price"]),
+    *(
+        (f"type,{heading}\n{{m}},1874.64\n{{i}},1660.02", heading, "--price-period=6 months")
+        for heading in [
+            "semi-annual price",
+            "Semiannual cost",
+            "biannual price",
+            "bi-annual price",
+            "price per half-year",
+            "price for half a year",
+            "half-yearly price",
+            "price per 6 months",
+            "price for six months",
+            "price per 6 calendar months",
+            "price twice a year",
+            "price per semester",
+            "price per ½ year",
+        ]
+    ),
+    *(
+        (f"type,{heading}\n{{m}},624.88\n{{i}},553.34", heading, "--price-period=2 months")
+        for heading in ["bi-monthly price", "bimonthly", "price every other month"]
+    ),
+    *(
+        (f"type,{heading}\n{{m}},11247.84\n{{i}},9960.12", heading, "--price-period=3y")
+        for heading in ["3 year price", "three-year price", "price for 3 yrs", "triennial cost"]
+    ),
+    *(
+        (f"type,{heading}\n{{m}},143.808\n{{i}},127.344", heading, "--price-period=2 weeks")
+        for heading in ["biweekly price", "price per 2 weeks", "fortnightly price"]
+    ),
 ]
 WRONG = [
-    *((f"type,{heading}\n{{m}},1", "multiplies") for heading in ["M$/year", "price ($/m)", "price per 1k hours", "price x100", "cost (10^3)", "mUSD/h"]),
+    *(
+        (f"type,{heading}\n{{m}},1", "multiplies")
+        for heading in ["M$/year", "price ($/m)", "price per 1k hours", "price x100", "cost (10^3)", "mUSD/h"]
+    ),
     ("All prices in thousands,\ntype,price per year\n{m},1.2", "multiplies"),
     ("type,price\n{m},1.2 k$/year", "1.2 k"),
     ("type,price (EUR)\n{m},$1", "different currencies"),
@@ -92,8 +129,12 @@ class Prices(unittest.TestCase):
         self.assertRegex(done.stderr, pattern)
 
     def test_no_currency_is_relabelled(self):
-        for table in ("type,price\n{m},$0.428\n{i},$0.379", "type,price ($/h)\n{m},0.428\n{i},0.379", "Prices in dollars,\n{m},0.428\n{i},0.379",
-                      "type,price,currency\n{m},0.428,$\n{i},0.379,$"):
+        for table in (
+            "type,price\n{m},$0.428\n{i},$0.379",
+            "type,price ($/h)\n{m},0.428\n{i},0.379",
+            "Prices in dollars,\n{m},0.428\n{i},0.379",
+            "type,price,currency\n{m},0.428,$\n{i},0.379,$",
+        ):
             self.assert_refused(table, "another currency than EUR", "--currency", "EUR")
             self.assert_refused(table, "another currency", "--price", "1 EUR")
             for currency in "USD", "cad", "$":

@@ -22,11 +22,17 @@ def cluster(hosts: str, kind: str = "StatefulSet", zones: str = "", **spec: Any)
     """Four nodes, and a member of one workload on each of `hosts`. A dash stands for a Pending member."""
     nodes = [node(name, {ZONE: zones[i]} if zones else {}) for i, name in enumerate("abcd")]
     version = {"Job": "batch/v1", "Cluster": "db.test/v1"}.get(kind, "apps/v1")
-    return nodes + [owned(pod(f"db-{i}", host.strip("-"), cpu="500m", **spec), kind, "db", version) for i, host in enumerate(hosts)]
+    return nodes + [
+        owned(pod(f"db-{i}", host.strip("-"), cpu="500m", **spec), kind, "db", version) for i, host in enumerate(hosts)
+    ]
 
 
 def limited(memory: str) -> list[Object]:
-    return cluster("") + [pod(f"{host}-0", host, cpu="500m", limits={"memory": memory}) for host in "abc"] + [pod("big-0", "a")]
+    return (
+        cluster("")
+        + [pod(f"{host}-0", host, cpu="500m", limits={"memory": memory}) for host in "abc"]
+        + [pod("big-0", "a")]
+    )
 
 
 class Measures(unittest.TestCase):
@@ -36,12 +42,27 @@ class Measures(unittest.TestCase):
         return placed
 
     def test_half_of_three_or_more_members(self):
-        for hosts, count in {"aa": 0, "abc": 0, "aab": 1, "aabc": 1, "aabbc": 0, "aaabc": 1, "ab-": 1, "abcd-": 0}.items():
+        for hosts, count in {
+            "aa": 0,
+            "abc": 0,
+            "aab": 1,
+            "aabc": 1,
+            "aabbc": 0,
+            "aaabc": 1,
+            "ab-": 1,
+            "abcd-": 0,
+        }.items():
             with self.subTest(hosts):
                 self.assertEqual(self.now(cluster(hosts), "quorumsOnOneNode"), count)
 
     def test_only_stateful_workloads(self):
-        for kind, count in {"Cluster": 1, "ReplicaSet": 0, "ReplicationController": 0, "DaemonSet": 0, "Job": 0}.items():
+        for kind, count in {
+            "Cluster": 1,
+            "ReplicaSet": 0,
+            "ReplicationController": 0,
+            "DaemonSet": 0,
+            "Job": 0,
+        }.items():
             with self.subTest(kind):
                 self.assertEqual(self.now(cluster("aab", kind), "quorumsOnOneNode"), count)
         self.assertEqual(self.now(cluster("aab", "Workflow", restartPolicy="Never"), "quorumsOnOneNode"), 0)
@@ -62,8 +83,11 @@ class Measures(unittest.TestCase):
 
 class Compare(unittest.TestCase):
     def test_a_placement_names_the_quorum(self):
-        self.assertRegex(said(cluster("abc"), *COMPARE, pack=PACK),
-                         "pack uses 1 of 4 nodes but risks a quorum; .* With pack, 1 more workload can lose its quorum with one node")
+        self.assertRegex(
+            said(cluster("abc"), *COMPARE, pack=PACK),
+            "pack uses 1 of 4 nodes but risks a quorum; .* With pack, 1 more workload can lose its quorum with one"
+            " node",
+        )
 
     def test_replicas_that_come_together_are_named_also_without_a_saving(self):
         pinned = [pod(f"{host}-0", host, cpu="100m", nodeSelector={"kubernetes.io/hostname": host}) for host in "abcd"]
@@ -79,7 +103,9 @@ class Compare(unittest.TestCase):
         spread |= {"topologyKey": "kubernetes.io/hostname", "whenUnsatisfiable": "DoNotSchedule",
                    "labelSelector": {"matchLabels": {"app": "db"}}}
         gate = "--fail-on", "podsWaiting > 0", "--fail-on", "quorumsOnOneNode > 0"
-        done = run([*cluster("abcda", topologySpreadConstraints=[spread]), tainted], *COMPARE, *ROLLOUTS, *gate, pack=PACK)
+        done = run(
+            [*cluster("abcda", topologySpreadConstraints=[spread]), tainted], *COMPARE, *ROLLOUTS, *gate, pack=PACK
+        )
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
 
     def test_a_quorum_outweighs_a_saving(self):
@@ -91,11 +117,17 @@ class Compare(unittest.TestCase):
 
     def test_a_workload_that_no_forecast_restarts(self):
         items = [*cluster("abc", "Cluster"), pod("web-0", "d", cpu="100m")]
-        self.assertRegex(said(items, *COMPARE, "--rollouts", "2", pack=PACK), "Choose pack.* If pack places all pods again, 1 more workload can lose")
+        self.assertRegex(
+            said(items, *COMPARE, "--rollouts", "2", pack=PACK),
+            "Choose pack.* If pack places all pods again, 1 more workload can lose",
+        )
 
     def test_memory_is_a_risk_but_no_harm(self):
         for mode in MODES:
-            self.assertRegex(said(limited("8Gi"), *COMPARE, *mode, pack=PACK), r"With pack, the worst node's memory limits rise from \d+% to 156%")
+            self.assertRegex(
+                said(limited("8Gi"), *COMPARE, *mode, pack=PACK),
+                r"With pack, the worst node's memory limits rise from \d+% to 156%",
+            )
         self.assertIn("Choose pack", said(limited("8Gi"), *COMPARE, *ROLLOUTS, pack=PACK))
 
     def test_nothing_is_said_without_an_added_risk(self):
@@ -107,8 +139,15 @@ class Compare(unittest.TestCase):
     def test_only_a_condition_on_a_risk_fails(self):
         items = cluster("abc", limits={"memory": "8Gi"})
         for mode in MODES:
-            for condition, status in {"": 0, "podsLost > 0": 0, "podsWaiting > default in any run": 0, "nodesUsed > now": 0,
-                                      "quorumsOnOneNode > default": 1, "memoryLimits > 100%": 1, "memoryLimits > 150%": 0}.items():
+            for condition, status in {
+                "": 0,
+                "podsLost > 0": 0,
+                "podsWaiting > default in any run": 0,
+                "nodesUsed > now": 0,
+                "quorumsOnOneNode > default": 1,
+                "memoryLimits > 100%": 1,
+                "memoryLimits > 150%": 0,
+            }.items():
                 with self.subTest(condition, mode=mode):
                     gate = ("--fail-on", condition) if condition else ()
                     self.assertEqual(run(items, *COMPARE, *mode, *gate, pack=PACK).returncode, status)
@@ -117,7 +156,9 @@ class Compare(unittest.TestCase):
         for items, mode in (cluster("abc"), ("--runs", "3")), (cluster("abc", limits={"memory": "8Gi"}), ROLLOUTS):
             part = json.loads(said(items, *COMPARE, *mode, "--shard", "0/1", pack=PACK))
             merge = (*COMPARE, *mode, "--merge", "part")
-            self.assertEqual(document(items, *merge, pack=PACK, part=json.dumps(part)), document(items, *COMPARE, *mode, pack=PACK))
+            self.assertEqual(
+                document(items, *merge, pack=PACK, part=json.dumps(part)), document(items, *COMPARE, *mode, pack=PACK)
+            )
 
             part["runs"][1]["risks"].pop()
             self.assertEqual(run(items, *merge, pack=PACK, part=json.dumps(part)).returncode, 3)
@@ -126,7 +167,10 @@ class Compare(unittest.TestCase):
                 del each["risks"]
             files = {"pack": PACK, "part": json.dumps(part)}
             self.assertIsNone(document(items, *merge, **files)["configurations"][1]["runs"][1]["quorumsOnOneNode"])
-            self.assertRegex(said(items, *merge, "--fail-on", "podsLost > 0", **files), "are not judged.* on one node 0 unknown unknown")
+            self.assertRegex(
+                said(items, *merge, "--fail-on", "podsLost > 0", **files),
+                "are not judged.* on one node 0 unknown unknown",
+            )
             done = run(items, *merge, "--fail-on", "quorumsOnOneNode > 5", **files)
             self.assertEqual(done.returncode, 1)
             self.assertIn("quorumsOnOneNode is unknown", done.stderr)
@@ -137,7 +181,9 @@ class Suggest(unittest.TestCase):
         answer = document(cluster("abcd", zones="xxyz"), *SUGGEST)
         self.assertEqual(answer["outcome"], "ChangeNothing")
         details = [each["detail"] for each in answer["options"] if each["standing"] == "Harmful"]
-        self.assertRegex(details[0], "can lose its quorum with one node.* Give team/statefulset/db a topology spread constraint")
+        self.assertRegex(
+            details[0], "can lose its quorum with one node.* Give team/statefulset/db a topology spread constraint"
+        )
 
     def test_a_workload_that_no_forecast_restarts(self):
         answer = document([*cluster("abc", "Cluster"), pod("web-0", "d", cpu="100m")], *SUGGEST)

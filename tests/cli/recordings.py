@@ -25,7 +25,14 @@ def ask(program: str, folder: pathlib.Path, recording: Any, *words: str) -> Any:
     """The answer as JSON about the folder's cluster, with the flags of the recording."""
     flags = [f"{name}={value}" for name, value in recording["flags"].items() if name.startswith(KNOWN_FLAGS)]
     flags += [f"nodes={least}:1000:{group}" for group, least in recording.get("minSizes", {}).items()]
-    command = [*words, "-f", str(folder / "cluster.json"), "-o", "json", *(f"--autoscaler-flag={flag}" for flag in flags)]
+    command = [
+        *words,
+        "-f",
+        str(folder / "cluster.json"),
+        "-o",
+        "json",
+        *(f"--autoscaler-flag={flag}" for flag in flags),
+    ]
     return json.loads(launch(*command, tightfit=program, cwd=None, check=True).stdout)
 
 
@@ -33,5 +40,7 @@ def forecast(program: str, folder: pathlib.Path, run: Any, *words: str) -> tuple
     """The lowest, median and highest number of nodes at the end of a recorded run."""
     config = [] if run["scheduler"] == "default" else ["-c", run["scheduler"]]
     seconds = run["seconds"] if run["speed"] == 1 else 6 * 3600  # the others came to rest
-    outcome = ask(program, folder, run, "simulate", *config, f"--duration={seconds}s", "--rollout-interval=0", *words)["outcome"]
+    outcome = ask(program, folder, run, "simulate", *config, f"--duration={seconds}s", "--rollout-interval=0", *words)[
+        "outcome"
+    ]
     return outcome["lowest"]["nodes"], outcome["median"]["nodes"], outcome["highest"]["nodes"]

@@ -5,8 +5,8 @@ import pathlib
 import tempfile
 import unittest
 
-import recordings
 import pytest
+import recordings
 from launcher import program
 
 pytestmark = [pytest.mark.long, pytest.mark.huge]
@@ -45,7 +45,10 @@ class Recordings(unittest.TestCase):
         return real["verdict"] == "Unneeded" and bool(rules)
 
     def check_alone(self, pattern, verdicts, never_deleted):
-        kept = [self.agree(where, recording["alone"][where[2]], answer) for where, recording, answer in self.answers(pattern)]
+        kept = [
+            self.agree(where, recording["alone"][where[2]], answer)
+            for where, recording, answer in self.answers(pattern)
+        ]
         self.assertEqual((len(kept), sum(kept)), (verdicts, never_deleted))
 
     def test_made_up_cases(self):

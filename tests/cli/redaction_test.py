@@ -9,7 +9,9 @@ from input_fixture import InputCase, listed, node, pod
 
 MARK = "zebracorp"
 # Names that look like Kubernetes' own.
-KEYS = [each.format(MARK) for each in ("system-{}", "node-role.kubernetes.io/{}", "{}-k8s.io/team", "{}.kubernetes.io/zone")]
+KEYS = [
+    each.format(MARK) for each in ("system-{}", "node-role.kubernetes.io/{}", "{}-k8s.io/team", "{}.kubernetes.io/zone")
+]
 RESOURCE = f"{MARK}.example/licence"
 
 
@@ -27,13 +29,25 @@ def cluster(seed):
     for name in names:
         items.append(each := node(name))
         each["metadata"]["labels"] = {key: pick(values), "kubernetes.io/hostname": name}
-        each["spec"] = {"taints": pick([[], [{"key": key, "value": MARK, "effect": pick(["NoSchedule", "PreferNoSchedule"])}]])}
+        each["spec"] = {
+            "taints": pick([[], [{"key": key, "value": MARK, "effect": pick(["NoSchedule", "PreferNoSchedule"])}]])
+        }
         each["status"]["allocatable"][RESOURCE] = pick("02")
         each["status"]["images"] = pick([[], [{"names": [image], "sizeBytes": 900_000_000}]])
-        add("storage.k8s.io/v1", "CSINode", name, spec={"drivers": [{"name": driver, "allocatable": {"count": pick([1, 2])}}]})
+        add(
+            "storage.k8s.io/v1",
+            "CSINode",
+            name,
+            spec={"drivers": [{"name": driver, "allocatable": {"count": pick([1, 2])}}]},
+        )
     add("storage.k8s.io/v1", "StorageClass", MARK, provisioner=driver, volumeBindingMode="WaitForFirstConsumer")
     for name in values:
-        add("v1", "PersistentVolumeClaim", name, spec={"storageClassName": MARK, "resources": {"requests": {"storage": "1Gi"}}})
+        add(
+            "v1",
+            "PersistentVolumeClaim",
+            name,
+            spec={"storageClassName": MARK, "resources": {"requests": {"storage": "1Gi"}}},
+        )
     selector = {"matchLabels": {key: MARK}}
     add("policy/v1", "PodDisruptionBudget", MARK, spec={"selector": selector, "maxUnavailable": "25%"})
     add("apps/v1", "Deployment", MARK, spec={
@@ -43,10 +57,19 @@ def cluster(seed):
     specs = [{"nodeName": name} for name in names] + [
         {"nodeSelector": {key: pick(values)}},
         {"tolerations": [{"key": key, "value": pick(values)}]},
-        {"affinity": {pick(["podAffinity", "podAntiAffinity"]): {"requiredDuringSchedulingIgnoredDuringExecution": [term]}}},
-        {"topologySpreadConstraints": [{**term, "maxSkew": 1, "whenUnsatisfiable": pick(["DoNotSchedule", "ScheduleAnyway"])}]},
+        {
+            "affinity": {
+                pick(["podAffinity", "podAntiAffinity"]): {"requiredDuringSchedulingIgnoredDuringExecution": [term]}
+            }
+        },
+        {
+            "topologySpreadConstraints": [
+                {**term, "maxSkew": 1, "whenUnsatisfiable": pick(["DoNotSchedule", "ScheduleAnyway"])}
+            ]
+        },
         {"volumes": [{"name": name, "persistentVolumeClaim": {"claimName": name}} for name in values]},
-        {"containers": [{"name": MARK, "image": image, "resources": {"limits": {RESOURCE: "1"}}}]}]
+        {"containers": [{"name": MARK, "image": image, "resources": {"limits": {RESOURCE: "1"}}}]},
+    ]
     for i, spec in enumerate(specs):
         items.append(each := pod(f"{MARK}-{i}", "", namespace, image, pick(["500m", "1", "2"])))
         each["metadata"]["labels"] = {key: pick(values)}
@@ -79,13 +102,23 @@ class Redaction(InputCase):
         """Names of nodes and pods become their places in the list."""
         places = {each["metadata"]["name"]: i for kind in ("Node", "Pod")
                   for i, each in enumerate(item for item in items if item["kind"] == kind)}
-        pending = [each["metadata"]["name"] for each in items if each["kind"] == "Pod" and not each["spec"].get("nodeName")]
+        pending = [
+            each["metadata"]["name"] for each in items if each["kind"] == "Pod" and not each["spec"].get("nodeName")
+        ]
         answers = []
         for command in ["drain", "simulate"] + [f"score pod/{name}" for name in pending]:
             rows = list(csv.reader(self.tightfit(f"{command} -o csv -f {file}").stdout.splitlines()))
             self.assertGreater(len(rows), 1, command)
-            answers.append([[places.get(cell, cell) for cell in row if cell in places or re.fullmatch(r"[\d.]*|true|false", cell)]
-                            for row in rows[1:]])
+            answers.append(
+                [
+                    [
+                        places.get(cell, cell)
+                        for cell in row
+                        if cell in places or re.fullmatch(r"[\d.]*|true|false", cell)
+                    ]
+                    for row in rows[1:]
+                ]
+            )
         return answers
 
     def test_answers_are_equal(self):
@@ -100,16 +133,27 @@ class Redaction(InputCase):
         members = [pod(f"{MARK}-db-{i}", "ash" if i < 6 else "oak", cpu="100m") for i in sorted(range(12), key=str)]
         for each in members:
             each["metadata"]["ownerReferences"][0].update(kind="StatefulSet", name=f"{MARK}-db")
-            each["spec"]["volumes"] = [{"name": "data", "persistentVolumeClaim": {"claimName": "data-" + each["metadata"]["name"]}}]
-        quota = {"apiVersion": "v1", "kind": "ResourceQuota", "metadata": {"name": "q"}, "spec": {"hard": {"count/replicasets.apps": "9"}}}
-        text = self.redacted([node("ash"), node("oak"), *members, quota, pod(f"{MARK}-4711"), pod(f"{MARK}-db-123456789012")])
+            each["spec"]["volumes"] = [
+                {"name": "data", "persistentVolumeClaim": {"claimName": "data-" + each["metadata"]["name"]}}
+            ]
+        quota = {
+            "apiVersion": "v1",
+            "kind": "ResourceQuota",
+            "metadata": {"name": "q"},
+            "spec": {"hard": {"count/replicasets.apps": "9"}},
+        }
+        text = self.redacted(
+            [node("ash"), node("oak"), *members, quota, pod(f"{MARK}-4711"), pod(f"{MARK}-db-123456789012")]
+        )
         self.assertIn("count/replicasets.apps", text)
         self.assertNotRegex(text, "4711|123456789012")
         pods = json.loads(text)["items"][2:14]
         name = pods[0]["metadata"]["ownerReferences"][0]["name"]
         for each, ordinal in zip(pods, sorted(range(12), key=str), strict=True):
             self.assertEqual(each["metadata"]["name"], f"{name}-{ordinal}")
-            self.assertTrue(each["spec"]["volumes"][0]["persistentVolumeClaim"]["claimName"].endswith(f"-{name}-{ordinal}"))
+            self.assertTrue(
+                each["spec"]["volumes"][0]["persistentVolumeClaim"]["claimName"].endswith(f"-{name}-{ordinal}")
+            )
 
     def test_marker_in_any_string(self):
         for seed, form in enumerate(("{}" + MARK, MARK + ".{}", "{}/" + MARK)):

@@ -71,7 +71,9 @@ class Requests(Releases):
             self.check([node("a"), kata, pod("next-1", cpu="1501m")], fits, False, False)
 
     def test_cpu_of_devices(self):
-        pinned = with_status(pod("pinned-1", "a", cpu="100m"), extraNodeAllocatableResources=[extra("", "3"), extra("main", "3")])
+        pinned = with_status(
+            pod("pinned-1", "a", cpu="100m"), extraNodeAllocatableResources=[extra("", "3"), extra("main", "3")]
+        )
         self.check([node("a"), pinned, pod("next-1", cpu="901m")], fits, True, False)
         self.check([node("a"), pinned, pod("next-1", cpu="900m")], fits, True, True)
         items = of_release([node("a"), pinned], 38)
@@ -95,7 +97,9 @@ class Requests(Releases):
 
     def test_limit_on_swap_is_no_request(self):
         items = of_release([node("a"), workload("new", limits={"swap": "1Gi"})], 38)
-        self.assertEqual(set(document(items, "requests", "deployment/new")["items"][0]["filtered"]["total"]), {"cpu", "memory"})
+        self.assertEqual(
+            set(document(items, "requests", "deployment/new")["items"][0]["filtered"]["total"]), {"cpu", "memory"}
+        )
 
 
 class Admission(Releases):
@@ -132,10 +136,22 @@ class Decisions(Releases):
                     if each["kind"] == "Pod" and f"/{each['metadata']['name']} on " in answer]
 
         unlabelled = {"matchExpressions": [{"key": "tier", "operator": "DoesNotExist"}]}
-        for selector, labels, before, after in ({}, {"app": "db"}, 1, 5), (unlabelled, {}, 1, 5), (unlabelled, {"app": "db"}, 5, 5), (None, {}, 1, 1):
+        for selector, labels, before, after in (
+            ({}, {"app": "db"}, 1, 5),
+            (unlabelled, {}, 1, 5),
+            (unlabelled, {"app": "db"}, 5, 5),
+            (None, {}, 1, 1),
+        ):
             budget = meta(build.pdb("all", 0, selector=selector), namespace="db")
             guarded = meta(pod("guarded-1", "a", cpu="4", priority=1), namespace="db", labels=labels)
-            items = [node("a"), node("b"), budget, guarded, pod("plain-1", "b", cpu="4", priority=5), pod("urgent-1", cpu="4", priority=9)]
+            items = [
+                node("a"),
+                node("b"),
+                budget,
+                guarded,
+                pod("plain-1", "b", cpu="4", priority=5),
+                pod("urgent-1", cpu="4", priority=9),
+            ]
             self.check(items, victim_priority, [before], [after])
 
     def test_deferred_resize_may_preempt(self):
@@ -156,11 +172,17 @@ class Decisions(Releases):
         oci = {"securityContext": {"seccompProfile": {"type": "OCI"}}}
         sources = [{"serviceAccountToken": {"path": "token"}}, {"podCertificate": {"keyType": "MLDSA65"}}]
         for feature, spec in [
-                ("PodCertificateMLDSA", {"volumes": [{"name": "v", "projected": {"sources": sources}}]}),
-                ("SecurityProfileOCI", oci), ("SecurityProfileOCI", {"initContainers": [container("init", **oci)]}),
-                ("CgroupOptions", {"containers": [container("main", securityContext={"cgroupOptions": {"mountMode": "Writable"}})]}),
-                ("CgroupNamespacesSupport", {"containers": [container("main", hostCgroupNamespace=False)]}),
-                ("NetworkIsolatedPods", {"podNetwork": "Isolated"}), ("PerPodPIDLimit", {"resources": {"limits": {"pids": "500"}}})]:
+            ("PodCertificateMLDSA", {"volumes": [{"name": "v", "projected": {"sources": sources}}]}),
+            ("SecurityProfileOCI", oci),
+            ("SecurityProfileOCI", {"initContainers": [container("init", **oci)]}),
+            (
+                "CgroupOptions",
+                {"containers": [container("main", securityContext={"cgroupOptions": {"mountMode": "Writable"}})]},
+            ),
+            ("CgroupNamespacesSupport", {"containers": [container("main", hostCgroupNamespace=False)]}),
+            ("NetworkIsolatedPods", {"podNetwork": "Isolated"}),
+            ("PerPodPIDLimit", {"resources": {"limits": {"pids": "500"}}}),
+        ]:
             with self.subTest(spec=spec):
                 self.check([node("a"), pod("new-1", **spec)], fits, True, False)
                 self.check([with_status(node("a"), declaredFeatures=[feature]), pod("new-1", **spec)], fits, True, True)
@@ -177,33 +199,52 @@ class Devices(Releases):
     def test_capacity_with_the_domain_of_the_driver(self):
         full = f"{GPU}/memory"
         for has, asked, before, after in [
-                ({"memory": "80Gi"}, full, False, True), ({full: "80Gi"}, "memory", False, True), ({"memory": "80Gi"}, "memory", True, True),
-                ({"memory": "80Gi"}, "example.com/memory", False, False), ({"memory": "80Gi", full: "1Gi"}, "memory", True, False)]:
+            ({"memory": "80Gi"}, full, False, True),
+            ({full: "80Gi"}, "memory", False, True),
+            ({"memory": "80Gi"}, "memory", True, True),
+            ({"memory": "80Gi"}, "example.com/memory", False, False),
+            ({"memory": "80Gi", full: "1Gi"}, "memory", True, False),
+        ]:
             capacity = {"capacity": {name: {"value": value} for name, value in has.items()}}
             items = cluster(wants(capacity={"requests": {asked: "40Gi"}}), each=lambda i, capacity=capacity: capacity)
             self.check(items, fits, before, after)
         twice = wants(capacity={"requests": {"memory": "1Gi", full: "1Gi"}})
-        self.check(cluster(twice, each=lambda i: {"capacity": {"memory": {"value": "80Gi"}}}), certainty, SURE, NOT_SURE)
+        self.check(
+            cluster(twice, each=lambda i: {"capacity": {"memory": {"value": "80Gi"}}}), certainty, SURE, NOT_SURE
+        )
 
     def test_admin_access_in_another_claim(self):
         def with_claims(*names):
             claims = [{"name": f"c{i}", "resourceClaimTemplateName": name} for i, name in enumerate(names)]
-            return [node("a"), gpu_class(), gpus("a", 1), template(wants(adminAccess=True), "watch"), template(wants(), "work"),
-                    pod("new-1", resourceClaims=claims)]
+            return [
+                node("a"),
+                gpu_class(),
+                gpus("a", 1),
+                template(wants(adminAccess=True), "watch"),
+                template(wants(), "work"),
+                pod("new-1", resourceClaims=claims),
+            ]
 
         self.check(with_claims("watch", "work"), fits, False, True)
         self.check(with_claims("work", "watch"), fits, True, True)
         self.check(with_claims("work", "work"), fits, False, False)
-        self.assertEqual([fits(of_release(with_claims("watch", "work"), minor)) for minor in (34, 35, 36)], [False, True, True])
+        self.assertEqual(
+            [fits(of_release(with_claims("watch", "work"), minor)) for minor in (34, 35, 36)], [False, True, True]
+        )
         both = wants(adminAccess=True)
         both["devices"]["requests"].append({"name": "s", "exactly": {"deviceClassName": GPU}})
         self.check(cluster(both, a=1, b=1), fits, False, False)
 
     def test_pool_that_is_being_updated_refuses_only_its_node(self):
-        items = cluster({"devices": {"requests": [{"name": "r", "exactly": {"deviceClassName": GPU, "allocationMode": "All"}}]}})
+        items = cluster(
+            {"devices": {"requests": [{"name": "r", "exactly": {"deviceClassName": GPU, "allocationMode": "All"}}]}}
+        )
         next(each for each in items if each["kind"] == "ResourceSlice")["spec"]["pool"]["resourceSliceCount"] = 2
         self.check(items, fits, False, True)
-        self.assertIn("is being updated", said(of_release([each for each in items if each["metadata"]["name"] != "b"], 38), "explain", "new-1"))
+        self.assertIn(
+            "is being updated",
+            said(of_release([each for each in items if each["metadata"]["name"] != "b"], 38), "explain", "new-1"),
+        )
 
     def test_list_attribute_is_a_doubt_only_where_it_is_used(self):
         def with_lists(spec):
@@ -211,12 +252,18 @@ class Devices(Releases):
 
         self.check(with_lists(wants(2, [{"matchAttribute": f"{GPU}/numa"}])), certainty, NOT_SURE, SURE)
         self.check(with_lists(wants(2, [{"matchAttribute": f"{GPU}/cores"}])), certainty, NOT_SURE, NOT_SURE)
-        self.check(with_lists(wants(selectors=cel(f"device.attributes['{GPU}'].cores == 1"))), certainty, NOT_SURE, NOT_SURE)
+        self.check(
+            with_lists(wants(selectors=cel(f"device.attributes['{GPU}'].cores == 1"))), certainty, NOT_SURE, NOT_SURE
+        )
 
     def test_what_is_not_simulated(self):
-        self.check(cluster(wants(), each=lambda i: {"nodeAllocatableResources": {"cpu": {}}}), certainty, NOT_SURE, NOT_SURE)
+        self.check(
+            cluster(wants(), each=lambda i: {"nodeAllocatableResources": {"cpu": {}}}), certainty, NOT_SURE, NOT_SURE
+        )
         mapping = thing(API, "DeviceClass", GPU, spec={"extendedResourceName": RESOURCE, "extendedResourceRequest": {}})
-        self.check([node("a"), mapping, gpus("a", 1), pod("new-1", more={RESOURCE: "1"})], certainty, NOT_SURE, NOT_SURE)
+        self.check(
+            [node("a"), mapping, gpus("a", 1), pod("new-1", more={RESOURCE: "1"})], certainty, NOT_SURE, NOT_SURE
+        )
 
 
 class StatefulSets(unittest.TestCase):
@@ -227,13 +274,19 @@ class StatefulSets(unittest.TestCase):
             made["spec"].update(updateStrategy=own, podManagementPolicy="Parallel" if parallel else "OrderedReady")
             return made
 
-        pods = [pod(f"db-{i}", "a", "StatefulSet", "False" if i in unready else "True") for i in range(4) if i not in missing]
+        pods = [
+            pod(f"db-{i}", "a", "StatefulSet", "False" if i in unready else "True")
+            for i in range(4)
+            if i not in missing
+        ]
         for each in pods:
             each["metadata"]["ownerReferences"][0]["name"] = "db"
         old = meta(stateful_set("1", 4, stored or strategy), uid="db", creationTimestamp=NOW, resourceVersion="1")
         items = of_release([node("a", has={"cpu": "16"}), old, *pods, *more], minor)
         new = stateful_set("2", replicas, strategy)
-        return document(items, "simulate", "--pods", "new", "--orders", "3", new=json.dumps(new))["forecast"]["summary"][0]
+        return document(items, "simulate", "--pods", "new", "--orders", "3", new=json.dumps(new))["forecast"][
+            "summary"
+        ][0]
 
     def test_recreate(self):
         recreate, rolling = {"type": "Recreate"}, {"type": "RollingUpdate"}
@@ -259,8 +312,12 @@ class StatefulSets(unittest.TestCase):
 class Configuration(unittest.TestCase):
     def test_extension_points(self):
         for point, plugin, before, after in [
-                ("preFilter", "TaintToleration", True, False), ("preFilter", "NodeUnschedulable", True, False), ("preFilter", "NodeName", True, True),
-                ("permit", "DeferredPodScheduling", True, False), ("bind", "DeferredPodScheduling", False, True)]:
+            ("preFilter", "TaintToleration", True, False),
+            ("preFilter", "NodeUnschedulable", True, False),
+            ("preFilter", "NodeName", True, True),
+            ("permit", "DeferredPodScheduling", True, False),
+            ("bind", "DeferredPodScheduling", False, True),
+        ]:
             text = build.scheduler_config(profiles=[{"plugins": {point: {"enabled": [{"name": plugin}]}}}])
             for minor, valid in (37, before), (38, after):
                 done = launch("validate", "--target", f"upstream-1.{minor}", "-", input=text)
@@ -271,7 +328,11 @@ class Autoscaler(unittest.TestCase):
     def replicas(self, minor, running, name=None):
         """What an autoscaler with a target of 100 % wants for one pod whose container main uses 4 cpu."""
         target = {"name": "cpu", "target": {"type": "Utilization", "averageUtilization": 100}}
-        metric = {"type": "ContainerResource", "containerResource": {**target, "container": name}} if name else {"type": "Resource", "resource": target}
+        metric = (
+            {"type": "ContainerResource", "containerResource": {**target, "container": name}}
+            if name
+            else {"type": "Resource", "resource": target}
+        )
         scaler = build.hpa(maxReplicas=9, metrics=[metric])
         usage = build.pod_metrics("web-1", "15s", main={"cpu": "4"})
         items = [scaler, workload("web"), running, meta(usage, labels={"app": "web"})]
@@ -279,7 +340,9 @@ class Autoscaler(unittest.TestCase):
         return "fails" if "FailedGet" in done.stdout + done.stderr else json.loads(done.stdout)["autoscalers"][0]["to"]
 
     def check(self, before, after, entries=(), name=None, **spec):
-        running = with_status(pod("web-1", "a", since="2026-12-01T00:00:00Z", **spec), extraNodeAllocatableResources=list(entries))
+        running = with_status(
+            pod("web-1", "a", since="2026-12-01T00:00:00Z", **spec), extraNodeAllocatableResources=list(entries)
+        )
         self.assertEqual([self.replicas(minor, running, name) for minor in (37, 38)], [before, after])
 
     def test_cpu_of_devices(self):

@@ -12,8 +12,12 @@ from small_cluster import NOW, meta, node, pod, run, said, thing, workload
 
 BARE = [{"name": "main", "image": "app:1"}]
 GPU = "nvidia.com/gpu"
-SECURED = {"securityContext": {"runAsNonRoot": True, "seccompProfile": {"type": "RuntimeDefault"}},
-           "containers": [{**BARE[0], "securityContext": {"allowPrivilegeEscalation": False, "capabilities": {"drop": ["ALL"]}}}]}
+SECURED = {
+    "securityContext": {"runAsNonRoot": True, "seccompProfile": {"type": "RuntimeDefault"}},
+    "containers": [
+        {**BARE[0], "securityContext": {"allowPrivilegeEscalation": False, "capabilities": {"drop": ["ALL"]}}}
+    ],
+}
 
 
 def answer(items, *words, **files):
@@ -35,7 +39,9 @@ def drain_reasons(items):
 
 
 def pods_lost(items):
-    return answer(items, "simulate", "--remove-nodes", first_node(items), "--orders=3")["outcome"]["highest"]["podsLost"]
+    return answer(items, "simulate", "--remove-nodes", first_node(items), "--orders=3")["outcome"]["highest"][
+        "podsLost"
+    ]
 
 
 def update(items, manifest):
@@ -51,7 +57,10 @@ def priority_class(name):
 
 
 def namespace(level, version=None, **fields):
-    labels = {"pod-security.kubernetes.io/enforce": level, **({"pod-security.kubernetes.io/enforce-version": version} if version else {})}
+    labels = {
+        "pod-security.kubernetes.io/enforce": level,
+        **({"pod-security.kubernetes.io/enforce-version": version} if version else {}),
+    }
     return meta(thing("v1", "Namespace", "team", ""), labels=labels, **fields)
 
 
@@ -62,7 +71,9 @@ def replica_set(app, status=None, **spec):
 
 
 def explained(items, manifest, *more):
-    return said([node("a"), *items], "explain", "deployment/web", "-f", "new", new="\n".join(map(json.dumps, [manifest, *more])))
+    return said(
+        [node("a"), *items], "explain", "deployment/web", "-f", "new", new="\n".join(map(json.dumps, [manifest, *more]))
+    )
 
 
 class Replacing(unittest.TestCase):
@@ -90,13 +101,27 @@ class Admission(Replacing):
         self.check([], *items, defaults(defaultRequest={"cpu": "1"}))
 
     def test_a_pod_frees_only_the_quota_that_it_uses(self):
-        items = pod("old-1", "a", containers=BARE), pod("db-1", "b", limits={"cpu": "2"}), defaults(default={"cpu": "1"})
+        items = (
+            pod("old-1", "a", containers=BARE),
+            pod("db-1", "b", limits={"cpu": "2"}),
+            defaults(default={"cpu": "1"}),
+        )
         for hard, reasons in ("2", ["NotRecreated"]), ("3", []):
             self.check(reasons, *items, build.quota_of("team", {"limits.cpu": hard}, {"used": {"limits.cpu": "2"}}))
 
     def test_a_node_selector_must_not_contradict_the_runtime_class(self):
-        items = [node("a", {"pool": "web"}), node("b", {"pool": "sandbox"}),
-                 thing("node.k8s.io/v1", "RuntimeClass", "gvisor", "", handler="runsc", scheduling={"nodeSelector": {"pool": "sandbox"}})]
+        items = [
+            node("a", {"pool": "web"}),
+            node("b", {"pool": "sandbox"}),
+            thing(
+                "node.k8s.io/v1",
+                "RuntimeClass",
+                "gvisor",
+                "",
+                handler="runsc",
+                scheduling={"nodeSelector": {"pool": "sandbox"}},
+            ),
+        ]
         for pool, refused in ("web", True), ("sandbox", False):
             new = json.dumps(workload("web", runtimeClassName="gvisor", nodeSelector={"pool": pool}))
             text = said(items, "explain", "deployment/web", "-f", "new", new=new)
@@ -112,23 +137,36 @@ class Admission(Replacing):
 
     def test_a_manifest_must_not_contradict_its_classes(self):
         listed = [priority_class("system-node-critical"), priority_class("high")]
-        for spec, field in (({"priority": 5}, "priority"), ({"preemptionPolicy": "Never"}, "preemptionPolicy"),
-                            ({"priorityClassName": "high", "priority": 5}, "priority"), ({"priorityClassName": "high", "priority": 1000}, None)):
+        for spec, field in (
+            ({"priority": 5}, "priority"),
+            ({"preemptionPolicy": "Never"}, "preemptionPolicy"),
+            ({"priorityClassName": "high", "priority": 5}, "priority"),
+            ({"priorityClassName": "high", "priority": 1000}, None),
+        ):
             text = explained(listed, workload("web", **spec))
             self.assertEqual(f"not be created: it sets {field}," in text, "not be created" in text, text)
             self.assertEqual("not be created" in text, field is not None, text)
             self.assertNotIn("not be created", explained([], workload("web", **spec)))
 
     def test_a_runtime_class_must_exist_if_the_input_is_complete(self):
-        complete = [priority_class("system-node-critical"), namespace("privileged"), thing("storage.k8s.io/v1", "CSINode", "a", "", spec={})]
+        complete = [
+            priority_class("system-node-critical"),
+            namespace("privileged"),
+            thing("storage.k8s.io/v1", "CSINode", "a", "", spec={}),
+        ]
         web = pod("web-1", "a", runtimeClassName="gvisor")
         self.check(["NotRecreated"], web, *complete)
         self.check([], web, *complete, thing("node.k8s.io/v1", "RuntimeClass", "gvisor", "", handler="runsc"))
         self.check([], web)
-        self.assertIn("it sets overhead, and has no RuntimeClass", explained(complete, workload("web", overhead={"cpu": "1"})))
+        self.assertIn(
+            "it sets overhead, and has no RuntimeClass", explained(complete, workload("web", overhead={"cpu": "1"}))
+        )
 
     def test_a_namespace_that_is_being_deleted_takes_no_pods(self):
-        self.assertIn("namespace team is being deleted", explained([namespace("privileged", deletionTimestamp=NOW)], workload("web")))
+        self.assertIn(
+            "namespace team is being deleted",
+            explained([namespace("privileged", deletionTimestamp=NOW)], workload("web")),
+        )
 
     def test_a_pod_level_request_raises_the_limit_that_a_quota_counts(self):
         quota = build.quota_of("team", {"limits.cpu": "1500m"})
@@ -145,7 +183,9 @@ class Admission(Replacing):
             folder = pathlib.Path(name)
             for file, listed in ("all", [*items, quota]), ("some", items), ("new", [workload("web", cpu="2")]):
                 (folder / file).write_text(build.listing(listed))
-            (folder / "kubectl").write_text('#!/bin/sh\ncase "$*" in *nodes,*,resourcequotas,*) cat all;; *nodes,*) cat some;; *) exit 1;; esac\n')
+            (folder / "kubectl").write_text(
+                '#!/bin/sh\ncase "$*" in *nodes,*,resourcequotas,*) cat all;; *nodes,*) cat some;; *) exit 1;; esac\n'
+            )
             (folder / "kubectl").chmod(0o755)
             done = launch("simulate", "--pods", "new", "--fail-on", "rolloutsStalled > 0",
                           cwd=folder, env={"PATH": name + os.pathsep + os.defpath})
@@ -167,8 +207,17 @@ class PodSecurity(Replacing):
     def test_every_command_refuses_a_manifest(self):
         items = [node("a"), pod("web-1", "a"), namespace("baseline")]
         new = json.dumps(workload("web", hostPID=True))
-        for words in ("explain", "deployment/web", "-f"), ("capacity", "deployment/web", "-f"), ("simulate", "--pods"), ("simulate", "--replicas=1", "--pods"):
-            self.assertIn('it violates PodSecurity "baseline:latest" of namespace team: host namespaces', said(items, *words, "new", new=new), words)
+        for words in (
+            ("explain", "deployment/web", "-f"),
+            ("capacity", "deployment/web", "-f"),
+            ("simulate", "--pods"),
+            ("simulate", "--replicas=1", "--pods"),
+        ):
+            self.assertIn(
+                'it violates PodSecurity "baseline:latest" of namespace team: host namespaces',
+                said(items, *words, "new", new=new),
+                words,
+            )
 
     def test_a_stored_pod_without_its_security_context_is_judged_by_the_rest(self):
         stored = {"schedulerName": "default-scheduler", "terminationGracePeriodSeconds": 30}
@@ -187,7 +236,9 @@ class Caveats(unittest.TestCase):
     def test_of_a_manifest(self):
         gates = [{"conditionType": "example.com/registered"}]
         running = [pod("api-1", "a", serviceAccountName="api", readinessGates=gates)]
-        self.assertNotIn("Not sure", explained(running, workload("web", serviceAccountName="api", readinessGates=gates)))
+        self.assertNotIn(
+            "Not sure", explained(running, workload("web", serviceAccountName="api", readinessGates=gates))
+        )
         own = workload("web", serviceAccountName="web")
         self.assertRegex(explained(running, own), "^Not sure: .*whether ServiceAccount web exists")
         self.assertNotIn("Not sure", explained(running, own, thing("v1", "ServiceAccount", "web")))
@@ -195,36 +246,58 @@ class Caveats(unittest.TestCase):
         self.assertRegex(explained(running, gated), "^Not sure: .*readiness gate example.com/other")
 
     def test_of_a_replacement(self):
-        failure = {"conditions": [{"type": "ReplicaFailure", "status": "True", "reason": "FailedCreate", "message": "denied"}]}
+        failure = {
+            "conditions": [{"type": "ReplicaFailure", "status": "True", "reason": "FailedCreate", "message": "denied"}]
+        }
         by_zone = {"maxSkew": 9, "topologyKey": "kubernetes.io/hostname", "whenUnsatisfiable": "DoNotSchedule",
                    "labelSelector": {"matchLabels": {"topology.kubernetes.io/zone": "one"}}}
         linux, windows = {"kubernetes.io/os": "linux"}, {"kubernetes.io/os": "windows"}
-        cases = {"reports FailedCreate": [pod("web-1", "a"), replica_set("web", failure)],
-                 "unsafe sysctls": [pod("web-1", "a", securityContext={"sysctls": [{"name": "net.core.somaxconn", "value": "1"}]})],
-                 "another spec.os": [pod("web-1", "a", os={"name": "linux"})],
-                 "topology labels": [pod("web-1", "a", topologySpreadConstraints=[by_zone])],
-                 None: [pod("web-1", "a", os={"name": "linux"}, nodeSelector=linux), replica_set("web")]}
+        cases = {
+            "reports FailedCreate": [pod("web-1", "a"), replica_set("web", failure)],
+            "unsafe sysctls": [
+                pod("web-1", "a", securityContext={"sysctls": [{"name": "net.core.somaxconn", "value": "1"}]})
+            ],
+            "another spec.os": [pod("web-1", "a", os={"name": "linux"})],
+            "topology labels": [pod("web-1", "a", topologySpreadConstraints=[by_zone])],
+            None: [pod("web-1", "a", os={"name": "linux"}, nodeSelector=linux), replica_set("web")],
+        }
         for words, items in cases.items():
             for each in with_snapshots([node("a", linux), node("b", linux), node("c", windows), *items]):
                 text = said(each, "simulate", "--remove-nodes", first_node(each), "--orders=1")
-                self.assertRegex(text, f"^Not sure: this does not consider [^:]*{words}" if words else "^The loss of node")
+                self.assertRegex(
+                    text, f"^Not sure: this does not consider [^:]*{words}" if words else "^The loss of node"
+                )
 
 
 class Start(unittest.TestCase):
     def outcome(self, mode="ReadWriteOnce", attached=True, others="bc", **spec):
         volumes = [{"name": "data", "persistentVolumeClaim": {"claimName": "data"}}]
         claim, volume, attachment = build.attached_volume(mode)
-        items = [*map(node, "a" + others), pod("chat-1", "a", volumes=volumes), claim, volume, *([attachment] if attached else [])]
+        items = [
+            *map(node, "a" + others),
+            pod("chat-1", "a", volumes=volumes),
+            claim,
+            volume,
+            *([attachment] if attached else []),
+        ]
         manifest = workload("chat", cpu="2", volumes=volumes)
         manifest["spec"].update(spec)
         return update(items, manifest)
 
     def test_a_volume_on_another_node_stalls_an_update_that_surges(self):
-        self.assertIn("stalls at 0 of 1 pod. Reason: the volume of claim data is ReadWriteOnce, and attached to another node", self.outcome())
+        self.assertIn(
+            "stalls at 0 of 1 pod. Reason: the volume of claim data is ReadWriteOnce, and attached to another node",
+            self.outcome(),
+        )
 
     def test_otherwise_it_finishes(self):
-        for change in ({"mode": "ReadWriteMany"}, {"attached": False}, {"others": ""}, {"strategy": {"type": "Recreate"}},
-                       {"strategy": {"rollingUpdate": {"maxUnavailable": 1}}}):
+        for change in (
+            {"mode": "ReadWriteMany"},
+            {"attached": False},
+            {"others": ""},
+            {"strategy": {"type": "Recreate"}},
+            {"strategy": {"rollingUpdate": {"maxUnavailable": 1}}},
+        ):
             self.assertIn("deployment/chat finishes", self.outcome(**change), change)
 
 
@@ -234,5 +307,7 @@ class Loss(unittest.TestCase):
         return outcome["lowest"]["workloadsDown"], outcome["highest"]["workloadsDown"]
 
     def test_a_pod_that_is_pending_now_is_neither_lost_nor_a_survivor(self):
-        self.assertEqual(self.down(pod("web-1", "a"), pod("new-1", nodeSelector={"kubernetes.io/hostname": "a"})), (1, 1))
+        self.assertEqual(
+            self.down(pod("web-1", "a"), pod("new-1", nodeSelector={"kubernetes.io/hostname": "a"})), (1, 1)
+        )
         self.assertEqual(self.down(pod("web-1", "a", cpu="3"), pod("web-2", cpu="3")), (1, 1))

@@ -10,7 +10,10 @@ POLICY = "pack-nodes-scale-in"
 
 def nodes(young=None, **cores):
     """Each one is a day younger than the one before."""
-    made = [meta(node(name, has={"cpu": str(cpu)}), creationTimestamp=f"2026-11-{day + 10}T00:00:00Z") for day, (name, cpu) in enumerate(cores.items())]
+    made = [
+        meta(node(name, has={"cpu": str(cpu)}), creationTimestamp=f"2026-11-{day + 10}T00:00:00Z")
+        for day, (name, cpu) in enumerate(cores.items())
+    ]
     made[-1]["metadata"]["labels"].update(young or {})
     return made
 
@@ -18,12 +21,18 @@ def nodes(young=None, **cores):
 def used(items, *replicas, policy=POLICY):
     """The nodes in use after the last step."""
     trace = "time,workload,replicas\n" + "".join(f"{60 * i},team/web,{count}\n" for i, count in enumerate(replicas))
-    return document(items, "simulate", "--assume-complete", "-c", policy, "--trace", "t", t=trace)["steps"][-1]["measures"]["nodesUsed"]
+    return document(items, "simulate", "--assume-complete", "-c", policy, "--trace", "t", t=trace)["steps"][-1][
+        "measures"
+    ]["nodesUsed"]
 
 
 def running(cost, **pods):
     notes = {} if cost is None else {COST: str(cost)}
-    return [meta(pod(f"web-{host}{i}", host, since="2026-11-20T00:00:00Z"), annotations=notes) for host, count in pods.items() for i in range(count)]
+    return [
+        meta(pod(f"web-{host}{i}", host, since="2026-11-20T00:00:00Z"), annotations=notes)
+        for host, count in pods.items()
+        for i in range(count)
+    ]
 
 
 class ScaleIn(unittest.TestCase):
@@ -53,7 +62,11 @@ class ScaleIn(unittest.TestCase):
         self.assertEqual(used([*nodes(a=4, b=4, c=2), *running(-50_000_000, a=4, b=4)], 10, 8), 2)
 
     def test_it_is_off_with_karpenter(self):
-        self.assertEqual(used([*nodes({"karpenter.sh/nodepool": "default"}, a=4, b=4, c=2), *running(None, a=4, b=4)], 10, 8), 3)
+        self.assertEqual(
+            used([*nodes({"karpenter.sh/nodepool": "default"}, a=4, b=4, c=2), *running(None, a=4, b=4)], 10, 8), 3
+        )
 
     def test_the_plugin_is_no_reason_for_doubt(self):
-        self.assertNotIn("TightFitDeletionCost", said([*nodes(a=4), pod("p")], "simulate", "--assume-complete", "-c", POLICY))
+        self.assertNotIn(
+            "TightFitDeletionCost", said([*nodes(a=4), pod("p")], "simulate", "--assume-complete", "-c", POLICY)
+        )

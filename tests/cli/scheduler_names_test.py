@@ -28,7 +28,11 @@ def highest(items, *words, **files):
 
 
 def caveats(items, *words, **files):
-    return [(each["message"], each["changesVerdict"]) for each in document(items, *words, **files).get("caveatDetails", []) if each["kind"] == "Assumption"]
+    return [
+        (each["message"], each["changesVerdict"])
+        for each in document(items, *words, **files).get("caveatDetails", [])
+        if each["kind"] == "Assumption"
+    ]
 
 
 class Served(unittest.TestCase):
@@ -41,8 +45,15 @@ class Served(unittest.TestCase):
 
     def test_the_assumed_scores_stand_above_the_verdicts_that_rest_on_them(self):
         items = [*cluster(GKE, GKE), pod("small-1", schedulerName=GKE), pod("large-1", cpu="9", schedulerName=GKE)]
-        asked = {("explain", "small-1"): True, ("score", "small-1"): True, ("simulate", "--rollouts=1"): True, ("explain", "large-1"): False,
-                 ("simulate", "--remove-nodes=n0"): False, ("capacity", "small-1"): False, ("drain", "n0"): False}
+        asked = {
+            ("explain", "small-1"): True,
+            ("score", "small-1"): True,
+            ("simulate", "--rollouts=1"): True,
+            ("explain", "large-1"): False,
+            ("simulate", "--remove-nodes=n0"): False,
+            ("capacity", "small-1"): False,
+            ("drain", "n0"): False,
+        }
         for words, decides in asked.items():
             self.assertEqual(caveats(items, *words), [(f"{GKE} {ASSUMED}; -c takes its configuration", decides)], words)
             self.assertEqual(caveats(items, *words, "-c", "own", own=packing(GKE)), [], words)
@@ -50,7 +61,9 @@ class Served(unittest.TestCase):
 
     def test_an_attempt_shows_a_scheduler_too(self):
         tried = pod("job-1", schedulerName="volcano")
-        tried["status"]["conditions"] = [{"type": "PodScheduled", "status": "False", "reason": "Unschedulable", "message": "no room"}]
+        tried["status"]["conditions"] = [
+            {"type": "PodScheduled", "status": "False", "reason": "Unschedulable", "message": "no room"}
+        ]
         self.assertEqual(said([node("a"), tried], "explain", "-o", "name"), "node/a")
 
     def test_one_that_ignores_a_pod_for_minutes_may_be_down(self):
@@ -61,7 +74,10 @@ class Served(unittest.TestCase):
 
 class Compare(unittest.TestCase):
     def used(self, items, *names, **files):
-        return [each["outcome"]["highest"]["nodesUsed"] for each in document(items, "compare", *names, "--rollouts=3", **files)["configurations"]]
+        return [
+            each["outcome"]["highest"]["nodesUsed"]
+            for each in document(items, "compare", *names, "--rollouts=3", **files)["configurations"]
+        ]
 
     def test_a_file_with_one_profile_places_all_pods(self):
         before = self.used(cluster(*["default-scheduler"] * 4), "default", "own", own=packing("tightfit"))
@@ -71,21 +87,29 @@ class Compare(unittest.TestCase):
         self.assertEqual(caveats(trial, "compare", "default", "own", own=packing("tightfit")), [])
 
     def test_it_says_that_no_column_is_the_scheduler_of_today(self):
-        self.assertIn(f"note: the scores of {GKE} are not known", said(cluster(GKE, GKE), "compare", "default", "pack-nodes"))
+        self.assertIn(
+            f"note: the scores of {GKE} are not known", said(cluster(GKE, GKE), "compare", "default", "pack-nodes")
+        )
 
 
 class Unserved(unittest.TestCase):
     def test_its_pods_stay_pending(self):
         items = [*cluster("default-scheduler"), pod("web-1", schedulerName="binpacking")]
         for flags in [], ["-c", "own"]:
-            self.assertIn("team/web-1,,,no profile for schedulerName binpacking", said(items, "simulate", "-o", "csv", *flags, own=packing("bin-packing")))
+            self.assertIn(
+                "team/web-1,,,no profile for schedulerName binpacking",
+                said(items, "simulate", "-o", "csv", *flags, own=packing("bin-packing")),
+            )
         self.assertIn("(did you mean bin-packing?)", said(items, "simulate", "-c", "own", own=packing("bin-packing")))
         self.assertIn("team/web-1,,n0,", said(items, "simulate", "-o", "csv", "-c", "own", own=packing("binpacking")))
         self.assertIn("team/web-1,,n0,", said(items, "simulate", "-o", "csv", "--profile", "default-scheduler"))
 
     def test_explain_names_the_cause(self):
         items = [*cluster("tightfit"), pod("web-1", schedulerName="tightfti")]
-        self.assertRegex(said(items, "explain"), '^team/web-1 waits for the scheduler "tightfti", .* No scheduler has tried it. Did you mean tightfit')
+        self.assertRegex(
+            said(items, "explain"),
+            '^team/web-1 waits for the scheduler "tightfti", .* No scheduler has tried it. Did you mean tightfit',
+        )
         answer = document(items, "explain")
         self.assertEqual((answer["node"], answer["message"]), (None, "no profile for schedulerName tightfti"))
         self.assertEqual(said(items, "explain", "-o", "name"), "")
@@ -93,15 +117,34 @@ class Unserved(unittest.TestCase):
     def test_an_update_to_it_stalls(self):
         for name, status in ("tightfti", 1), ("tightfit", 0):
             new = json.dumps(workload("app0", schedulerName=name))
-            done = run(cluster("default-scheduler", "tightfit"), "simulate", "--pods", "new", "--fail-on", "rolloutsStalled > 0", new=new)
-            self.assertEqual((done.returncode, "did you mean tightfit?" in " ".join(done.stdout.split())), (status, status == 1), done)
+            done = run(
+                cluster("default-scheduler", "tightfit"),
+                "simulate",
+                "--pods",
+                "new",
+                "--fail-on",
+                "rolloutsStalled > 0",
+                new=new,
+            )
+            self.assertEqual(
+                (done.returncode, "did you mean tightfit?" in " ".join(done.stdout.split())),
+                (status, status == 1),
+                done,
+            )
 
 
 class SeveralFiles(unittest.TestCase):
     def test_each_adds_its_profiles(self):
-        items = [*cluster("one", "two"), node("spare"), pod("first-1", schedulerName="one"), pod("second-1", schedulerName="two")]
+        items = [
+            *cluster("one", "two"),
+            node("spare"),
+            pod("first-1", schedulerName="one"),
+            pod("second-1", schedulerName="two"),
+        ]
         for words in ("explain", "first-1"), ("score",), ("simulate",), ("drain", "n0", "n1"):
-            self.assertEqual(caveats(items, *words, "-c", "one", "-c", "two", one=packing("one"), two=packing("two")), [], words)
+            self.assertEqual(
+                caveats(items, *words, "-c", "one", "-c", "two", one=packing("one"), two=packing("two")), [], words
+            )
             self.assertEqual(len(caveats(items, *words, "-c", "two", two=packing("two"))), 1, words)
 
     def test_none_is_dropped_in_silence(self):

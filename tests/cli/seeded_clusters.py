@@ -42,8 +42,14 @@ def system_pod(name: str, on: str, *command: str) -> Object:
 def chart(on: str, **routing: str) -> list[Object]:
     """A release with pack-nodes. Without `routing` its ConfigMap does not tell the routing."""
     labels = {"app.kubernetes.io/name": "tightfit", "tightfit.dev/scheduler": "default-scheduler"}
-    config = (ROOT / "configs/policies/pack-nodes.yaml").read_text().replace("- plugins:", "- schedulerName: tightfit\n    plugins:")
-    keys = {f"routing.{key}": value for key, value in {"schedulerName": "tightfit", **routing}.items()} if routing else {}
+    config = (
+        (ROOT / "configs/policies/pack-nodes.yaml")
+        .read_text()
+        .replace("- plugins:", "- schedulerName: tightfit\n    plugins:")
+    )
+    keys = (
+        {f"routing.{key}": value for key, value in {"schedulerName": "tightfit", **routing}.items()} if routing else {}
+    )
     return [meta(system_pod("tightfit-scheduler", on), labels=labels),
             thing("v1", "ConfigMap", "tightfit-config", "kube-system", data={"scheduler-config.yaml": config, **keys})]
 
@@ -77,7 +83,11 @@ def seeded_cluster(seed: int) -> list[Object]:
     if seed % 3 != 0:
         items.append(node_pool())
     if seed % 3 != 1:
-        items.append(system_pod("cluster-autoscaler", "cp", f"--nodes={rng.randint(0, 3)}:9:cpu", f"--nodes={rng.randint(0, 2)}:2:gpu"))
+        items.append(
+            system_pod(
+                "cluster-autoscaler", "cp", f"--nodes={rng.randint(0, 3)}:9:cpu", f"--nodes={rng.randint(0, 2)}:2:gpu"
+            )
+        )
     scheduler = "tightfit" if seed % 2 else "default-scheduler"
     if seed % 2:
         items += chart("cp", **({"pods": "all"} if seed % 4 == 1 else {}))
@@ -89,9 +99,16 @@ def seeded_cluster(seed: int) -> list[Object]:
             if fitting:
                 hosts.append(f"n{replica}" if gpus else rng.choice(fitting))
                 free[hosts[-1]][0] -= cpu
-        items += deployment(f"w{i}", hosts, scheduler, cpu=f"{cpu}m", **({"more": {GPU: 1}, "limits": {GPU: 1}} if gpus else {}))
+        items += deployment(
+            f"w{i}", hosts, scheduler, cpu=f"{cpu}m", **({"more": {GPU: 1}, "limits": {GPU: 1}} if gpus else {})
+        )
         allowed = int(rng.random() > 0.15)
-        items.append(meta(pdb(f"w{i}", allowed, {"currentHealthy": len(hosts), "desiredHealthy": len(hosts) - allowed}), creationTimestamp=NOW))
+        items.append(
+            meta(
+                pdb(f"w{i}", allowed, {"currentHealthy": len(hosts), "desiredHealthy": len(hosts) - allowed}),
+                creationTimestamp=NOW,
+            )
+        )
     if rng.random() < 0.3:
         items += deployment("train", [""], scheduler, cpu="100m", more={GPU: 2}, limits={GPU: 2})
     return items

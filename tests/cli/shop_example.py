@@ -172,9 +172,12 @@ def place(load: Workload, nodes: list[Node]) -> list[Node | None]:
 
 def pod_spec(load: Workload) -> Object:
     requests = amounts(load.cpu, load.memory, load.gpus)
-    container = {"name": load.name, "image": load.image or f"registry.example/{load.name}:1.8",
-                 **({"command": load.command} if load.command else {}),
-                 "resources": {"requests": requests, "limits": {key: requests[key] for key in requests if key != "cpu"}}}
+    container = {
+        "name": load.name,
+        "image": load.image or f"registry.example/{load.name}:1.8",
+        **({"command": load.command} if load.command else {}),
+        "resources": {"requests": requests, "limits": {key: requests[key] for key in requests if key != "cpu"}},
+    }
     spec = {"containers": [container], **load.spec}
     if load.kind == "Job":
         spec["restartPolicy"] = "Never"
@@ -305,7 +308,9 @@ def objects() -> list[Object]:
                     spec={"drivers": [{"name": DRIVER, "nodeID": node.name, "allocatable": {"count": 127}}]})
               for node in nodes]
     kinds = list(dict.fromkeys(["Node", "Pod", *(item["kind"] for item in items)]))
-    items.sort(key=lambda item: (kinds.index(item["kind"]), item["metadata"].get("namespace", ""), item["metadata"]["name"]))
+    items.sort(
+        key=lambda item: (kinds.index(item["kind"]), item["metadata"].get("namespace", ""), item["metadata"]["name"])
+    )
     return items
 
 

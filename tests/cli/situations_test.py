@@ -11,7 +11,7 @@ import unittest
 from collections.abc import Callable, Sequence
 from typing import NamedTuple
 
-from launcher import built, ROOT, program
+from launcher import ROOT, built
 
 sys.path.insert(0, str(ROOT / "bench"))
 from packing import rivals, runs

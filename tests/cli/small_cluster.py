@@ -28,7 +28,9 @@ def with_spec(item: Object, **fields: Any) -> Object:
 
 
 def owned(item: Object, kind: str, name: str, version: str = "apps/v1", **reference: Any) -> Object:
-    return meta(item, ownerReferences=[{"apiVersion": version, "kind": kind, "name": name, "controller": True, **reference}])
+    return meta(
+        item, ownerReferences=[{"apiVersion": version, "kind": kind, "name": name, "controller": True, **reference}]
+    )
 
 
 def bare_node(name: str, has: Object, **status: Any) -> Object:
@@ -36,7 +38,9 @@ def bare_node(name: str, has: Object, **status: Any) -> Object:
             "status": {"allocatable": {"cpu": "4", "memory": "16Gi", "pods": "110", **has}, **status}}
 
 
-def node(name: str, labels: Object | None = None, has: Object | None = None, ready: str = "True", **spec: Any) -> Object:
+def node(
+    name: str, labels: Object | None = None, has: Object | None = None, ready: str = "True", **spec: Any
+) -> Object:
     made = bare_node(name, has or {}, conditions=[{"type": "Ready", "status": ready, "lastHeartbeatTime": NOW}])
     return meta(made | {"spec": spec}, namespace="team", labels={"kubernetes.io/hostname": name, **(labels or {})})
 
@@ -46,13 +50,17 @@ def pod_spec(cpu: str = "1", more: Object | None = None, limits: Object | None =
     return {"containers": [{"name": "main", "image": "app:1", "resources": resources}], **spec}
 
 
-def bare_pod(name: str, namespace: str = "team", cpu: str = "1", container: Object | None = None, **spec: Any) -> Object:
+def bare_pod(
+    name: str, namespace: str = "team", cpu: str = "1", container: Object | None = None, **spec: Any
+) -> Object:
     """Requests only cpu, and has no labels, owner, age or status."""
     containers = [{"name": "c", **(container or {}), "resources": {"requests": {"cpu": cpu}}}]
     return thing("v1", "Pod", name, namespace, spec={"containers": containers, **spec})
 
 
-def pod(name: str, on: str = "", owner: str = "ReplicaSet", ready: str = "True", since: str = NOW, **spec: Any) -> Object:
+def pod(
+    name: str, on: str = "", owner: str = "ReplicaSet", ready: str = "True", since: str = NOW, **spec: Any
+) -> Object:
     """A pod of the workload that has its name up to the first dash."""
     app = name.split("-")[0]
     running = {"phase": "Running", "startTime": since, "conditions": [{"type": "Ready", "status": ready}]}
@@ -61,7 +69,9 @@ def pod(name: str, on: str = "", owner: str = "ReplicaSet", ready: str = "True",
     return owned(made, owner, f"{app}-5c8d7") if owner else made
 
 
-def workload(name: str, replicas: int = 1, kind: str = "Deployment", labels: Object | None = None, **spec: Any) -> Object:
+def workload(
+    name: str, replicas: int = 1, kind: str = "Deployment", labels: Object | None = None, **spec: Any
+) -> Object:
     labels = labels or {"app": name}
     template = {"metadata": {"labels": dict(labels)}, "spec": pod_spec(**spec)}
     if kind == "Job":
@@ -77,8 +87,15 @@ def pdb(app: str, allowed: int | None = None, status: Object | None = None, **sp
     return made if allowed is None else made | {"status": {"disruptionsAllowed": allowed, **(status or {})}}
 
 
-def hpa(name: str = "web", target: str = "web", kind: str = "Deployment", version: str = "apps/v1", **spec: Any) -> Object:
-    return thing("autoscaling/v2", "HorizontalPodAutoscaler", name, spec={"scaleTargetRef": {"apiVersion": version, "kind": kind, "name": target}, **spec})
+def hpa(
+    name: str = "web", target: str = "web", kind: str = "Deployment", version: str = "apps/v1", **spec: Any
+) -> Object:
+    return thing(
+        "autoscaling/v2",
+        "HorizontalPodAutoscaler",
+        name,
+        spec={"scaleTargetRef": {"apiVersion": version, "kind": kind, "name": target}, **spec},
+    )
 
 
 def pod_metrics(name: str, window: str, at: str = NOW, **usage: Object) -> Object:
@@ -110,18 +127,29 @@ def persistent_volume(name: str, reach: dict[str, list[str]] | None = None, **sp
 def attached_volume(mode: str = "ReadWriteOnce", **spec: Any) -> list[Object]:
     """The claim `data`, its volume, and the volume's attachment to node a."""
     source = {"attacher": "block.test", "nodeName": "a", "source": {"persistentVolumeName": "disk"}}
-    return [bound_claim("data", "disk", accessModes=[mode]),
-            with_spec(persistent_volume("disk", accessModes=[mode], csi={"driver": "block.test", "volumeHandle": "1"}), **spec),
-            thing("storage.k8s.io/v1", "VolumeAttachment", "disk", "", spec=source)]
+    return [
+        bound_claim("data", "disk", accessModes=[mode]),
+        with_spec(
+            persistent_volume("disk", accessModes=[mode], csi={"driver": "block.test", "volumeHandle": "1"}), **spec
+        ),
+        thing("storage.k8s.io/v1", "VolumeAttachment", "disk", "", spec=source),
+    ]
 
 
 def resource_slice(name: str, driver: str, on: str, devices: list[Object]) -> Object:
     pool = {"name": on, "generation": 1, "resourceSliceCount": 1}
-    return thing("resource.k8s.io/v1", "ResourceSlice", name, spec={"driver": driver, "nodeName": on, "pool": pool, "devices": devices})
+    return thing(
+        "resource.k8s.io/v1",
+        "ResourceSlice",
+        name,
+        spec={"driver": driver, "nodeName": on, "pool": pool, "devices": devices},
+    )
 
 
 def scheduler_config(indent: int | None = None, **fields: Any) -> str:
-    return json.dumps({"apiVersion": "kubescheduler.config.k8s.io/v1", "kind": "KubeSchedulerConfiguration", **fields}, indent=indent)
+    return json.dumps(
+        {"apiVersion": "kubescheduler.config.k8s.io/v1", "kind": "KubeSchedulerConfiguration", **fields}, indent=indent
+    )
 
 
 def listing(items: list[Object]) -> str:

@@ -29,23 +29,40 @@ class PriceGate(unittest.TestCase):
 
 class EveryRun(unittest.TestCase):
     # The largest pod finds no room if both small ones come first: in 3 of 11 orders.
-    TIGHT = (node("a"), node("b"), *(pod(f"p{i}", host, cpu=cpu) for i, (host, cpu) in enumerate(["a3", "a1", "b2", "b1"])))
+    TIGHT = (
+        node("a"),
+        node("b"),
+        *(pod(f"p{i}", host, cpu=cpu) for i, (host, cpu) in enumerate(["a3", "a1", "b2", "b1"])),
+    )
 
     def gate(self, condition):
         done = run(list(self.TIGHT), "compare", "default", "--orders", "11", "--fail-on", condition)
         return done.returncode, done.stderr.strip()
 
     def test_a_pass_on_the_median_says_so(self):
-        self.assertEqual(self.gate("podsLost > 0"), (0, ("warning: podsLost > 0: passes on the median, but is true in 3 of 11 runs "
-                                                        "with default; 'podsLost > 0 in any run' would fail")))
+        self.assertEqual(
+            self.gate("podsLost > 0"),
+            (
+                0,
+                (
+                    "warning: podsLost > 0: passes on the median, but is true in 3 of 11 runs "
+                    "with default; 'podsLost > 0 in any run' would fail"
+                ),
+            ),
+        )
 
     def test_in_any_run(self):
-        self.assertEqual(self.gate("podsLost > 0 in any run"), (1, "error: podsLost > 0 in any run: podsLost is 1 with default"))
+        self.assertEqual(
+            self.gate("podsLost > 0 in any run"), (1, "error: podsLost > 0 in any run: podsLost is 1 with default")
+        )
 
     def test_a_gate_for_a_change_passes_without_one(self):
         config = "apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\n"
-        for condition, status, message in (("podsLost > today.yaml", 0, ""), ("podsLost > today.yaml in any run", 0, ""),
-                                           ("podsLost > 0 in any run", 1, "podsLost is 1 with new.yaml (1 with today.yaml, too)")):
+        for condition, status, message in (
+            ("podsLost > today.yaml", 0, ""),
+            ("podsLost > today.yaml in any run", 0, ""),
+            ("podsLost > 0 in any run", 1, "podsLost is 1 with new.yaml (1 with today.yaml, too)"),
+        ):
             done = run(list(self.TIGHT), "compare", "today.yaml", "new.yaml", "--orders", "11", "--fail-on", condition,
                        **{"today.yaml": config, "new.yaml": config})
             self.assertEqual((done.returncode, done.stderr.partition("in any run: ")[2].strip()), (status, message))
@@ -57,8 +74,13 @@ class EveryRun(unittest.TestCase):
 
 class Prices(unittest.TestCase):
     def test_a_forecast_pays_for_every_node(self):
-        for flags, then in (("--add-nodes m4=1", "584.00"), ("--add-nodes auto", "438.00"), ("--remove-nodes c", "292.00"),
-                            ("--duration 1m", "438.00"), ("--duration 1d", "146.00")):
+        for flags, then in (
+            ("--add-nodes m4=1", "584.00"),
+            ("--add-nodes auto", "438.00"),
+            ("--remove-nodes c", "292.00"),
+            ("--duration 1m", "438.00"),
+            ("--duration 1d", "146.00"),
+        ):
             with self.subTest(flags):
                 self.assertIn(f"price a month 438.00 {then} ", said(MOSTLY_EMPTY, "simulate", *flags.split(), *PRICE))
 
@@ -68,7 +90,10 @@ class Prices(unittest.TestCase):
                 command = [*words.split(), *PRICE]
                 self.assertIn("price a month 146.00 146.00 ", said(PACKED, *command))
                 for output in ("table", "html"):
-                    self.assertIn("With its empty ones, the cluster costs 438.00 a month now.", said(PACKED, *command, "-o", output))
+                    self.assertIn(
+                        "With its empty ones, the cluster costs 438.00 a month now.",
+                        said(PACKED, *command, "-o", output),
+                    )
                 answer = document(PACKED, *command)
                 self.assertEqual((answer["now"]["monthlyPrice"], answer["usedNodesPriceNow"]), ("438.00", "146.00"))
 

@@ -14,7 +14,9 @@ CLUSTER = [node("a"), pod("web-1", "a")]
 
 def gate(items, *manifests):
     new = "\n".join(json.dumps(each) for each in (workload("other"), *manifests))
-    return run(items, "simulate", "--pods", "new", "-n", "team", "--fail-on", "podsWaiting > 9", "--assume-complete", new=new)
+    return run(
+        items, "simulate", "--pods", "new", "-n", "team", "--fail-on", "podsWaiting > 9", "--assume-complete", new=new
+    )
 
 
 def merged(base, path, members):
@@ -45,7 +47,9 @@ class Validation(unittest.TestCase):
                     self.assertEqual((done.returncode, done.stderr), (0, ""))
                 else:
                     self.assertEqual(done.returncode, 3, done.stderr)
-                    self.assertRegex(done.stderr, f"cannot pass: {new['kind']} .* is invalid" + ".* immutable" * len(stored))
+                    self.assertRegex(
+                        done.stderr, f"cannot pass: {new['kind']} .* is invalid" + ".* immutable" * len(stored)
+                    )
 
     def test_what_is_created_again_may_change(self):
         stored = meta(workload("migrate", kind="Job"), uid="u")
@@ -55,10 +59,17 @@ class Validation(unittest.TestCase):
         self.assertEqual(gate([*CLUSTER, stored], meta(new, annotations={"helm.sh/hook": "pre-upgrade"})).returncode, 0)
 
     def test_labels_of_pod_security(self):
-        for key, value, words in (("enforce", "restriced", "did you mean restricted?"), ("warn", "strict", "use privileged, baseline or restricted"),
-                                  ("enforce-version", "1.30", "use latest"), ("enforse", "baseline", "did you mean pod-security.kubernetes.io/enforce?"),
-                                  ("enforce", "baseline", ""), ("audit-version", "v1.30", "")):
-            done = gate(CLUSTER, meta(thing("v1", "Namespace", "new"), labels={"pod-security.kubernetes.io/" + key: value}))
+        for key, value, words in (
+            ("enforce", "restriced", "did you mean restricted?"),
+            ("warn", "strict", "use privileged, baseline or restricted"),
+            ("enforce-version", "1.30", "use latest"),
+            ("enforse", "baseline", "did you mean pod-security.kubernetes.io/enforce?"),
+            ("enforce", "baseline", ""),
+            ("audit-version", "v1.30", ""),
+        ):
+            done = gate(
+                CLUSTER, meta(thing("v1", "Namespace", "new"), labels={"pod-security.kubernetes.io/" + key: value})
+            )
             self.assertEqual((done.returncode, words in done.stderr), (3 if words else 0, True), done)
 
     def test_a_secret_is_not_shown(self):

@@ -89,13 +89,17 @@ class Verdicts(unittest.TestCase):
                 self.assertEqual(len(doubts), ask(question).count("Not sure: "))
 
     def test_a_lost_zone_says_what_goes_down(self):
-        self.assertRegex(first_sentence(LOST_ZONE), r"^The loss of \d+ nodes takes down \d workloads?, and \d+ fewer pods run")
+        self.assertRegex(
+            first_sentence(LOST_ZONE), r"^The loss of \d+ nodes takes down \d workloads?, and \d+ fewer pods run"
+        )
 
     def test_the_ranges_of_the_worst_zones_are_not_those_of_one_zone(self):
         self.assertRegex(first_sentence(f"simulate --remove-nodes worst-zone {SHOP}"), "^The loss of the worst zone ")
 
     def test_a_comparison_names_pods_that_few_runs_lose(self):
-        self.assertIn("but can leave pods Pending", first_sentence(f"compare default ../scheduler/pack.yaml --runs 11 {SHOP}"))
+        self.assertIn(
+            "but can leave pods Pending", first_sentence(f"compare default ../scheduler/pack.yaml --runs 11 {SHOP}")
+        )
 
     def test_the_order_of_the_alternatives_does_not_change_the_verdict(self):
         for flags in "", "--duration 7d":
@@ -104,14 +108,20 @@ class Verdicts(unittest.TestCase):
                                  first_sentence(f"compare default pack-gpus LeastAllocated {flags} {SHOP}"))
 
     def test_a_comparison_says_if_only_the_first_configuration_loses_pods(self):
-        self.assertRegex(first_sentence(f"compare pack-nodes default {SMALL}"), "pack-nodes uses 7 but leaves pods Pending")
+        self.assertRegex(
+            first_sentence(f"compare pack-nodes default {SMALL}"), "pack-nodes uses 7 but leaves pods Pending"
+        )
 
     def test_a_bill_says_if_pods_are_lost(self):
-        question = f"simulate --duration 7d --autoscaler-flag scale-down-utilization-threshold=0.7 --currency USD {SHOP}"
+        question = (
+            f"simulate --duration 7d --autoscaler-flag scale-down-utilization-threshold=0.7 --currency USD {SHOP}"
+        )
         self.assertRegex(first_sentence(question), r"^(\S+ ){1,16}can lose running pods\.$")
 
     def test_a_verdict_says_if_the_table_does_not_show_its_reason(self):
-        self.assertRegex(page(CROWDED), "if all pods are placed again.</h1>\n<p>The table does not show that .* leaves no room for")
+        self.assertRegex(
+            page(CROWDED), "if all pods are placed again.</h1>\n<p>The table does not show that .* leaves no room for"
+        )
 
 
 class Pages(unittest.TestCase):
@@ -134,7 +144,9 @@ class Pages(unittest.TestCase):
 
         self.assertEqual({zone for _, zone, *_, then in rows(LOST_ZONE) if then == "-"}, {"europe-west4-a"})
         self.assertEqual([name for name, _, now, *_ in rows(ADDED_NODE) if now == "-"], ["new-gpu-1"])
-        self.assertEqual({f"node/{name}" for name, *_, then in rows(DRAIN) if then == "-"}, set(ask(f"{DRAIN} -o name").split()))
+        self.assertEqual(
+            {f"node/{name}" for name, *_, then in rows(DRAIN) if then == "-"}, set(ask(f"{DRAIN} -o name").split())
+        )
         # The pods of the drained nodes are on the others. All general nodes have 15.9 cores, and GPU nodes twice that.
         cores = [sum(int(row[column].strip("%-") or 0) * (2 if row[0].startswith("gpu") else 1) for row in rows(DRAIN))
                  for column in (2, 4)]

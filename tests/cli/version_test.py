@@ -52,10 +52,14 @@ class Version(unittest.TestCase):
 
     def test_chart(self):
         chart = (ROOT / "configs/deploy/chart/Chart.yaml").read_text()
-        self.assertEqual(re.findall(r"^(?:version|appVersion): (.*)", chart, re.MULTILINE), [self.release, self.release])
+        self.assertEqual(
+            re.findall(r"^(?:version|appVersion): (.*)", chart, re.MULTILINE), [self.release, self.release]
+        )
 
     def test_changelog_begins_with_this_release(self):
-        self.assertEqual(re.search(rf"^## {NUMBER}", (ROOT / "CHANGELOG.md").read_text(), re.MULTILINE)[1], self.release)
+        self.assertEqual(
+            re.search(rf"^## {NUMBER}", (ROOT / "CHANGELOG.md").read_text(), re.MULTILINE)[1], self.release
+        )
 
     def test_find_package_accepts_earlier_minors_and_no_later_one(self):
         major, minor, _ = map(int, self.release.split("."))

@@ -66,8 +66,10 @@ class ClusterCommandsTest(unittest.TestCase):
 
     def test_the_pages_list_the_flags_of_the_go_programs(self):
         need_go_programs()
-        for program, page, flag in (("tightfit-scheduler", "docs/scheduler.md", r"--tightfit-[a-z-]+"),
-                                    ("tightfit-autoscaler", "docs/autoscaler.md", r"--(?:concurrent-)?horizontal-pod-autoscaler-[a-z-]+")):
+        for program, page, flag in (
+            ("tightfit-scheduler", "docs/scheduler.md", r"--tightfit-[a-z-]+"),
+            ("tightfit-autoscaler", "docs/autoscaler.md", r"--(?:concurrent-)?horizontal-pod-autoscaler-[a-z-]+"),
+        ):
             with self.subTest(program):
                 listed = re.findall(rf"^[-|] `({flag})`", (ROOT / page).read_text(), re.MULTILINE)
                 self.assertTrue(listed)

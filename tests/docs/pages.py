@@ -54,7 +54,9 @@ def blocks(page: pathlib.Path) -> Iterator[Block]:
             else:
                 raise SystemExit(f"{page}:{number}: the block has no end")
             yield block
-        elif line.strip() and indent >= margins[-1] + 4 and (not previous.strip() or previous.startswith(("#", "<!--"))):
+        elif (
+            line.strip() and indent >= margins[-1] + 4 and (not previous.strip() or previous.startswith(("#", "<!--")))
+        ):
             yield Block(number, None, lines=[line.strip()])
         elif item := LIST_ITEM.match(line):
             margins.append(item.end())

@@ -89,7 +89,9 @@ def describe(result: Result) -> str:
     text = f"{len(result.passed)} of {len(result.passed) + len(result.failed)} passed"
     text += f"; {counters['scheduler_schedule_attempts']} attempts"
     if counters["cycle_decisions"] or reasons:
-        text += f"; the library placed {counters['cycle_decisions']} and found no node for {counters['cycle_diagnoses']}"
+        text += (
+            f"; the library placed {counters['cycle_decisions']} and found no node for {counters['cycle_diagnoses']}"
+        )
         text += f"; {counters['cycle_fallbacks']} fell back ({reasons or 'none'})"
     return f"{text}; {counters['shadow_comparisons']} answers compared, {counters['shadow_mismatches']} mismatches"
 

@@ -128,7 +128,9 @@ def main() -> None:
         print(text, end="")
         return
     if text != recorded:
-        raise SystemExit("".join(difflib.unified_diff(recorded.splitlines(True), text.splitlines(True), str(TOTALS), "computed")))
+        raise SystemExit(
+            "".join(difflib.unified_diff(recorded.splitlines(True), text.splitlines(True), str(TOTALS), "computed"))
+        )
 
 
 if __name__ == "__main__":
