@@ -35,6 +35,13 @@ TEST(BalancedUse, ByHand) {
   EXPECT_EQ(use({14580, 24593301504}, {15600, 28727588291}), 96);
 }
 
+// The general formula would give 65.
+TEST(BalancedUse, RoundsTwoResourcesAsUpstreamDoes) {
+  const std::int64_t requested[] = {8, 1};
+  const std::int64_t allocatable[] = {10, 10};
+  EXPECT_EQ(balanced_use(requested, allocatable, 2), 64);
+}
+
 TEST(BalancedUse, LeavesOutWhatTheNodeLacks) {
   EXPECT_EQ(use({50, 7, 10}, {100, 0, 100}), use({50, 10}, {100, 100}));
   EXPECT_EQ(use({50, 7}, {100, 0}), 100);
@@ -53,6 +60,7 @@ TEST(BalancedUse, CutsFractionsAtBothEnds) {
 
 // 75 is neutral since 1.36. Before, the score was that of the state with the pod.
 TEST(BalancedAllocation, BothSidesOf136) {
+  EXPECT_EQ(balanced_score(90, 80, Semantics::k135), 90);
   struct Case {
     Amounts requested, allocated, allocatable;
     std::int64_t since_136, to_135;

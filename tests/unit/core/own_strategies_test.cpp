@@ -170,6 +170,7 @@ TEST(Pairing, ComparesWithTheScarcerOfCpuAndMemory) {
 
 TEST(OwnStrategies, CountASingleDevice) {
   EXPECT_EQ(best_fit(0, 1, 1), 0);
+  EXPECT_EQ(free_percent(0, 0), 0);
   EXPECT_EQ(free_percent(0, 1), 100);
   EXPECT_EQ(scarce(0, 1), 0);
 }

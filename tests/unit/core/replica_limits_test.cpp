@@ -29,6 +29,9 @@ TEST(ReplicaLimits, GiveEachBandItsScores) {
   EXPECT_EQ(limited({50}, 1, {1, 0, 0}, {90, 20, 10}), (Scores{50, 100, 90}));
   EXPECT_EQ(limited({50}, 1, {1, 0, 0, 0}, {100, 100, 99, 0}), (Scores{50, 100, 99, 75}));
   EXPECT_EQ(limited({50, 50}, 1, {1, 0, 0, 1, 1, 0}, {90, 80, 0}), (Scores{34, 67, 100}));
+  EXPECT_EQ(limited({50}, 1, {1, 0, 0}, {90, 90, 80}), (Scores{50, 100, 90}));
+  EXPECT_EQ(limited({50, 50}, 1, {1, 0, 0, 0, 1, 1, 0, 0}, {0, 0, 0, 99}),
+            (Scores{34, 67, 84, 100}));
 }
 
 TEST(ReplicaLimits, ChangeNothingIfAllNodesAreAlike) {

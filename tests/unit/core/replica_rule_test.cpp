@@ -63,7 +63,7 @@ TEST(ReplicaRule, WeighsEachConcernFromZero) {
   EXPECT_EQ(weights({}, {}), std::vector<unsigned>(9, 0));
   EXPECT_EQ(weights({.placed = 9}, {9, 9, true, true, true}),
             (std::vector<unsigned>{1, 1, 2, 1, 0, 1, 2, 1, 0}));
-  EXPECT_EQ((Order{ReplicaNode().on_node, ReplicaNode().in_zone}), Order());
+  EXPECT_EQ((Order{Replica().placed, ReplicaNode().on_node, ReplicaNode().in_zone}), Order());
   rank_before_preferences({}, {}, {});
 }
 

@@ -29,6 +29,7 @@ TEST(Semantics, RefusesOtherNames) {
 
 // As in kubectl version, a changelog or other flags.
 TEST(Semantics, ReadsReleasesAsPeopleWriteThem) {
+  EXPECT_EQ(parse_release("1.34"), Semantics::k134);
   for (const char* name : {"1.35", "k8s-1.35", "upstream-1.35", "v1.35", "v1.35.2", "1.35.0"}) {
     EXPECT_EQ(parse_release(name), Semantics::k135) << name;
   }
