@@ -2,6 +2,9 @@ module tightfit.dev
 
 go 1.26.0
 
+// Some tests put a whole Debian there, with files in Go.
+ignore ./build
+
 require (
 	github.com/agnivade/levenshtein v1.2.1
 	github.com/dustin/go-humanize v1.0.1

@@ -4,6 +4,9 @@ go 1.27.0
 
 toolchain go1.27.5
 
+// Some tests put a whole Debian there, with files in Go.
+ignore ./build
+
 require (
 	github.com/agnivade/levenshtein v1.2.1
 	github.com/dustin/go-humanize v1.0.1

@@ -15,8 +15,7 @@ report() {
 }
 
 vet() {
-  # Not ./..., because build/ has Debian's files, some of them in Go.
-  go vet -vettool="$PWD/tests/support/own-vet.sh" . ./configs/... ./plugins/... || report "go vet has findings"
+  go vet -vettool="$PWD/tests/support/own-vet.sh" ./... || report "go vet has findings"
   go vet -C plugins/image ./... || report "go vet has findings in plugins/image"
 }
 
