@@ -307,3 +307,13 @@ class Restarts(InputCase):
             re.findall(".*/own", (self.folder / "tightfit-suggestion/workloads.txt").read_text()),
             ["openshifty deployment/own"],
         )
+
+
+def test_another_scheduler_withholds_advice_only_if_its_pods_could_undo_the_saving():
+    for others, outcome in (1, "Change"), (12, "NotSure"):
+        items = [node(f"n{i}") for i in range(12)]
+        items += [pod(f"app{i // 2}-{i}", f"n{i}", cpu="1") for i in range(12)]
+        items += [pod(f"other-{i}", f"n{i}", cpu="100m", schedulerName="other") for i in range(others)]
+        answer = document(items, "suggest", "--fixed-nodes", "--assume-complete", "--no-files")
+        assert answer["outcome"] == outcome
+        assert any("other may pack already" in each["message"] for each in answer["caveatDetails"])

@@ -17,12 +17,6 @@ namespace {
 
 constexpr std::size_t kRunsOfTrace = 5;
 
-Money monthly_cost(const Prices& prices, const SnapshotNode& node) {
-  const Money hourly =
-      prices.empty() ? capacity_cost(node.allocatable) : prices.of(node).value_or(0);
-  return saturated(Int128{hourly} * kHoursAMonth);
-}
-
 // Few runs of a small cluster are much like chance, and more of them cost little.
 std::size_t runs_for_harm(const SuggestionInput& input, const SuggestionOptions& options) {
   constexpr std::size_t kFewPods = 500;
@@ -420,6 +414,12 @@ class Search {
 bool is_large(const SuggestionInput& input, const SuggestionOptions& options) {
   const std::size_t jobs = options.trace ? options.trace->trace->jobs.runs.size() : 0;
   return input.scene.snapshot().pods.size() + jobs >= kLeastPodsToEndEarly;
+}
+
+Money monthly_cost(const Prices& prices, const SnapshotNode& node) {
+  const Money hourly =
+      prices.empty() ? capacity_cost(node.allocatable) : prices.of(node).value_or(0);
+  return saturated(Int128{hourly} * kHoursAMonth);
 }
 
 void search_options(const SuggestionInput& input, const SuggestionOptions& options,

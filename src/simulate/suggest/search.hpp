@@ -9,6 +9,9 @@
 
 namespace tightfit {
 
+// Returns the node's part of Suggestion::monthly. Thread-safe.
+Money monthly_cost(const Prices& prices, const SnapshotNode& node);
+
 // Places in Suggestion::tried: for each policy of one route, its variants.
 using Policies = std::vector<std::vector<std::size_t>>;
 

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
 
 #include "base/require.hpp"
 #include "cluster/scheduler_names.hpp"
@@ -11,6 +12,7 @@
 #include "explain/phrases.hpp"
 #include "simulate/forecast/forecast.hpp"
 #include "simulate/suggest/advice.hpp"
+#include "simulate/suggest/search.hpp"
 
 namespace tightfit {
 namespace {
@@ -79,6 +81,49 @@ Caveats caveats_over_time(const Suggestion& suggestion) {
   return caveats;
 }
 
+// Whether the chosen option is still worth a change if each of these pods keeps a whole node.
+bool pays_despite(const Suggestion& suggestion, const std::vector<const SnapshotPod*>& pods) {
+  const Recommendation& verdict = suggestion.chosen().verdict;
+  // A history can bring any number of such pods.
+  if (verdict.reason != Recommendation::Reason::kSaves ||
+      (suggestion.period && suggestion.period->has_trace)) {
+    return false;
+  }
+  std::map<std::string_view, Money> costs;
+  for (const SnapshotNode& node : suggestion.situation->snapshot->nodes) {
+    costs[node.name] = monthly_cost(suggestion.forecaster->measurer().prices(), node);
+  }
+  double margin = (verdict.saving.share.low - kWorthwhile) * suggestion.baseline_monthly;
+  for (const SnapshotPod* pod : pods) {
+    const auto cost = costs.find(pod->node_name);
+    if (cost == costs.end()) return false;
+    margin -= static_cast<double>(cost->second);
+  }
+  return margin > 0;
+}
+
+Caveats caveats_of_other_schedulers(const Suggestion& suggestion) {
+  const Configuration& today = suggestion.situation->today.configuration;
+  std::vector<const SnapshotPod*> pods;
+  for (const SnapshotPod& pod : suggestion.situation->snapshot->pods) {
+    if (today.takes_all && !belongs_to_node(pod) && pod.scheduler_name != kDefaultScheduler &&
+        today.others.contains(pod.scheduler_name)) {
+      pods.push_back(&pod);
+    }
+  }
+  Caveats caveats;
+  const Effects effects = pays_despite(suggestion, pods) ? 0 : kAnyEffect;
+  for (const SnapshotPod* pod : pods) {
+    add_caveats(caveats,
+                {{CaveatKind::kAssumption,
+                  fmt::format("{} may pack already; this assumes that it scores like {} (-c)",
+                              pod->scheduler_name, today.name),
+                  kMayDiffer}},
+                effects);
+  }
+  return caveats;
+}
+
 }  // namespace
 
 std::vector<Configuration> leading_configurations(const Suggestion& suggestion) {
@@ -92,7 +137,6 @@ Caveats suggestion_caveats(const Suggestion& suggestion, const Caveats& of_forec
   if (suggestion.options.empty()) return of_forecast;
   const Situation& cluster = *suggestion.situation;
   const Forecaster& forecaster = *suggestion.forecaster;
-  const Configuration& today = cluster.today.configuration;
   const Effects over_time =
       suggestion.chosen().verdict.reason == Recommendation::Reason::kPlacesMore ? 0 : kAnyEffect;
   Caveats caveats = cluster.today.caveats;
@@ -100,17 +144,7 @@ Caveats suggestion_caveats(const Suggestion& suggestion, const Caveats& of_forec
   add_caveats(caveats, caveats_over_time(suggestion), over_time);
   add_caveats(caveats, study_caveats(forecaster.measurer().scene(), forecaster.pods_to_place(),
                                      leading_configurations(suggestion)));
-  for (const SnapshotPod& pod : cluster.snapshot->pods) {
-    if (!today.takes_all || belongs_to_node(pod) || pod.scheduler_name == kDefaultScheduler ||
-        !today.others.contains(pod.scheduler_name)) {
-      continue;
-    }
-    add_caveats(caveats,
-                {{CaveatKind::kAssumption,
-                  fmt::format("{} may pack already; this assumes that it scores like {} (-c)",
-                              pod.scheduler_name, today.name),
-                  kMayDiffer}});
-  }
+  add_caveats(caveats, caveats_of_other_schedulers(suggestion));
   // With GKE's profile on there is no option, so there is no choice that a caveat could reverse.
   const bool has_no_choice = suggestion.options.size() == 1 &&
                              cluster.today.source == TodaysScheduler::Source::kPackingProfile;
