@@ -310,7 +310,7 @@ class Restarts(InputCase):
 
 
 def test_another_scheduler_withholds_advice_only_if_its_pods_could_undo_the_saving():
-    for others, outcome in (1, "Change"), (12, "NotSure"):
+    for others, outcome in (1, "Change"), (6, "NotSure"), (12, "NotJudged"):
         items = [node(f"n{i}") for i in range(12)]
         items += [pod(f"app{i // 2}-{i}", f"n{i}", cpu="1") for i in range(12)]
         items += [pod(f"other-{i}", f"n{i}", cpu="100m", schedulerName="other") for i in range(others)]
