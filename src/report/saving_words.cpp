@@ -52,11 +52,15 @@ std::string quorum_text(const QuorumHarm& harm) {
 }
 
 std::string spread_advice(const std::string& workloads, MeasureId harmed) {
-  // Without Honor, a tainted node counts as an empty domain, and members stay Pending.
+  const bool by_node = harmed == MeasureId::kQuorumsOnOneNode;
+  // Without Honor, a tainted node counts as an empty domain, and members stay Pending. A pod's own
+  // constraint over nodes also turns off the default spreading over zones.
   return fmt::format(
       "Give {} a topology spread constraint over {}, with DoNotSchedule, maxSkew: 1, minDomains: 3 "
-      "and nodeTaintsPolicy: Honor. A quorum of four members also needs a fifth.",
-      workloads, harmed == MeasureId::kQuorumsOnOneNode ? "nodes" : "zones");
+      "and nodeTaintsPolicy: Honor. {}The members of a lost zone then stay Pending. "
+      "If a quorum has four members, add a fifth.",
+      workloads, by_node ? "nodes" : "zones",
+      by_node ? "If its pods can run in three zones, add the same constraint over zones. " : "");
 }
 
 std::string overcommitment_text(const Overcommitment& limits) {

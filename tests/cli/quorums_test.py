@@ -98,6 +98,7 @@ class Compare(unittest.TestCase):
     def test_the_advised_constraint_works_beside_a_tainted_node(self):
         tainted = node("control") | {"spec": {"taints": [{"key": "control", "effect": "NoSchedule"}]}}
         answer = said([*cluster("abcda"), tainted], *COMPARE, *ROLLOUTS, pack=PACK)
+        self.assertIn("add the same constraint over zones", answer)
         advice = re.search(r"constraint over nodes, with DoNotSchedule,([^.]*)", answer)[1]
         spread = {name: int(value) if value.isdigit() else value for name, value in re.findall(r"(\w+): (\w+)", advice)}
         spread |= {"topologyKey": "kubernetes.io/hostname", "whenUnsatisfiable": "DoNotSchedule",
