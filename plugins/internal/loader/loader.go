@@ -8,11 +8,6 @@ package loader
 /*
 #cgo CFLAGS: -I${SRCDIR}/../../../include
 #include <tightfit/tightfit.h>
-
-#cgo noescape tightfit_config_check_for
-#cgo nocallback tightfit_config_check_for
-#cgo noescape tightfit_policy_new_for
-#cgo nocallback tightfit_policy_new_for
 */
 import "C"
 
