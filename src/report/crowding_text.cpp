@@ -30,7 +30,7 @@ std::string crowding_advice(const Crowding& crowding) {
 }
 
 std::string loss_text(const PlacementVerdict& placement) {
-  TIGHTFIT_REQUIRE(placement.loss.exists());
+  TIGHTFIT_REQUIRE(placement.loses_pods || placement.loss.exists());
   std::vector<std::string> titles;
   for (const SnapshotPod* pod : placement.victims) {
     const std::string title = workload_title(workload_name(*pod));
