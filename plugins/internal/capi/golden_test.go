@@ -77,7 +77,7 @@ func TestScorerRawGolden(t *testing.T) {
 		none, scores := make([]int64, len(nodes[0].Weights)), make([]uint8, len(nodes))
 		for i, node := range nodes {
 			if got, err := policy.ScoreNode(node.Capacity, node.Request, none); err != nil || int64(got) != node.Want {
-				t.Errorf("%s: %v of %v: got %d, %v; want %d", key, node.Request, node.Capacity, got, err, node.Want)
+				t.Fatalf("%s: %v of %v: got %d, %v; want %d", key, node.Request, node.Capacity, got, err, node.Want)
 			}
 			if err := table.Set([]uint32{uint32(i)}, node.Capacity, node.Request); err != nil {
 				t.Fatal(err)
@@ -92,7 +92,7 @@ func TestScorerRawGolden(t *testing.T) {
 			}
 			for i, node := range nodes {
 				if int64(scores[i]) != node.Want {
-					t.Errorf("%s, %s: %v of %v: got %d, want %d", kernel, key, node.Request, node.Capacity, scores[i], node.Want)
+					t.Fatalf("%s, %s: %v of %v: got %d, want %d", kernel, key, node.Request, node.Capacity, scores[i], node.Want)
 				}
 			}
 		}
