@@ -24,8 +24,9 @@ TEST(ExplainNode, HasTheArithmeticOfEachResource) {
   const NodeExplanation node = explain_node(policy, allocatable, allocated, request);
   using Rows = std::vector<std::array<std::int64_t, 2>>;
   Rows got;
-  for (const ResourceExplanation& each : node.resources)
+  for (const ResourceExplanation& each : node.resources) {
     got.push_back({each.utilization, each.term});
+  }
   EXPECT_EQ(got, (Rows{{70, 3L * 40}, {20, 0}, {0, 0}, {0, 2L * 100}}));
   EXPECT_EQ(node.score, 320 / 5);
   EXPECT_EQ(rounding_text(policy.rounding), "half away from zero");

@@ -56,6 +56,7 @@ std::vector<ReplicaNode> random_nodes(std::mt19937& random, Replica& pod) {
 TEST(ReplicaRule, WeighsEachConcernFromZero) {
   const auto weights = [](const Replica& pod, const ReplicaNode& node) {
     std::vector<unsigned> all;
+    all.reserve(kInPlaceOfSpreading.size() + 1);
     for (const Concern concern : kInPlaceOfSpreading) all.push_back(weigh(concern, pod, node));
     all.push_back(weigh(Concern::kQuorumInZone, pod, node));
     return all;
