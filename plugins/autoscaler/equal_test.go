@@ -29,6 +29,7 @@ import (
 	"k8s.io/kubernetes/pkg/controller/podautoscaler/monitor"
 
 	"tightfit.dev/plugins/internal/desk"
+	"tightfit.dev/plugins/test/long"
 )
 
 const (
@@ -278,7 +279,10 @@ func play(t *testing.T, run func(context.Context, *world), autoscalers, rounds i
 
 // TestEqualToBuiltin lets the built-in controller and ours run the same workloads for 60 periods, with APIs that
 // fail now and then, conflicts, and specs that change.
-func TestEqualToBuiltin(t *testing.T) { wantEqual(t, runOurs, 200, 60) }
+func TestEqualToBuiltin(t *testing.T) {
+	long.Test(t)
+	wantEqual(t, runOurs, 200, 60)
+}
 
 // TestEqualAfterClockWasSet does the same for a shorter time, when the machine's clock was set back by an hour after
 // our controller had begun.

@@ -30,6 +30,7 @@ import (
 	plfeature "k8s.io/kubernetes/pkg/scheduler/framework/plugins/feature"
 	"k8s.io/utils/ptr"
 
+	"tightfit.dev/plugins/test/long"
 	"tightfit.dev/plugins/test/slicelister"
 )
 
@@ -156,7 +157,10 @@ func (s scene) upstream(ctx context.Context, cache *cel.Cache) (outcomes []outco
 	return outcomes, nil
 }
 
-func TestAllocationsEqualUpstream(t *testing.T) { compareAllocations(t, *caseCount, 10, random.scene) }
+func TestAllocationsEqualUpstream(t *testing.T) {
+	long.Test(t)
+	compareAllocations(t, *caseCount, 10, random.scene)
+}
 
 // compareAllocations returns how many of the equal allocations have a share. mostUnsure is in percent.
 func compareAllocations(t *testing.T, cases int, mostUnsure float64, next func(random) scene) (withShares int) {
