@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-// Reads YAML with libyaml, as the library does, and with yaml-cpp, for
-// plugins/test/differential/yaml. stdin:  texts, each behind its length in 4 bytes, the lowest
-// first. stdout: two lines for each, libyaml's first: the text as JSON, or "error".
+// Reads YAML for plugins/test/differential/yaml: as the library does, and then with libyaml and
+// with yaml-cpp on equal terms. Each text on stdin stands behind its length in 4 bytes, the lowest
+// first. Each reader prints one line for it: the text as JSON, or "error".
 #include <yaml-cpp/eventhandler.h>
 #include <yaml-cpp/exceptions.h>
 #include <yaml-cpp/parser.h>
+#include <yaml.h>
 
 #include <cstddef>
 #include <iostream>
@@ -95,8 +96,71 @@ class Handler : public YAML::EventHandler {
   bool go_on_ = true;
 };
 
+std::string text_of(const yaml_char_t* text) {
+  return text == nullptr ? "" : reinterpret_cast<const char*>(text);
+}
+
+// Returns whether to go on.
+bool pass_on(const yaml_event_t& event, DocumentBuilder& builder) {
+  const auto& scalar = event.data.scalar;
+  switch (event.type) {
+    case YAML_SCALAR_EVENT:
+      return builder.yaml_scalar(0, text_of(scalar.tag), text_of(scalar.anchor),
+                                 {scalar.value, scalar.value + scalar.length},
+                                 scalar.plain_implicit != 0);
+    case YAML_SEQUENCE_START_EVENT:
+      return builder.start(ValueKind::kList, 0, text_of(event.data.sequence_start.anchor));
+    case YAML_MAPPING_START_EVENT:
+      return builder.start(ValueKind::kMap, 0, text_of(event.data.mapping_start.anchor));
+    case YAML_SEQUENCE_END_EVENT:
+    case YAML_MAPPING_END_EVENT:
+      return builder.end(0);
+    case YAML_ALIAS_EVENT:
+      return builder.alias(0, text_of(event.data.alias.anchor));
+    case YAML_STREAM_END_EVENT:
+      builder.yaml_scalar(0, "", "", "", true);
+      return false;
+    default:
+      return event.type != YAML_DOCUMENT_END_EVENT;
+  }
+}
+
+// This lacks the checks that the library has written for libyaml alone.
+std::string read_with_libyaml(const std::string& text) {
+  Document document;
+  DocumentBuilder builder(document, {});
+  yaml_parser_t parser;
+  yaml_parser_initialize(&parser);
+  yaml_parser_set_input_string(&parser, reinterpret_cast<const yaml_char_t*>(text.data()),
+                               text.size());
+  yaml_event_t event;
+  for (bool more = builder.check_yaml_text(text); more; yaml_event_delete(&event)) {
+    more = yaml_parser_parse(&parser, &event) != 0 ? pass_on(event, builder) : builder.fail(0, "");
+  }
+  yaml_parser_delete(&parser);
+  return answer(document);
+}
+
+// libyaml refuses invalid UTF-8 and control characters by itself. A user of yaml-cpp could easily
+// add that check, so it gets it here.
+bool is_printable(const std::string& text) {
+  try {
+    static_cast<void>(nlohmann::json(text).dump());
+  } catch (const nlohmann::json::type_error&) {
+    return false;
+  }
+  unsigned char before = 0;
+  for (const unsigned char c : text) {
+    if ((c < 0x20 && c != '\t' && c != '\n' && c != '\r') || c == 0x7F) return false;
+    if (before == 0xC2 && c < 0xA0 && c != 0x85) return false;
+    before = c;
+  }
+  return text.find("\xEF\xBF\xBE") == text.npos && text.find("\xEF\xBF\xBF") == text.npos;
+}
+
 std::string read_with_yaml_cpp(const std::string& text) {
   Document document;
+  if (!is_printable(text) || !DocumentBuilder(document, {}).check_yaml_text(text)) return "error";
   Handler handler(document);
   try {
     std::istringstream stream(text);
@@ -114,7 +178,9 @@ int main() {
   std::ios::sync_with_stdio(false);
   std::cin.tie(nullptr);
   for (std::string text; read_text(text);) {
-    std::cout << answer(tightfit::read_yaml(text)) << '\n' << read_with_yaml_cpp(text) << '\n';
+    std::cout << answer(tightfit::read_yaml(text)) << '\n'
+              << read_with_libyaml(text) << '\n'
+              << read_with_yaml_cpp(text) << '\n';
   }
   return 0;
 }

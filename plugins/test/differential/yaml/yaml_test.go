@@ -28,7 +28,7 @@ var (
 const refused = "error"
 
 // TestYAMLLibraries counts configurations with changed bytes that libyaml and yaml-cpp accept, refuse or read
-// differently from kube-scheduler. Only libyaml must never read one differently, because the library uses it.
+// differently from kube-scheduler. Only the library, which adds checks to libyaml, must never read one differently.
 func TestYAMLLibraries(t *testing.T) {
 	long.Test(t)
 	seed := *seedFlag
@@ -41,7 +41,7 @@ func TestYAMLLibraries(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer reader.Close()
-	libraries := []string{"libyaml", "yaml-cpp"}
+	libraries := []string{"the library", "libyaml", "yaml-cpp"}
 	type count struct{ refuses, takes, misreads int }
 	counts := make([]count, len(libraries))
 	examples := make([]string, len(libraries))
@@ -77,7 +77,27 @@ func TestYAMLLibraries(t *testing.T) {
 			library, *texts, counts[i].refuses, counts[i].takes, counts[i].misreads)
 	}
 	if counts[0].takes+counts[0].misreads > 0 {
-		t.Errorf("libyaml differs (seed %d), the last time on\n%s", seed, examples[0])
+		t.Errorf("the library differs (seed %d), the last time on\n%s", seed, examples[0])
+	}
+}
+
+// The file of docs/adr/0001-libraries.md lacks a closing quote.
+func TestOnlyYAMLCppAcceptsAnOpenQuote(t *testing.T) {
+	const text = `profiles:
+  - schedulerName: "packer
+    pluginConfig:
+      - name: NodeResourcesFit
+        args: {scoringStrategy: {type: MostAllocated}}
+`
+	reader, err := asker.Start(built.File(t, "yaml_reader", "yaml_reader"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer reader.Close()
+	const misread = `{"profiles":[{"schedulerName":"packer pluginConfig: - name: NodeResourcesFit args: {scoringStrategy: {type: MostAllocated}} "}]}`
+	answers, err := reader.Ask([]string{text}, 3)
+	if err != nil || upstream([]byte(text)) != refused || !reflect.DeepEqual(answers, []string{refused, refused, misread}) {
+		t.Errorf("kube-scheduler reads %v, and our readers %q (%v)", upstream([]byte(text)), answers, err)
 	}
 }
 
