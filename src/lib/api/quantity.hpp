@@ -65,7 +65,9 @@ class Limbs {
   // Removes `count` elements at the front, or inserts as many zeros there.
   void erase_front(std::size_t count) {
     std::copy(begin() + count, end(), begin());
-    resize(size_ - count);
+    size_ -= count;
+    if (!many_.empty())
+      many_.erase(many_.begin() + static_cast<std::ptrdiff_t>(size_), many_.end());
   }
   void insert_front(std::size_t count) {
     resize(size_ + count);

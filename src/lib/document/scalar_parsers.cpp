@@ -394,7 +394,7 @@ std::optional<YamlKey> yaml_key(const Value& value) {
       }
       char buffer[40];
       const auto end = std::to_chars(buffer, buffer + sizeof buffer, value.real).ptr;
-      return YamlKey{real_key(value.real), "f" + std::string(buffer, end)};
+      return YamlKey{real_key(value.real), 'f' + std::string(buffer, end)};
     }
     default:
       return std::nullopt;

@@ -63,7 +63,7 @@ std::string rfc_clock(std::string_view text) {
   if (text.ends_with("UTC")) text.remove_suffix(3);
   std::string zone(trimmed(text));
   if (zone.size() == 3) zone += "00";
-  if (zone.size() == 5) zone.insert(3, ":");
+  if (zone.size() == 5) zone.insert(3, 1, ':');
   return hour + rest + (zone.empty() ? "Z" : zone);
 }
 
@@ -97,7 +97,11 @@ MaybeTime compact_time(std::string_view text) {
     return std::nullopt;
   }
   digits.resize(kWhole, '0');
-  digits.insert(12, ":").insert(10, ":").insert(8, "T").insert(6, "-").insert(4, "-");
+  digits.insert(12, 1, ':')
+      .insert(10, 1, ':')
+      .insert(8, 1, 'T')
+      .insert(6, 1, '-')
+      .insert(4, 1, '-');
   return parse_time(digits + 'Z');
 }
 
