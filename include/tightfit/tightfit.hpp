@@ -65,8 +65,14 @@ struct Finding {
 class Error : public std::runtime_error {
  public:
   Error() : std::runtime_error("") {}
-  explicit Error(const std::string& message, std::vector<Finding> findings = {})
-      : std::runtime_error(message), findings_(std::move(findings)) {}
+  explicit Error(const std::string& message, std::vector<Finding> findings = {},
+                 tightfit_status status = TIGHTFIT_INVALID_ARGUMENT)
+      : std::runtime_error(message), findings_(std::move(findings)), status_(status) {}
+
+  // TIGHTFIT_INVALID_CONFIG for a refused configuration. TIGHTFIT_NOT_FOUND for a file that cannot
+  // be read, and for an unknown profile or node. TIGHTFIT_INVALID_ARGUMENT for other bad input.
+  // It is TIGHTFIT_OK in an Error that nothing has filled in.
+  tightfit_status status() const noexcept { return status_; }
 
   // If a configuration was refused, these are all the reasons, in the order of its text. Then
   // what() has a line "FILE:LINE:COLUMN: FIELD: MESSAGE" for each. A refused manifest has one
@@ -75,6 +81,7 @@ class Error : public std::runtime_error {
 
  private:
   std::vector<Finding> findings_;
+  tightfit_status status_ = TIGHTFIT_OK;
 };
 
 // ---- Amounts -----------------------------------------------------------------------------------
@@ -187,7 +194,10 @@ struct PodSpec {
   std::string namespace_name = "default";
   std::map<std::string, std::string> annotations{};
   std::map<std::string, std::string> labels{};
-  std::string owner_kind{};  // of the ownerReference that is the controller, such as "Job"
+  std::string owner_kind{};  // of the ownerReference that is the controller, such as "ReplicaSet"
+  // Pods with the same namespace, owner_kind and owner_name are replicas. Leave the name empty for
+  // a pod that runs to completion or is terminating. Pass the same owner to add_pod and remove_pod.
+  std::string owner_name{};
 };
 
 // A pod whose requests are parsed and added up. As in kube-scheduler, a container that does not
@@ -266,6 +276,9 @@ class Node {
   Node(Node&&) noexcept = default;
   Node& operator=(Node&&) noexcept = default;
   ~Node() = default;
+
+  // A NodeTable reads the label topology.kubernetes.io/zone, and the keys of replicaLimits.
+  void set_label(const std::string& key, const std::string& value);
 
   // Counts the pod's requests on this node, whether the pod fits or not.
   void add_pod(const Pod& pod);
@@ -435,9 +448,21 @@ class Scorer {
     return try_from_strategy(strategy, KubernetesVersion::kDefault, error);
   }
 
-  // A copy for the cluster that has these nodes. BestFit without a largestNode needs that, and so
-  // does ignoreAbsentResources. One node of each size is enough. Throws Error if there is none.
+  // A copy for the cluster that has these nodes. score() and explain() need that if left_out() has
+  // TIGHTFIT_LARGEST_NODES, but a NodeTable does not. One node of each size is enough. Throws Error
+  // if there is none.
   [[nodiscard]] Scorer for_cluster(const std::vector<Node>& nodes) const;
+  // The same for nodes by name, such as those of Manifests.
+  template <typename Map, typename = typename Map::mapped_type>
+  [[nodiscard]] Scorer for_cluster(const Map& nodes) const {
+    std::vector<Node> list;
+    list.reserve(nodes.size());
+    for (const auto& entry : nodes) list.push_back(entry.second);
+    return for_cluster(list);
+  }
+
+  // The parts of TightFitArgs that score() and explain() do not apply. tightfit.h lists the bits.
+  tightfit_parts left_out() const noexcept { return tightfit_scorer_left_out(handle()); }
 
   // Sentences about a configuration whose answers may mislead: strict options would refuse it, or a
   // scheduler would do something that this library cannot.
@@ -469,6 +494,7 @@ class Scorer {
 // are the errors of `tightfit validate`, at most 100 of each kind. With strict options it returns
 // all that these refuse. The options' profile is not used.
 inline std::vector<Finding> check_config(std::string_view text, const ConfigOptions& options);
+// This form takes an unknown plugin for your own, unless its name is retired or a slip.
 inline std::vector<Finding> check_config(std::string_view text,
                                          KubernetesVersion version = KubernetesVersion::kDefault);
 
@@ -488,12 +514,13 @@ struct NodeScore {
 struct Replicas {
   std::map<std::string, int> on_node{};  // by the name of the node
   // By topology key and by the name of the node: the value of the node's label. The nodes that are
-  // missing form one domain. The key kubernetes.io/hostname needs no entry.
+  // missing form one domain. For a key without entries, the nodes' own labels count.
   std::map<std::string, std::map<std::string, std::string>> labels{};
 };
 
 // Nodes by name, kept in columns so that the processor scores several at a time. The table owns its
-// nodes and its scorer. A copy is independent of the original.
+// nodes and its scorer. Its nodes are the cluster, unless the scorer comes from for_cluster(). A
+// copy is independent of the original.
 class NodeTable {
  public:
   explicit NodeTable(Scorer scorer);
@@ -513,16 +540,25 @@ class NodeTable {
 
   // The node with the highest score among those where the pod fits, or nothing if it fits nowhere.
   // Of equal nodes the first by name wins, whereas kube-scheduler may take any of them.
+  // protectReplicas and avoidNodes rescale the scores, as in a scheduler. The replicas are the pods
+  // on the nodes that have the pod's namespace and owner.
   std::optional<NodeScore> best(const Pod& pod) const;
   // All nodes where the pod fits, the highest score first. Equal nodes are sorted by name.
   std::vector<NodeScore> rank(const Pod& pod) const;
   // The first `count` of them, which is much faster than all.
   std::vector<NodeScore> rank(const Pod& pod, std::size_t count) const;
-  // Both with the scorer's protectReplicas, avoidNodes and replicaLimits. They throw Error if
+  // Both take the replicas from the caller, and also apply replicaLimits. They throw Error if
   // `on_node` names a node that the table lacks, or has a count below 0.
   std::optional<NodeScore> best(const Pod& pod, const Replicas& replicas) const;
   std::vector<NodeScore> rank(const Pod& pod, const Replicas& replicas) const;
-  // Element i is the score of the node name(i), whether the pod fits there or
+  // The parts of TightFitArgs that best(pod) and rank(pod) do not apply. If they include
+  // TIGHTFIT_REPLICAS, the table cannot find the pod's replicas, so pass them.
+  tightfit_parts left_out(const Pod& pod) const noexcept {
+    return tightfit_nodes_left_out(handle_.get(), pod.handle());
+  }
+  // A node's score before replicas and avoidNodes count. Throws Error for an unknown node.
+  Explanation explain(const Pod& pod, std::string_view name) const;
+  // Element i is that score for the node name(i), whether the pod fits there or
   // not. A stream prints std::uint8_t as a character, so convert a score to int first.
   std::vector<std::uint8_t> scores_unfiltered(const Pod& pod) const;
 
@@ -540,6 +576,11 @@ class NodeTable {
     void operator()(tightfit_nodes* nodes) const noexcept { tightfit_nodes_free(nodes); }
   };
   std::size_t row_of(std::string_view name) const;
+  template <typename Function, typename... Arguments>
+  std::vector<NodeScore> ranked_by(Function function, std::size_t count,
+                                   Arguments... arguments) const;
+  std::vector<NodeScore> rank_replica(const Pod& pod, const Replicas& replicas,
+                                      std::size_t count) const;
 
   Scorer scorer_;
   std::unique_ptr<tightfit_nodes, Free> handle_;
@@ -565,15 +606,17 @@ template <typename Exception>
 }
 
 inline std::nullopt_t refuse(Error* error, const std::string& message,
+                             tightfit_status status = TIGHTFIT_INVALID_ARGUMENT,
                              std::vector<Finding> findings = {}) {
-  if (error != nullptr) *error = Error(message, std::move(findings));
+  if (error != nullptr) *error = Error(message, std::move(findings), status);
   return std::nullopt;
 }
 
 // `place` says which part of the input was refused, and may be empty.
 inline std::nullopt_t refuse(Error* error, const std::string& place, const tightfit_error& why) {
   if (why.status == TIGHTFIT_OUT_OF_MEMORY) raise(std::bad_alloc());
-  return refuse(error, place.empty() ? std::string(why.message) : place + ": " + why.message);
+  return refuse(error, place.empty() ? std::string(why.message) : place + ": " + why.message,
+                why.status);
 }
 
 // Calls a function that takes no input of the user. It fails only without memory, or for an object
@@ -639,10 +682,10 @@ inline std::string describe(const std::vector<Finding>& findings, const std::str
   return text;
 }
 
-inline std::nullopt_t refuse(Error* error, std::vector<Finding> findings,
-                             const std::string& source) {
+inline std::nullopt_t refuse(Error* error, std::vector<Finding> findings, const std::string& source,
+                             tightfit_status status) {
   const std::string message = describe(findings, source);
-  return refuse(error, message, std::move(findings));
+  return refuse(error, message, status, std::move(findings));
 }
 
 inline Finding finding_of(const tightfit_finding& from) {
@@ -657,7 +700,7 @@ inline std::string c_plugins(const ConfigOptions& options) {
 
 // Stops soon after `limit` bytes, which is enough for the library to refuse a longer file.
 inline std::optional<std::string> read_file(const std::string& path, std::size_t limit,
-                                            Error* error) {
+                                            tightfit_status if_empty, Error* error) {
   const auto close = [](std::FILE* open) { std::fclose(open); };
   const std::unique_ptr<std::FILE, decltype(close)> file(std::fopen(c_text(path), "rb"), close);
   std::string text;
@@ -668,9 +711,10 @@ inline std::optional<std::string> read_file(const std::string& path, std::size_t
   }
   if (!file || std::ferror(file.get()) != 0) {
     const int problem = errno;
-    return refuse(error, path + ": " + std::generic_category().message(problem));
+    return refuse(error, path + ": " + std::generic_category().message(problem),
+                  TIGHTFIT_NOT_FOUND);
   }
-  if (text.empty()) return refuse(error, path + ": the file is empty");
+  if (text.empty()) return refuse(error, path + ": the file is empty", if_empty);
   return text;
 }
 
@@ -686,6 +730,21 @@ auto only_one(Objects objects, const char* kind, const std::string& source) {
 // An amount of 0 would hide that the caller has misspelt the resource.
 inline std::int64_t of_known(const std::string& resource, std::int64_t amount) {
   return amount != 0 ? amount : parse_quantity(resource, "0");
+}
+
+template <typename Function, typename Handle>
+Explanation explain(Function function, const Handle* handle, const Pod& pod, const Node& node) {
+  tightfit_explanation whole{};
+  const auto parts = call_for_array<tightfit_resource_score>(function, handle, pod.handle(),
+                                                             node.handle(), &whole);
+  Explanation explanation{whole.score, whole.weighted_sum, whole.weight_sum};
+  if (whole.rule >= 0) explanation.rule = whole.rule;
+  for (const tightfit_resource_score& part : parts) {
+    explanation.resources.push_back({part.name, part.strategy, part.allocatable,
+                                     part.node_requested, part.pod_request, part.utilization,
+                                     part.score, part.weight, part.counted != 0, part.left_out});
+  }
+  return explanation;
 }
 
 }  // namespace detail
@@ -751,7 +810,8 @@ inline std::optional<Pod> Pod::try_make(const PodSpec& spec, Error* error) {
     return detail::refuse(error, "pod_level_requests", why);
   }
   detail::call(tightfit_pod_set_namespace, handle, detail::c_text(spec.namespace_name));
-  detail::call(tightfit_pod_set_owner_kind, handle, detail::c_text(spec.owner_kind));
+  detail::call(tightfit_pod_set_owner, handle, detail::c_text(spec.owner_kind),
+               detail::c_text(spec.owner_name));
   for (const auto& [key, value] : spec.labels) {
     detail::call(tightfit_pod_set_label, handle, detail::c_text(key), detail::c_text(value));
   }
@@ -795,6 +855,10 @@ inline Node::Node(const Node& other) {
   handle_.reset(copy);
 }
 
+inline void Node::set_label(const std::string& key, const std::string& value) {
+  detail::call(tightfit_node_set_label, handle_.get(), detail::c_text(key), detail::c_text(value));
+}
+
 inline void Node::add_pod(const Pod& pod) {
   detail::call(tightfit_node_add_pod, handle_.get(), pod.handle());
 }
@@ -820,7 +884,7 @@ inline std::optional<Manifests> Manifests::read(std::string_view text, const std
   if (tightfit_manifests_new(detail::c_version(version), text.data(), text.size(), 0, &handle,
                              &finding, &why) != TIGHTFIT_OK) {
     if (why.line == 0) return detail::refuse(error, source, why);
-    return detail::refuse(error, {detail::finding_of(finding)}, source);
+    return detail::refuse(error, {detail::finding_of(finding)}, source, why.status);
   }
   const std::unique_ptr<tightfit_manifests, void (*)(tightfit_manifests*)> owner(
       handle, tightfit_manifests_free);
@@ -849,7 +913,8 @@ inline std::optional<Manifests> Manifests::try_from_text(std::string_view text,
 
 inline std::optional<Manifests> Manifests::try_from_file(const std::string& path,
                                                          KubernetesVersion version, Error* error) {
-  const auto text = detail::read_file(path, TIGHTFIT_MAX_MANIFEST_BYTES, error);
+  const auto text =
+      detail::read_file(path, TIGHTFIT_MAX_MANIFEST_BYTES, TIGHTFIT_INVALID_ARGUMENT, error);
   return text ? read(*text, path, version, error) : std::nullopt;
 }
 
@@ -896,7 +961,7 @@ inline std::vector<Finding> check_config(std::string_view text, const ConfigOpti
 }
 
 inline std::vector<Finding> check_config(std::string_view text, KubernetesVersion version) {
-  return check_config(text, ConfigOptions{"", version});
+  return check_config(text, ConfigOptions{"", version, {"*"}});
 }
 
 inline std::optional<Scorer> Scorer::read(std::string_view text, const std::string& source,
@@ -912,7 +977,7 @@ inline std::optional<Scorer> Scorer::read(std::string_view text, const std::stri
   std::vector<Finding> findings;
   if (status == TIGHTFIT_INVALID_CONFIG) findings = check_config(text, options);
   if (findings.empty()) return detail::refuse(error, source, why);
-  return detail::refuse(error, std::move(findings), source);
+  return detail::refuse(error, std::move(findings), source, status);
 }
 
 inline std::optional<Scorer> Scorer::try_from_text(std::string_view text,
@@ -922,7 +987,8 @@ inline std::optional<Scorer> Scorer::try_from_text(std::string_view text,
 
 inline std::optional<Scorer> Scorer::try_from_file(const std::string& path,
                                                    const ConfigOptions& options, Error* error) {
-  const auto text = detail::read_file(path, TIGHTFIT_MAX_CONFIG_BYTES, error);
+  const auto text =
+      detail::read_file(path, TIGHTFIT_MAX_CONFIG_BYTES, TIGHTFIT_INVALID_CONFIG, error);
   return text ? read(*text, path, options, error) : std::nullopt;
 }
 
@@ -1008,17 +1074,7 @@ inline int Scorer::score(const Pod& pod, const Node& node) const {
 }
 
 inline Explanation Scorer::explain(const Pod& pod, const Node& node) const {
-  tightfit_explanation whole{};
-  const auto parts = detail::call_for_array<tightfit_resource_score>(
-      tightfit_scorer_explain, handle(), pod.handle(), node.handle(), &whole);
-  Explanation explanation{whole.score, whole.weighted_sum, whole.weight_sum};
-  if (whole.rule >= 0) explanation.rule = whole.rule;
-  for (const tightfit_resource_score& part : parts) {
-    explanation.resources.push_back({part.name, part.strategy, part.allocatable,
-                                     part.node_requested, part.pod_request, part.utilization,
-                                     part.score, part.weight, part.counted != 0, part.left_out});
-  }
-  return explanation;
+  return detail::explain(tightfit_scorer_explain, handle(), pod, node);
 }
 
 inline NodeTable::NodeTable(Scorer scorer) : scorer_(std::move(scorer)) {
@@ -1069,7 +1125,8 @@ inline bool NodeTable::erase(std::string_view name) {
 inline std::size_t NodeTable::row_of(std::string_view name) const {
   const auto found = rows_.find(name);
   if (found == rows_.end()) {
-    detail::raise(Error(std::string("the table has no node \"").append(name) + '"'));
+    detail::raise(
+        Error(std::string("the table has no node \"").append(name) + '"', {}, TIGHTFIT_NOT_FOUND));
   }
   return found->second;
 }
@@ -1106,75 +1163,50 @@ inline std::optional<NodeScore> NodeTable::best(const Pod& pod) const {
   return NodeScore{names_[winner.row], winner.score};
 }
 
-inline std::vector<NodeScore> NodeTable::rank(const Pod& pod, std::size_t count) const {
+inline Explanation NodeTable::explain(const Pod& pod, std::string_view name) const {
+  return detail::explain(tightfit_nodes_explain, handle_.get(), pod, nodes_[row_of(name)]);
+}
+
+template <typename Function, typename... Arguments>
+std::vector<NodeScore> NodeTable::ranked_by(Function function, std::size_t count,
+                                            Arguments... arguments) const {
   std::vector<tightfit_ranked_row> rows(std::min(count, size()));
-  detail::call(tightfit_nodes_rank, handle_.get(), pod.handle(), rows.data(), rows.size(), &count);
+  detail::call(function, handle_.get(), arguments..., rows.data(), rows.size(), &count);
   std::vector<NodeScore> ranked;
   ranked.reserve(count);
   for (std::size_t i = 0; i < count; ++i) ranked.push_back({names_[rows[i].row], rows[i].score});
   return ranked;
 }
 
+inline std::vector<NodeScore> NodeTable::rank(const Pod& pod, std::size_t count) const {
+  return ranked_by(tightfit_nodes_rank, count, pod.handle());
+}
+
 inline std::vector<NodeScore> NodeTable::rank(const Pod& pod) const { return rank(pod, size()); }
 
+inline std::vector<NodeScore> NodeTable::rank_replica(const Pod& pod, const Replicas& replicas,
+                                                      std::size_t count) const {
+  std::vector<tightfit_row_replicas> counts;
+  counts.reserve(replicas.on_node.size());
+  for (const auto& [node, pods] : replicas.on_node) counts.push_back({row_of(node), pods});
+  std::vector<tightfit_row_label> labels;
+  for (const auto& [key, values] : replicas.labels) {
+    for (const auto& [node, value] : values) {
+      const auto found = rows_.find(node);
+      if (found == rows_.end()) continue;
+      labels.push_back({found->second, detail::c_text(key), detail::c_text(value)});
+    }
+  }
+  return ranked_by(tightfit_nodes_rank_replica, count, pod.handle(), counts.data(), counts.size(),
+                   labels.data(), labels.size());
+}
+
 inline std::vector<NodeScore> NodeTable::rank(const Pod& pod, const Replicas& replicas) const {
-  tightfit_replica all{};
-  for (const auto& [node, count] : replicas.on_node) {
-    row_of(node);
-    if (count < 0 || count > INT32_MAX - all.placed) {
-      detail::raise(Error("the number of replicas on \"" + node + "\" is out of range"));
-    }
-    all.placed += count;
-    all.lone_nodes += count == 1 ? 1 : 0;
-  }
-  std::vector<NodeScore> ranked = rank(pod);
-  std::vector<std::int32_t> counts;
-  const auto count_by = [&](const char* key) {
-    const auto labels = replicas.labels.find(key);
-    const auto domain_of = [&](const std::string& node) -> std::string_view {
-      if (std::string_view(key) == "kubernetes.io/hostname") return node;
-      if (labels == replicas.labels.end()) return {};
-      const auto value = labels->second.find(node);
-      return value == labels->second.end() ? std::string_view() : value->second;
-    };
-    std::map<std::string_view, std::int32_t> in_domain;
-    for (const auto& [node, count] : replicas.on_node) in_domain[domain_of(node)] += count;
-    for (const NodeScore& node : ranked) counts.push_back(in_domain[domain_of(node.name)]);
-  };
-  std::vector<std::uint8_t> scores;
-  scores.reserve(ranked.size());
-  for (const NodeScore& node : ranked) scores.push_back(static_cast<std::uint8_t>(node.score));
-  if (tightfit_scorer_protects_replicas(scorer_.handle()) == 0) {
-    std::vector<std::int32_t> percents;
-    std::int32_t percent = 0;
-    while (const char* key =
-               tightfit_scorer_replica_limit(scorer_.handle(), percents.size(), &percent)) {
-      percents.push_back(percent);
-      count_by(key);
-    }
-    detail::call(tightfit_limit_replicas, percents.data(), percents.size(), all.placed,
-                 counts.data(), counts.size(), scores.data(), scores.size());
-    counts.clear();
-  }
-  count_by("kubernetes.io/hostname");
-  count_by("topology.kubernetes.io/zone");
-  std::vector<const tightfit_node*> nodes;
-  std::vector<tightfit_replica_node> facts;
-  for (std::size_t i = 0; i < ranked.size(); ++i) {
-    nodes.push_back(find(ranked[i].name)->handle());
-    facts.push_back({counts[i], counts[ranked.size() + i], 0, 0, 0});
-  }
-  detail::call(tightfit_scorer_rank_replica, scorer_.handle(), pod.handle(), &all, nodes.data(),
-               facts.data(), nodes.size(), scores.data());
-  for (std::size_t i = 0; i < ranked.size(); ++i) ranked[i].score = scores[i];
-  std::sort(ranked.begin(), ranked.end(), [](const NodeScore& a, const NodeScore& b) {
-    return a.score != b.score ? a.score > b.score : a.name < b.name;
-  });
-  return ranked;
+  return rank_replica(pod, replicas, size());
 }
 
 inline std::optional<NodeScore> NodeTable::best(const Pod& pod, const Replicas& replicas) const {
-  std::vector<NodeScore> ranked = rank(pod, replicas);
+  std::vector<NodeScore> ranked = rank_replica(pod, replicas, 1);
   if (ranked.empty()) return std::nullopt;
   return std::move(ranked.front());
 }

@@ -3,11 +3,12 @@
 package scoring
 
 import (
-	"encoding/json"
 	"errors"
 	"path"
+	"runtime"
 	"strings"
 	"sync"
+	"weak"
 
 	v1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -16,59 +17,52 @@ import (
 	"tightfit.dev/plugins/internal/library"
 )
 
-// converter passes objects to the library's reader of manifests. It leaves out the fields that the library does not read,
-// so that the replicas of a workload have the same manifest and are read once.
+// converter passes objects to the library's reader of manifests.
 type converter struct {
 	semantics capi.Semantics
 	pods      cache[library.Pod]
-	nodes     cache[library.Node] // without pods
+	nodes     cache[library.Node] // without pods and labels
 }
 
-type manifest struct {
-	text   string
-	stored bool
-}
-
-type converted[Handle any] struct {
-	manifest
-	handle *Handle
-}
-
+// A cache lets equal trees share a handle for as long as anything uses that handle, so it needs no limit.
 type cache[Handle any] struct {
 	lock  sync.RWMutex
-	known map[manifest]converted[Handle]
+	known map[string]weak.Pointer[Handle]
 }
 
-// mostCached bounds a cache to some megabytes.
-const mostCached = 2048
+var manifests = sync.Pool{New: func() any { return &manifest{} }}
 
-func (c *cache[Handle]) get(object any, meta *metav1.ObjectMeta, semantics capi.Semantics,
-	read func(capi.Semantics, string, bool) (*Handle, error)) (converted[Handle], error) {
-	text, err := json.Marshal(object)
-	if err != nil {
-		return converted[Handle]{}, err
-	}
-	key := manifest{string(text), !meta.CreationTimestamp.IsZero()}
+func (c *cache[Handle]) get(tree []byte, semantics capi.Semantics, read func(capi.Semantics) (*Handle, error)) (*Handle, error) {
 	c.lock.RLock()
-	found, ok := c.known[key]
+	entry := c.known[string(tree)]
 	c.lock.RUnlock()
-	if ok {
-		return found, nil
+	if handle := entry.Value(); handle != nil {
+		return handle, nil
 	}
-	found.manifest = key
-	if found.handle, err = read(semantics, key.text, key.stored); err != nil {
-		return found, err
+	handle, err := read(semantics)
+	if err != nil {
+		return nil, err
 	}
 	c.lock.Lock()
 	defer c.lock.Unlock()
-	if c.known == nil || len(c.known) >= mostCached {
-		c.known = map[manifest]converted[Handle]{}
+	if c.known == nil {
+		c.known = map[string]weak.Pointer[Handle]{}
 	}
-	c.known[key] = found
-	return found, nil
+	key := string(tree)
+	c.known[key] = weak.Make(handle)
+	runtime.AddCleanup(handle, c.forget, key)
+	return handle, nil
 }
 
-// about names the object in an error. The line in a manifest that the caller has never seen would not help.
+func (c *cache[Handle]) forget(key string) {
+	c.lock.Lock()
+	defer c.lock.Unlock()
+	if c.known[key].Value() == nil { // Otherwise the tree has been read again.
+		delete(c.known, key)
+	}
+}
+
+// about names the object in an error.
 func about(kind string, meta *metav1.ObjectMeta, err error) error {
 	if problem, ok := errors.AsType[library.Problem](err); ok {
 		return refusal(strings.TrimSpace(kind+" "+path.Join(meta.Namespace, meta.Name)), problem.Field, problem.Message)
@@ -76,15 +70,18 @@ func about(kind string, meta *metav1.ObjectMeta, err error) error {
 	return err
 }
 
-func (c *converter) node(node *v1.Node) (converted[library.Node], error) {
+// node converts a node without its pods. Only a node for a table has its labels, and may be changed.
+func (c *converter) node(node *v1.Node, forTable bool) (made *library.Node, err error) {
 	if node == nil {
-		return converted[library.Node]{}, refusal("", "", "the node is nil")
+		return nil, refusal("", "", "the node is nil")
 	}
-	object := nodeManifest{Kind: "Node"}
-	if object.Status.Allocatable = node.Status.Allocatable; len(node.Status.Allocatable) == 0 {
-		object.Status.Capacity = node.Status.Capacity
+	m := manifests.Get().(*manifest)
+	defer manifests.Put(m)
+	if m.node(node, forTable); forTable {
+		made, err = m.Node(c.semantics)
+	} else {
+		made, err = c.nodes.get(m.Bytes(), c.semantics, m.Node)
 	}
-	made, err := c.nodes.get(&object, &node.ObjectMeta, c.semantics, library.ReadNode)
 	return made, about("node", &node.ObjectMeta, err)
 }
 
@@ -98,12 +95,9 @@ func (c *converter) pod(pod *v1.Pod, onNode bool) (*library.Pod, error) {
 	if pod == nil {
 		return nil, refusal("", "", "the pod is nil")
 	}
-	object := manifestOf(pod)
-	if onNode {
-		object.Spec.NodeName = "any"
-	} else {
-		object.Metadata = metadataOf(pod)
-	}
-	made, err := c.pods.get(object, &pod.ObjectMeta, c.semantics, library.ReadPod)
-	return made.handle, about("pod", &pod.ObjectMeta, err)
+	m := manifests.Get().(*manifest)
+	defer manifests.Put(m)
+	m.pod(pod, onNode)
+	made, err := c.pods.get(m.Bytes(), c.semantics, m.Pod)
+	return made, about("pod", &pod.ObjectMeta, err)
 }

@@ -4,19 +4,25 @@
 // and gives the node the score that a scheduler with your configuration gives it. It also has the strategies of
 // TightFitArgs, which kube-scheduler lacks.
 //
-//	scorer, err := scoring.LoadFile("scheduler.yaml", scoring.Strict())
-//	...
-//	fits, err := scorer.Fits(pod, node, podsOnTheNode...)
-//	score, err := scorer.Score(pod, node, podsOnTheNode...)
+//	scorer, err := scoring.Load([]byte("scoringStrategy: {type: MostAllocated}"))
+//	if err != nil {
+//		log.Fatal(err)
+//	}
+//	q := resource.MustParse
+//	has := v1.ResourceList{"cpu": q("8"), "memory": q("32Gi"), "pods": q("110")}
+//	wants := v1.ResourceRequirements{Requests: v1.ResourceList{"cpu": q("2"), "memory": q("8Gi")}}
+//	node := &v1.Node{Status: v1.NodeStatus{Allocatable: has}}
+//	pod := &v1.Pod{Spec: v1.PodSpec{Containers: []v1.Container{{Resources: wants}}}}
+//	fmt.Println(scorer.Fits(pod, node))  // true <nil>
+//	fmt.Println(scorer.Score(pod, node)) // 25 <nil>
 //
-// A [Table] holds many nodes with their pods, and finds the best node for a pod.
+// A [Table] holds many nodes with their pods, and finds the best node for a pod. `go doc -http` shows further examples.
 //
 // # What counts
 //
 // Only resources count. Taints, node selectors, affinities, cordons, ResourceClaims and kube-scheduler's other plugins are
-// not part of this package. In a cluster, the scores of other plugins can outvote this one. Of TightFitArgs, scarceNodeLabels
-// and ignoreUnusableNodes are left out, and only [Table.RankReplica] applies protectReplicas, avoidNodes and replicaLimits.
-// [Scorer.Warnings] says if a configuration has them.
+// not part of this package. In a cluster, the scores of other plugins can outvote this one. [Scorer.LeftOut] and
+// [Table.LeftOut] tell which parts of TightFitArgs a call does not apply. For policies such as pack-gpus, use a [Table].
 //
 // A node has its Status.Allocatable, or without that its Status.Capacity. As in kube-scheduler, no pod fits on a node that
 // has no amount of the resource "pods".
@@ -39,5 +45,6 @@
 // # Building
 //
 // The rules are those of the C++ library libtightfit, which `go build` compiles. You need cgo and a C++20 compiler, such as
-// GCC 12, but no installed library. The package imports nothing of k8s.io/kubernetes.
+// GCC 12, but no installed library. The package imports nothing of k8s.io/kubernetes. To keep your own version of client-go,
+// take the package from the small module that plugins/scoring-module.sh writes.
 package scoring

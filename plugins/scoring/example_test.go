@@ -5,6 +5,7 @@ package scoring_test
 import (
 	"errors"
 	"fmt"
+	"log"
 
 	v1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
@@ -28,6 +29,24 @@ func newPod(cpu, memory string) *v1.Pod {
 func newNode(name, cpu, memory string) *v1.Node {
 	has := v1.ResourceList{"cpu": resource.MustParse(cpu), "memory": resource.MustParse(memory), "pods": resource.MustParse("110")}
 	return &v1.Node{ObjectMeta: metav1.ObjectMeta{Name: name}, Status: v1.NodeStatus{Allocatable: has}}
+}
+
+func ExampleLoad() {
+	scorer, err := scoring.Load([]byte("scoringStrategy: {type: MostAllocated}"))
+	if err != nil {
+		log.Fatal(err)
+	}
+	q := resource.MustParse
+	has := v1.ResourceList{"cpu": q("8"), "memory": q("32Gi"), "pods": q("110")}
+	wants := v1.ResourceRequirements{Requests: v1.ResourceList{"cpu": q("2"), "memory": q("8Gi")}}
+	node := &v1.Node{Status: v1.NodeStatus{Allocatable: has}}
+	pod := &v1.Pod{Spec: v1.PodSpec{Containers: []v1.Container{{Resources: wants}}}}
+	fmt.Println(scorer.Fits(pod, node))  // true <nil>
+	fmt.Println(scorer.Score(pod, node)) // 25 <nil>
+
+	// Output:
+	// true <nil>
+	// 25 <nil>
 }
 
 func ExampleScorer_Score() {

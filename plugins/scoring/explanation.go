@@ -49,12 +49,12 @@ type ResourceScore struct {
 	LeftOutReason string // such as "the pod does not request it"
 }
 
-func explain(scorer *library.Scorer, pod *library.Pod, node *library.Node) (Explanation, error) {
+func explain(scorer *library.Scorer, pod *library.Pod, node *library.Node, table *library.Nodes) (Explanation, error) {
 	insufficient, err := scorer.Filter(pod, node)
 	if err != nil {
 		return Explanation{}, err
 	}
-	from, err := scorer.Explain(pod, node)
+	from, err := scorer.Explain(pod, node, table)
 	if err != nil {
 		return Explanation{}, err
 	}

@@ -4,115 +4,170 @@ package scoring
 
 import (
 	"reflect"
+	"slices"
 
 	v1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"tightfit.dev/plugins/internal/library"
 )
 
-// These types have the fields that src/lib/api/request_schema.hpp reads for scoring.
+// manifest writes the fields that src/lib/manifest/pods_and_nodes.cpp reads. It leaves out all others, such as names and
+// times, so that the replicas of a workload have the same tree.
+type manifest struct{ library.Tree }
 
-type nodeManifest struct {
-	Kind   string `json:"kind"`
-	Status struct {
-		Allocatable v1.ResourceList `json:"allocatable,omitempty"`
-		Capacity    v1.ResourceList `json:"capacity,omitempty"`
-	} `json:"status"`
-}
-
-type podManifest struct {
-	Kind     string             `json:"kind"`
-	Metadata *metav1.ObjectMeta `json:"metadata,omitempty"`
-	Spec     struct {
-		NodeName       string          `json:"nodeName,omitempty"`
-		Containers     []container     `json:"containers"`
-		InitContainers []container     `json:"initContainers,omitempty"`
-		Overhead       v1.ResourceList `json:"overhead,omitempty"`
-		Resources      *resources      `json:"resources,omitempty"`
-	} `json:"spec"`
-	Status struct {
-		Phase          v1.PodPhase       `json:"phase,omitempty"`
-		Conditions     []v1.PodCondition `json:"conditions,omitempty"`
-		Containers     []container       `json:"containerStatuses,omitempty"`
-		InitContainers []container       `json:"initContainerStatuses,omitempty"`
-		Allocated      v1.ResourceList   `json:"allocatedResources,omitzero"`
-		Resources      *resources        `json:"resources,omitempty"`
-		Extra          any               `json:"extraNodeAllocatableResources,omitempty"`
-	} `json:"status"`
-}
-
-// container is a container or its status.
-type container struct {
-	Name          string                     `json:"name"`
-	RestartPolicy *v1.ContainerRestartPolicy `json:"restartPolicy,omitempty"`
-	Resources     *resources                 `json:"resources,omitempty"`
-	Allocated     v1.ResourceList            `json:"allocatedResources,omitzero"`
-	State         *v1.ContainerState         `json:"state,omitempty"`
-}
-
-// resources keeps an empty list, because in a status that differs from no list.
-type resources struct {
-	Requests v1.ResourceList `json:"requests,omitzero"`
-	Limits   v1.ResourceList `json:"limits,omitzero"`
-}
-
-func resourcesOf(from *v1.ResourceRequirements) *resources {
-	if from == nil {
-		return nil
-	}
-	return &resources{from.Requests, from.Limits}
-}
-
-func containersOf(from []v1.Container) []container {
-	all := make([]container, len(from))
-	for i := range from {
-		all[i] = container{Name: from[i].Name, RestartPolicy: from[i].RestartPolicy, Resources: resourcesOf(&from[i].Resources)}
-	}
-	return all
-}
-
-func statusesOf(from []v1.ContainerStatus) []container {
-	all := make([]container, len(from))
-	for i := range from {
-		all[i] = container{Name: from[i].Name, Resources: resourcesOf(from[i].Resources), Allocated: from[i].AllocatedResources}
-		if from[i].State.Running != nil {
-			all[i].State = &v1.ContainerState{Running: &v1.ContainerStateRunning{}}
+func (m *manifest) node(node *v1.Node, withLabels bool) {
+	m.Object("Node", !node.CreationTimestamp.IsZero(), func() {
+		if withLabels {
+			m.Map("metadata", func() { m.labels(node.Labels) })
 		}
-	}
-	return all
+		m.Map("status", func() {
+			if len(node.Status.Allocatable) > 0 {
+				m.amounts("allocatable", node.Status.Allocatable)
+			} else {
+				m.amounts("capacity", node.Status.Capacity)
+			}
+		})
+	})
 }
 
-// k8s.io/api has this field from 1.38 on.
-var extraField, hasExtraField = reflect.TypeFor[v1.PodStatus]().FieldByName("ExtraNodeAllocatableResources")
+func (m *manifest) pod(pod *v1.Pod, onNode bool) {
+	m.Object("Pod", !pod.CreationTimestamp.IsZero(), func() {
+		m.Map("metadata", func() { m.metadata(&pod.ObjectMeta, onNode) })
+		m.Map("spec", func() {
+			if onNode {
+				m.Text("nodeName", "any")
+			} else {
+				m.optional("restartPolicy", string(pod.Spec.RestartPolicy))
+			}
+			m.containers("containers", pod.Spec.Containers)
+			m.containers("initContainers", pod.Spec.InitContainers)
+			m.amounts("overhead", pod.Spec.Overhead)
+			m.resources(pod.Spec.Resources)
+		})
+		m.Map("status", func() { m.status(&pod.Status) })
+	})
+}
 
-func manifestOf(pod *v1.Pod) *podManifest {
-	m := &podManifest{Kind: "Pod"}
-	m.Spec.Containers, m.Spec.InitContainers = containersOf(pod.Spec.Containers), containersOf(pod.Spec.InitContainers)
-	m.Spec.Overhead, m.Spec.Resources = pod.Spec.Overhead, resourcesOf(pod.Spec.Resources)
-	status := &pod.Status
+func (m *manifest) metadata(meta *metav1.ObjectMeta, onNode bool) {
+	m.optional("namespace", meta.Namespace)
+	if owner := metav1.GetControllerOfNoCopy(meta); owner != nil {
+		m.List("ownerReferences", 1, func(int) {
+			m.Text("kind", owner.Kind)
+			m.Text("name", owner.Name)
+			m.True("controller")
+		})
+	}
+	if meta.DeletionTimestamp != nil {
+		m.Text("deletionTimestamp", "2000-01-01T00:00:00Z")
+	}
+	if onNode {
+		return
+	}
+	m.labels(meta.Labels)
+	m.Map("annotations", func() {
+		for _, key := range []string{"tightfit.dev/strategy", "leaderworkerset.sigs.k8s.io/size"} {
+			m.optional(key, meta.Annotations[key])
+		}
+	})
+}
+
+func (m *manifest) containers(key string, all []v1.Container) {
+	m.List(key, len(all), func(i int) {
+		m.Text("name", all[i].Name)
+		if all[i].RestartPolicy != nil {
+			m.Text("restartPolicy", string(*all[i].RestartPolicy))
+		}
+		m.resources(&all[i].Resources)
+	})
+}
+
+// The package must compile with the caller's k8s.io/api, which has the first two fields from 1.35 on, and the third from 1.38 on.
+var (
+	allocatedField, hasAllocated = reflect.TypeFor[v1.PodStatus]().FieldByName("AllocatedResources")
+	resourcesField, hasResources = reflect.TypeFor[v1.PodStatus]().FieldByName("Resources")
+	extraField, hasExtra         = reflect.TypeFor[v1.PodStatus]().FieldByName("ExtraNodeAllocatableResources")
+)
+
+func (m *manifest) status(status *v1.PodStatus) {
 	if status.Phase != v1.PodPending && status.Phase != v1.PodRunning {
-		m.Status.Phase = status.Phase
+		m.optional("phase", string(status.Phase))
 	}
-	m.Status.Containers, m.Status.InitContainers = statusesOf(status.ContainerStatuses), statusesOf(status.InitContainerStatuses)
-	m.Status.Allocated, m.Status.Resources = status.AllocatedResources, resourcesOf(status.Resources)
-	for _, condition := range status.Conditions {
-		if condition.Type == v1.PodResizePending {
-			m.Status.Conditions = append(m.Status.Conditions, v1.PodCondition{Type: condition.Type, Status: condition.Status, Reason: condition.Reason})
-		}
+	m.statuses("containerStatuses", status.ContainerStatuses)
+	m.statuses("initContainerStatuses", status.InitContainerStatuses)
+	if i := slices.IndexFunc(status.Conditions, func(c v1.PodCondition) bool { return c.Type == v1.PodResizePending }); i >= 0 {
+		m.List("conditions", 1, func(int) {
+			m.Text("type", string(v1.PodResizePending))
+			m.Text("reason", status.Conditions[i].Reason)
+		})
 	}
-	if hasExtraField {
-		m.Status.Extra = reflect.ValueOf(status).Elem().FieldByIndex(extraField.Index).Interface()
+	fields := reflect.ValueOf(status).Elem()
+	if hasAllocated && hasResources {
+		m.amounts("allocatedResources", fields.FieldByIndex(allocatedField.Index).Interface().(v1.ResourceList))
+		m.resources(fields.FieldByIndex(resourcesField.Index).Interface().(*v1.ResourceRequirements))
 	}
-	return m
+	if hasExtra {
+		extra := fields.FieldByIndex(extraField.Index)
+		m.List("extraNodeAllocatableResources", extra.Len(), func(i int) {
+			m.Text("containerName", extra.Index(i).FieldByName("ContainerName").String())
+			m.amounts("requests", extra.Index(i).FieldByName("Requests").Interface().(v1.ResourceList))
+			m.amounts("limits", extra.Index(i).FieldByName("Limits").Interface().(v1.ResourceList))
+		})
+	}
 }
 
-func metadataOf(pod *v1.Pod) *metav1.ObjectMeta {
-	const strategy = "tightfit.dev/strategy"
-	meta := &metav1.ObjectMeta{Namespace: pod.Namespace, Labels: pod.Labels}
-	if value, ok := pod.Annotations[strategy]; ok {
-		meta.Annotations = map[string]string{strategy: value}
+func (m *manifest) statuses(key string, all []v1.ContainerStatus) {
+	m.List(key, len(all), func(i int) {
+		m.Text("name", all[i].Name)
+		m.resources(all[i].Resources)
+		m.amounts("allocatedResources", all[i].AllocatedResources)
+		if all[i].State.Running != nil {
+			m.Map("state", func() { m.Map("running", func() {}) })
+		}
+	})
+}
+
+func (m *manifest) resources(from *v1.ResourceRequirements) {
+	if from != nil {
+		m.Map("resources", func() {
+			m.amounts("requests", from.Requests)
+			m.amounts("limits", from.Limits)
+		})
 	}
-	if owner := metav1.GetControllerOfNoCopy(pod); owner != nil {
-		meta.OwnerReferences = []metav1.OwnerReference{{Kind: owner.Kind, Controller: owner.Controller}}
+}
+
+// amounts keeps an empty list, because in a status that differs from no list.
+func (m *manifest) amounts(key string, list v1.ResourceList) {
+	if list == nil {
+		return
 	}
-	return meta
+	m.Map(key, func() {
+		for _, name := range sortedKeys(list, make([]v1.ResourceName, 0, 8)) {
+			amount := list[name]
+			m.Text(string(name), amount.String())
+		}
+	})
+}
+
+func (m *manifest) labels(labels map[string]string) {
+	m.Map("labels", func() {
+		for _, key := range sortedKeys(labels, make([]string, 0, 8)) {
+			m.Text(key, labels[key])
+		}
+	})
+}
+
+func (m *manifest) optional(key, value string) {
+	if value != "" {
+		m.Text(key, value)
+	}
+}
+
+// sortedKeys fills the caller's buffer, which can stay on the stack.
+func sortedKeys[Key ~string, Value any](all map[Key]Value, keys []Key) []Key {
+	for key := range all {
+		keys = append(keys, key)
+	}
+	slices.Sort(keys)
+	return keys
 }

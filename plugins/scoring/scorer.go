@@ -36,11 +36,11 @@ func (s *Scorer) ForCluster(nodes ...*v1.Node) (*Scorer, error) {
 	}
 	handles := make([]*library.Node, len(nodes))
 	for i, node := range nodes {
-		made, err := s.objects.node(node)
+		made, err := s.objects.node(node, false)
 		if err != nil {
 			return nil, err
 		}
-		handles[i] = made.handle
+		handles[i] = made
 	}
 	scorer, err := s.scorer.ForCluster(handles)
 	if err != nil {
@@ -52,7 +52,7 @@ func (s *Scorer) ForCluster(nodes ...*v1.Node) (*Scorer, error) {
 // Score returns the node's score for the pod. The score means something only if the pod fits: kube-scheduler scores no other
 // node, and MostAllocated would give an overfull node 100.
 func (s *Scorer) Score(pod *v1.Pod, node *v1.Node, running ...*v1.Pod) (int64, error) {
-	if s.scorer.NeedsCluster() {
+	if s.LeftOut()&LargestNodes != 0 {
 		return 0, ErrNeedsCluster
 	}
 	p, n, err := s.convert(pod, node, running)
@@ -75,14 +75,14 @@ func (s *Scorer) Fits(pod *v1.Pod, node *v1.Node, running ...*v1.Pod) (bool, err
 
 // Explain returns what the node lacks for the pod, and the arithmetic of its score.
 func (s *Scorer) Explain(pod *v1.Pod, node *v1.Node, running ...*v1.Pod) (Explanation, error) {
-	if s.scorer.NeedsCluster() {
+	if s.LeftOut()&LargestNodes != 0 {
 		return Explanation{}, ErrNeedsCluster
 	}
 	p, n, err := s.convert(pod, node, running)
 	if err != nil {
 		return Explanation{}, err
 	}
-	return explain(s.scorer, p, n)
+	return explain(s.scorer, p, n, nil)
 }
 
 // Request returns how much of a resource must be free on a node for the whole pod. It does not include the defaults of scoring.
@@ -106,9 +106,9 @@ func (s *Scorer) convert(pod *v1.Pod, node *v1.Node, running []*v1.Pod) (*librar
 	if err != nil {
 		return nil, nil, err
 	}
-	empty, err := s.objects.node(node)
+	empty, err := s.objects.node(node, false)
 	if err != nil || len(running) == 0 {
-		return p, empty.handle, err
+		return p, empty, err
 	}
 	pods := make([]*library.Pod, len(running))
 	for i, each := range running {
@@ -116,14 +116,16 @@ func (s *Scorer) convert(pod *v1.Pod, node *v1.Node, running []*v1.Pod) (*librar
 			return nil, nil, err
 		}
 	}
-	n, err := withPods(empty.handle, pods)
+	n, err := empty.Copy()
+	if err == nil {
+		err = addPods(n, pods)
+	}
 	return p, n, err
 }
 
-func withPods(empty *library.Node, pods []*library.Pod) (*library.Node, error) {
-	node, err := empty.Copy()
+func addPods(node *library.Node, pods []*library.Pod) (err error) {
 	for i := 0; err == nil && i < len(pods); i++ {
 		err = node.Add(pods[i])
 	}
-	return node, err
+	return err
 }

@@ -30,31 +30,26 @@ type Table struct {
 	lock  sync.RWMutex
 	rows  []*row
 	named map[string]*row
-	sizes map[manifest]int // how many rows have each set of allocatable amounts
 	// Pods can come before their node, and stay after it.
 	nodeOf map[podName]string
 	podsOn map[string]map[podName]*library.Pod
-	// Scores can depend on the largest nodes. So columns is dropped when a size comes or goes, and the next reader makes
-	// both of these again.
-	ofCluster *library.Scorer
-	columns   *library.Nodes
+	// It is nil in a new table and after a failed change, and the next reader then makes it.
+	columns *library.Nodes
 }
 
 type row struct {
-	index  int
-	name   string
-	labels map[string]string
-	empty  converted[library.Node]
-	added  []*library.Pod // by AddPod
-	node   *library.Node  // with the pods
+	index int
+	name  string
+	added []*library.Pod // by AddPod
+	node  *library.Node  // with the pods
 }
 
 // NewTable makes a table of the nodes. Each pod counts on the node that its Spec.NodeName names, so you can pass all pods of a
 // cluster. A pod with a name counts as by [Table.SetPod], and any other as by [Table.AddPod]. Both lists may be nil. A node or
 // a bound pod that is given twice is an error.
 func (s *Scorer) NewTable(nodes []*v1.Node, pods []*v1.Pod) (*Table, error) {
-	t := &Table{scorer: s, named: map[string]*row{}, sizes: map[manifest]int{},
-		nodeOf: map[podName]string{}, podsOn: map[string]map[podName]*library.Pod{}}
+	t := &Table{scorer: s, named: map[string]*row{},
+		nodeOf: make(map[podName]string, len(pods)), podsOn: map[string]map[podName]*library.Pod{}}
 	for i, node := range nodes {
 		if err := t.SetNode(node); err != nil {
 			return nil, err
@@ -75,7 +70,7 @@ func (s *Scorer) NewTable(nodes []*v1.Node, pods []*v1.Pod) (*Table, error) {
 func (t *Table) Clone() (*Table, error) {
 	t.lock.RLock()
 	defer t.lock.RUnlock()
-	c := &Table{scorer: t.scorer, named: map[string]*row{}, sizes: maps.Clone(t.sizes), nodeOf: maps.Clone(t.nodeOf), podsOn: maps.Clone(t.podsOn)}
+	c := &Table{scorer: t.scorer, named: map[string]*row{}, nodeOf: maps.Clone(t.nodeOf), podsOn: maps.Clone(t.podsOn)}
 	for name, pods := range t.podsOn {
 		c.podsOn[name] = maps.Clone(pods)
 	}
@@ -100,7 +95,7 @@ func (t *Table) NodeNames() []string {
 
 // SetNode adds a node, which must have a name. If the table has a node of this name, that node is updated and keeps its pods.
 func (t *Table) SetNode(node *v1.Node) error {
-	empty, err := t.scorer.objects.node(node)
+	empty, err := t.scorer.objects.node(node, true)
 	if err != nil {
 		return err
 	}
@@ -109,18 +104,15 @@ func (t *Table) SetNode(node *v1.Node) error {
 	}
 	t.lock.Lock()
 	defer t.lock.Unlock()
-	r := &row{index: len(t.rows), name: node.Name, labels: maps.Clone(node.Labels), empty: empty}
+	r := &row{index: len(t.rows), name: node.Name, node: empty}
 	old := t.named[r.name]
 	if old != nil {
 		r.index, r.added = old.index, old.added
 	}
-	if r.node, err = withPods(empty.handle, slices.AppendSeq(slices.Clone(r.added), maps.Values(t.podsOn[r.name]))); err != nil {
+	if err := addPods(r.node, slices.AppendSeq(slices.Clone(r.added), maps.Values(t.podsOn[r.name]))); err != nil {
 		return err
 	}
-	t.countSize(r, 1)
-	if old != nil {
-		t.countSize(old, -1)
-	} else {
+	if old == nil {
 		t.rows = append(t.rows, nil)
 	}
 	t.rows[r.index], t.named[r.name] = r, r
@@ -137,9 +129,8 @@ func (t *Table) RemoveNode(nodeName string) bool {
 	if err != nil {
 		return false
 	}
-	t.countSize(r, -1)
 	if t.columns != nil && t.columns.Remove(r.index) != nil {
-		t.dropColumns()
+		t.columns = nil
 	}
 	last := len(t.rows) - 1
 	t.rows[r.index], t.rows[last].index = t.rows[last], r.index
@@ -170,26 +161,9 @@ func (t *Table) find(nodeName string) (*row, error) {
 	return nil, fmt.Errorf("node %q: %w", nodeName, ErrNodeNotFound)
 }
 
-func (t *Table) countSize(r *row, change int) {
-	size, before := r.empty.manifest, len(t.sizes)
-	if t.sizes[size] += change; t.sizes[size] == 0 {
-		delete(t.sizes, size)
-	}
-	if len(t.sizes) != before && t.scorer.scorer.NeedsCluster() {
-		t.dropColumns()
-	}
-}
-
 // write copies a row into the columns. If that fails, the next reader tries again and reports it.
 func (t *Table) write(r *row) {
 	if t.columns != nil && t.columns.Set(r.index, r.name, r.node) != nil {
-		t.dropColumns()
-	}
-}
-
-func (t *Table) dropColumns() {
-	if t.columns != nil {
-		t.columns.Free()
 		t.columns = nil
 	}
 }
@@ -216,19 +190,10 @@ func (t *Table) read(pod *v1.Pod, use func(*library.Pod) error) error {
 	return use(p)
 }
 
-func (t *Table) makeColumns() (err error) {
-	nodes := make([]*library.Node, len(t.rows))
-	for i, r := range t.rows {
-		nodes[i] = r.node
-	}
-	if t.ofCluster = t.scorer.scorer; len(nodes) > 0 && t.ofCluster.NeedsCluster() {
-		if t.ofCluster, err = t.ofCluster.ForCluster(nodes); err != nil {
-			return err
-		}
-	}
-	columns, err := t.ofCluster.NewNodes()
-	for i := 0; err == nil && i < len(nodes); i++ {
-		err = columns.Set(i, t.rows[i].name, nodes[i])
+func (t *Table) makeColumns() error {
+	columns, err := t.scorer.scorer.NewNodes()
+	for i := 0; err == nil && i < len(t.rows); i++ {
+		err = columns.Set(i, t.rows[i].name, t.rows[i].node)
 	}
 	if err == nil {
 		t.columns = columns

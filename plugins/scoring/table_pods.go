@@ -50,6 +50,9 @@ func (t *Table) RemovePod(namespace, name string) bool {
 
 func (t *Table) remove(name podName) bool {
 	node, found := t.nodeOf[name]
+	if !found {
+		return false
+	}
 	if r := t.named[node]; r != nil {
 		_ = r.node.Remove(t.podsOn[node][name]) // This fails only for a pod that was not added.
 		t.write(r)
@@ -58,7 +61,7 @@ func (t *Table) remove(name podName) bool {
 	if delete(t.podsOn[node], name); len(t.podsOn[node]) == 0 {
 		delete(t.podsOn, node)
 	}
-	return found
+	return true
 }
 
 // AddPod counts one more pod like this one on a node, whether it fits or not. It is for plans: the pod's name and its

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"maps"
 	"math/rand/v2"
+	"os"
 	"os/exec"
 	"runtime"
 	"slices"
@@ -167,5 +168,36 @@ func TestNothingOfKubernetesIsImported(t *testing.T) {
 	imports := string(must(exec.Command("go", "list", "-deps", ".").Output()))
 	if strings.Contains(imports, "k8s.io/kubernetes") || !strings.Contains(imports, "k8s.io/api/core/v1") {
 		t.Errorf("the package imports:\n%s", imports)
+	}
+}
+
+func TestThePackageCommentIsAnExample(t *testing.T) {
+	examples := string(must(os.ReadFile("example_test.go")))
+	for line := range strings.Lines(string(must(os.ReadFile("doc.go")))) {
+		if code, isCode := strings.CutPrefix(line, "//\t"); isCode && !strings.Contains(examples, code) {
+			t.Errorf("no example has the line %s", code)
+		}
+	}
+}
+
+// The bindings agree with each other in plugins/test/bindings. These are the right answers.
+func TestWhichPodsAreReplicas(t *testing.T) {
+	for name, change := range map[string]func(placed, next *v1.Pod){
+		"a replica":         func(_, _ *v1.Pod) {},
+		"terminating":       func(placed, _ *v1.Pod) { placed.DeletionTimestamp = &metav1.Time{} },
+		"another namespace": func(placed, _ *v1.Pod) { placed.Namespace = "shop" },
+		"another owner":     func(placed, _ *v1.Pod) { placed.OwnerReferences[0].Name = "cache" },
+		"a worker":          func(_, next *v1.Pod) { next.Spec.RestartPolicy = v1.RestartPolicyNever },
+		"a group":           func(_, next *v1.Pod) { next.Annotations = map[string]string{"leaderworkerset.sigs.k8s.io/size": "2"} },
+	} {
+		next := newPod("1", "4Gi")
+		next.OwnerReferences = []metav1.OwnerReference{{Kind: "StatefulSet", Name: "db", Controller: new(true)}}
+		placed := next.DeepCopy()
+		placed.Spec.NodeName = "used"
+		change(placed, next)
+		table := must(policy("pack-gpus").NewTable([]*v1.Node{newNode("empty", "8", "32Gi"), newNode("used", "8", "32Gi")}, []*v1.Pod{placed}))
+		if got := must(table.Best(next)).Name; (got == "empty") != (name == "a replica") {
+			t.Errorf("%s: got the node %s", name, got)
+		}
 	}
 }

@@ -505,23 +505,66 @@ TEST(AllocationFailure, CopiesForACluster) {
 }
 
 TEST(AllocationFailure, ReplicaRuleAndNamedPolicy) {
-  const ByName made;
   const tightfit_replica pod{1, 1, 0, 0, 0};
   const tightfit_replica_node node{1, 1, 0, 0, 0};
   std::uint8_t scores[] = {90, 0};
-  EXPECT_EQ(tightfit_scorer_protects_replicas(made.scorer), 0);
   fail_each_allocation([&](Outputs&, tightfit_error* error) {
     return tightfit_protect_replicas(&pod, &node, 1, scores, scores + 1, error);
-  });
-  fail_each_allocation([&](Outputs&, tightfit_error* error) {
-    return tightfit_scorer_rank_replica(made.scorer, made.pod, &pod, &made.node, &node, 1, scores,
-                                        error);
   });
   fail_each_allocation([&](Outputs& outputs, tightfit_error* error) {
     const std::string_view text = R"({"kind": "TightFitArgs", "policy": "pack-nodes"})";
     return tightfit_config_expand(text.data(), text.size(), outputs.text, sizeof outputs.text,
                                   &outputs.length, error);
   });
+}
+
+TEST(AllocationFailure, TableWithReplicas) {
+  const ByName made;
+  const std::string_view text =
+      R"({"apiVersion": "tightfit.dev/v1alpha1", "kind": "TightFitArgs", "protectReplicas": true})";
+  tightfit_scorer* scorer = nullptr;
+  tightfit_nodes* nodes = nullptr;
+  tightfit_pod* pod = nullptr;
+  ASSERT_FALSE(tightfit_scorer_new(0, text.data(), text.size(), nullptr, 0, &scorer, nullptr) ||
+               tightfit_nodes_new(scorer, &nodes, nullptr) ||
+               tightfit_pod_new(nullptr, 0, &pod, nullptr) ||
+               tightfit_nodes_set(nodes, 0, made.node, nullptr) ||
+               tightfit_nodes_set(nodes, 1, made.node, nullptr));
+  const auto last = [&] {
+    tightfit_ranked_row rows[2] = {};
+    std::size_t count = 0;
+    EXPECT_EQ(tightfit_nodes_rank(nodes, pod, rows, 2, &count, nullptr), TIGHTFIT_OK);
+    return std::int64_t{rows[1].row} * 1000 + rows[1].score;
+  };
+  fail_each_allocation([&](Outputs&, tightfit_error* error) {
+    return tightfit_pod_set_owner(pod, "ReplicaSet", kLongName, error);
+  });
+  fail_each_allocation([&](Outputs&, tightfit_error* error) {
+    return tightfit_node_set_label(made.node, "topology.kubernetes.io/zone", kLongName, error);
+  });
+  fail_each_allocation_of_change([&] { return tightfit_node_add_pod(made.node, pod, nullptr); },
+                                 [&] { return tightfit_node_requested(made.node, "pods"); });
+  fail_each_allocation_of_change([&] { return tightfit_nodes_set(nodes, 0, made.node, nullptr); },
+                                 last);
+  EXPECT_EQ(last(), 50);
+  fail_each_allocation([&](Outputs& outputs, tightfit_error* error) {
+    const tightfit_row_replicas placed{1, 1};
+    return tightfit_nodes_rank_replica(nodes, pod, &placed, 1, nullptr, 0, outputs.ranked, 2,
+                                       &outputs.count, error);
+  });
+  fail_each_allocation([&](Outputs& outputs, tightfit_error* error) {
+    tightfit_explanation whole{};
+    return tightfit_nodes_explain(nodes, pod, made.node, &whole, nullptr, 0, &outputs.count, error);
+  });
+  EXPECT_FALSE(allocates([&](Outputs&) {
+    EXPECT_EQ(tightfit_nodes_remove(nodes, 0, nullptr), TIGHTFIT_OK);
+    EXPECT_EQ(tightfit_scorer_left_out(scorer),
+              tightfit_nodes_left_out(nodes, pod) | TIGHTFIT_REPLICAS);
+    EXPECT_EQ(tightfit_policy_left_out(nullptr), 0U);
+  }));
+  tightfit_pod_free(pod);
+  tightfit_nodes_free(nodes);
+  tightfit_scorer_free(scorer);
 }
 
 TEST(AllocationFailure, ReplicaLimitsDoNotAllocate) {

@@ -115,13 +115,16 @@ TEST(AmountsByName, ATableAgreesWithItsSingleNodes) {
       }
       if (round % 10 != 0) continue;
       ASSERT_EQ(table.size(), model.size());
+      const auto single = model.empty() ? scorer : scorer.for_cluster(model);
       const auto scores = table.scores_unfiltered(pod);
       for (std::size_t i = 0; i < model.size(); ++i) {
-        ASSERT_EQ(scores.at(i), scorer.score(pod, model.at(table.name(i))));
+        ASSERT_EQ(scores.at(i), single.score(pod, model.at(table.name(i))));
       }
+      // No single score shows such a ranking, so policies_test.cpp has a model of it.
+      if ((single.left_out() & TIGHTFIT_AVOID_NODES) != 0) continue;
       std::vector<std::pair<int, std::string>> wanted;
       for (const auto& [each, node] : model) {
-        if (scorer.fits(pod, node)) wanted.emplace_back(-scorer.score(pod, node), each);
+        if (scorer.fits(pod, node)) wanted.emplace_back(-single.score(pod, node), each);
       }
       std::sort(wanted.begin(), wanted.end());
       std::vector<std::pair<int, std::string>> ranked;

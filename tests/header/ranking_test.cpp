@@ -54,10 +54,14 @@ class Draw {
 };
 
 std::vector<NodeScore> plain_loop(const NodeTable& table, const Pod& pod) {
+  if (table.empty()) return {};
+  std::vector<Node> nodes;
+  for (const std::string& name : table.names()) nodes.push_back(*table.find(name));
+  const tightfit::Scorer scorer = table.scorer().for_cluster(nodes);
   std::vector<NodeScore> ranked;
   for (const std::string& name : table.names()) {
     const Node& node = *table.find(name);
-    if (table.scorer().fits(pod, node)) ranked.push_back({name, table.scorer().score(pod, node)});
+    if (scorer.fits(pod, node)) ranked.push_back({name, scorer.score(pod, node)});
   }
   std::sort(ranked.begin(), ranked.end(), [](const NodeScore& a, const NodeScore& b) {
     return a.score != b.score ? a.score > b.score : a.name < b.name;

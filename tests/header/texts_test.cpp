@@ -93,7 +93,7 @@ TEST(Verdict, MistakesLoadWithAWarningUnlessStrict) {
       {"profiles: [{pluginConfig: [{name: TightFit}]}]", 0}};
   for (const auto& [text, errors] : cases) {
     SCOPED_TRACE(text);
-    EXPECT_EQ(tightfit::check_config(kHead + text, {}).size(), errors);
+    EXPECT_EQ(tightfit::check_config(kHead + text, tightfit::ConfigOptions{}).size(), errors);
     EXPECT_EQ(
         Scorer::from_text(kHead + text).for_cluster({Node::from_text(kNode)}).warnings().size(),
         1U);

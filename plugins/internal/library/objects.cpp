@@ -19,6 +19,7 @@
 #include "capi/manifests_capi.cpp"
 #include "capi/nodes_capi.cpp"
 #include "capi/scorer_capi.cpp"
+#include "choice/node_set.cpp"
 #include "manifest/api_types.cpp"
 #include "manifest/field_check.cpp"
 #include "manifest/pods_and_nodes.cpp"

@@ -2,61 +2,21 @@
 
 package library
 
-// #include <tightfit/tightfit.h>
+/*
+#include <tightfit/tightfit.h>
+
+#cgo noescape tightfit_node_add_pod
+#cgo nocallback tightfit_node_add_pod
+*/
 import "C"
 
-import (
-	"runtime"
-
-	"tightfit.dev/plugins/internal/capi"
-)
+import "runtime"
 
 // Pod is a tightfit_pod.
 type Pod struct{ c *C.tightfit_pod }
 
 // Node is a tightfit_node.
 type Node struct{ c *C.tightfit_node }
-
-// readManifests returns a Problem if the text is refused.
-func readManifests(semantics capi.Semantics, text string, stored bool) (*C.tightfit_manifests, error) {
-	var made *C.tightfit_manifests
-	var finding C.tightfit_finding
-	var detail C.tightfit_error
-	err := result(C.tightfit_manifests_new(C.tightfit_semantics(semantics), chars(text), size(text), flag(stored), &made, &finding, &detail), &detail)
-	if finding.line > 0 {
-		return nil, problemOf(&finding)
-	}
-	return made, err
-}
-
-// ReadPod makes the first pod of a manifest. The error is a Problem if the text is refused.
-func ReadPod(semantics capi.Semantics, text string, stored bool) (*Pod, error) {
-	manifests, err := readManifests(semantics, text, stored)
-	if err != nil {
-		return nil, err
-	}
-	defer C.tightfit_manifests_free(manifests)
-	p := &Pod{}
-	var detail C.tightfit_error
-	if err := result(C.tightfit_manifests_pod(manifests, 0, &p.c, &detail), &detail); err != nil {
-		return nil, err
-	}
-	runtime.AddCleanup(p, func(c *C.tightfit_pod) { C.tightfit_pod_free(c) }, p.c)
-	return p, nil
-}
-
-// ReadNode does the same for a node.
-func ReadNode(semantics capi.Semantics, text string, stored bool) (*Node, error) {
-	manifests, err := readManifests(semantics, text, stored)
-	if err != nil {
-		return nil, err
-	}
-	defer C.tightfit_manifests_free(manifests)
-	var made *C.tightfit_node
-	var detail C.tightfit_error
-	err = result(C.tightfit_manifests_node(manifests, 0, &made, &detail), &detail)
-	return ownNode(made, err)
-}
 
 func ownNode(c *C.tightfit_node, err error) (*Node, error) {
 	if err != nil {

@@ -8,8 +8,6 @@ import "C"
 import (
 	"runtime"
 	"unsafe"
-
-	"tightfit.dev/plugins/internal/capi"
 )
 
 // Scorer is a tightfit_scorer.
@@ -40,10 +38,21 @@ func (s *Scorer) ForCluster(nodes []*Node) (*Scorer, error) {
 	return ownScorer(made, err)
 }
 
-// NeedsCluster is tightfit_scorer_needs_cluster.
-func (s *Scorer) NeedsCluster() bool {
+// These are the bits of tightfit_parts.
+const (
+	LargestNodes     = C.TIGHTFIT_LARGEST_NODES
+	Replicas         = C.TIGHTFIT_REPLICAS
+	AvoidNodes       = C.TIGHTFIT_AVOID_NODES
+	PodPreferences   = C.TIGHTFIT_POD_PREFERENCES
+	UnusableNodes    = C.TIGHTFIT_UNUSABLE_NODES
+	ScarceNodeLabels = C.TIGHTFIT_SCARCE_NODE_LABELS
+	DeviceClasses    = C.TIGHTFIT_DEVICE_CLASSES
+)
+
+// LeftOut is tightfit_scorer_left_out.
+func (s *Scorer) LeftOut() uint32 {
 	defer runtime.KeepAlive(s)
-	return C.tightfit_scorer_needs_cluster(s.c) != 0
+	return uint32(C.tightfit_scorer_left_out(s.c))
 }
 
 // Warnings are all of tightfit_scorer_warning.
@@ -56,30 +65,6 @@ func (s *Scorer) Warnings() (warnings []string) {
 		}
 		warnings = append(warnings, C.GoString(warning))
 	}
-}
-
-// ReplicaLimits are all of tightfit_scorer_replica_limit, but none with protectReplicas.
-func (s *Scorer) ReplicaLimits() (keys []string, maxPercents []int32) {
-	defer runtime.KeepAlive(s)
-	if C.tightfit_scorer_protects_replicas(s.c) != 0 {
-		return nil, nil
-	}
-	for {
-		var percent C.int32_t
-		key := C.tightfit_scorer_replica_limit(s.c, C.size_t(len(keys)), &percent)
-		if key == nil {
-			return keys, maxPercents
-		}
-		keys, maxPercents = append(keys, C.GoString(key)), append(maxPercents, int32(percent))
-	}
-}
-
-// RankReplica is tightfit_scorer_rank_replica. The three slices must have the same length.
-func (s *Scorer) RankReplica(pod *Pod, replicas capi.Replica, nodes []*Node, counts []capi.ReplicaNode, scores []uint8) error {
-	var detail C.tightfit_error
-	return result(C.tightfit_scorer_rank_replica(s.c, pod.c, (*C.tightfit_replica)(unsafe.Pointer(&replicas)), handlesOf(nodes),
-		(*C.tightfit_replica_node)(unsafe.Pointer(unsafe.SliceData(counts))), C.size_t(len(nodes)),
-		(*C.uint8_t)(unsafe.SliceData(scores)), &detail), &detail, s, pod, nodes)
 }
 
 // Score is tightfit_scorer_score.
@@ -118,11 +103,14 @@ type Explanation struct {
 	Resources                     []Resource
 }
 
-// Explain is tightfit_scorer_explain.
-func (s *Scorer) Explain(pod *Pod, node *Node) (Explanation, error) {
+// Explain is tightfit_scorer_explain, or tightfit_nodes_explain if table is not nil.
+func (s *Scorer) Explain(pod *Pod, node *Node, table *Nodes) (Explanation, error) {
 	var whole C.tightfit_explanation
 	found, err := list(func(out *C.tightfit_resource_score, capacity C.size_t, count *C.size_t) error {
 		var detail C.tightfit_error
+		if table != nil {
+			return result(C.tightfit_nodes_explain(table.c, pod.c, node.c, &whole, out, capacity, count, &detail), &detail, table, pod, node)
+		}
 		return result(C.tightfit_scorer_explain(s.c, pod.c, node.c, &whole, out, capacity, count, &detail), &detail, s, pod, node)
 	})
 	e := Explanation{Score: int64(whole.score), WeightedSum: int64(whole.weighted_sum), WeightSum: int64(whole.weight_sum), Rule: int(whole.rule)}

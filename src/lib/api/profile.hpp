@@ -141,6 +141,22 @@ const Policy& fit_policy(const Profile& profile, const Pod& pod) noexcept;
 inline const Policy& numbered_policy(const Profile& profile, std::size_t number) noexcept {
   return number < profile.fit_rules.size() ? profile.fit_rules[number].policy : profile.fit;
 }
+inline Policy& numbered_policy(Profile& profile, std::size_t number) noexcept {
+  return number < profile.fit_rules.size() ? profile.fit_rules[number].policy : profile.fit;
+}
+
+// Returns the profile for a cluster, as for_cluster() does for one policy. largest_of(policy, i)
+// gives the largest allocatable amount of the policy's i-th resource.
+template <typename LargestOf>
+Profile profile_for_cluster(Profile profile, const LargestOf& largest_of) {
+  for (std::size_t number = 0; number <= profile.fit_rules.size(); ++number) {
+    Policy& policy = numbered_policy(profile, number);
+    std::vector<std::int64_t> largest(policy.resources.size());
+    for (std::size_t i = 0; i < largest.size(); ++i) largest[i] = largest_of(policy, i);
+    policy = for_cluster(policy, largest, profile.ignores_absent);
+  }
+  return profile;
+}
 
 // Whether the profile has protectReplicas or avoidNodes.
 inline bool has_replica_rule(const Profile& profile) noexcept {

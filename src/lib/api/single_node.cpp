@@ -33,7 +33,8 @@ std::string unknown_resource(std::string_view name, bool is_of_node) {
          quoted(name);
 }
 
-SinglePod::SinglePod(Pod spec, schedule::Pod identity, Semantics release) : release_(release) {
+SinglePod::SinglePod(Pod spec, schedule::Pod identity, Semantics release)
+    : workload_(WorkloadId::of(identity.namespace_name, identity.controller)), release_(release) {
   releases_.push_back(std::move(identity));
   set_spec(std::move(spec));
 }
@@ -64,9 +65,18 @@ void SinglePod::set_label(std::string_view key, std::string_view value) {
   set_everywhere(&schedule::Pod::labels, labels);
 }
 
-void SinglePod::set_owner_kind(std::string_view kind) {
-  set_everywhere(&schedule::Pod::controller,
-                 std::optional(schedule::ControllerReference{"", std::string(kind), ""}));
+void SinglePod::set_namespace(const std::string& name) {
+  auto workload = WorkloadId::of(name, releases_.front().controller);
+  set_everywhere(&schedule::Pod::namespace_name, name);
+  workload_ = std::move(workload);
+}
+
+void SinglePod::set_owner(std::string_view kind, std::string_view name) {
+  const std::optional owner(
+      schedule::ControllerReference{"", std::string(kind), std::string(name)});
+  auto workload = WorkloadId::of(releases_.front().namespace_name, owner);
+  set_everywhere(&schedule::Pod::controller, owner);
+  workload_ = std::move(workload);
 }
 
 std::int64_t SinglePod::request(std::string_view name) const noexcept {
@@ -111,11 +121,39 @@ void SingleNode::count(const SinglePod& pod, int sign) noexcept {
   }
 }
 
+void SingleNode::count_replica(const SinglePod& pod, int sign) {
+  const std::optional<WorkloadId>& workload = pod.workload();
+  if (!workload) return;
+  std::array lists = {&workloads_, &terminating_};
+  if (pod.in(kDefaultSemantics).terminating) std::swap(lists[0], lists[1]);
+  // A pod that was added while it ran is usually terminating when it is removed.
+  for (std::vector<WorkloadCount>* const counts : lists) {
+    auto place = std::ranges::lower_bound(*counts, *workload, {}, &WorkloadCount::workload);
+    if (place == counts->end() || place->workload != *workload) {
+      if (sign < 0) continue;
+      place = counts->insert(place, {*workload, 0});
+    }
+    place->pods += sign;
+    if (place->pods == 0) counts->erase(place);
+    return;
+  }
+}
+
+void SingleNode::set_label(std::string_view key, std::string_view value) {
+  labels_.insert_or_assign(std::string(key), value);
+}
+
+std::string_view SingleNode::label(std::string_view key) const noexcept {
+  const auto found = labels_.find(key);
+  return found == labels_.end() ? std::string_view() : found->second;
+}
+
 void SingleNode::add(const SinglePod& pod) {
   if (has_finished(pod.spec().status.phase)) return;
   for_each_need(pod.on_node(), [&](std::string_view name, std::int64_t /*amount*/) {
     if (!resources_.contains(name)) resources_.emplace(name, Sums{});
   });
+  count_replica(pod, 1);
   count(pod, 1);
 }
 
@@ -130,8 +168,10 @@ bool SingleNode::remove(const SinglePod& pod) noexcept {
     is_covered = is_covered && with_defaults_[i].milli_cpu >= counted.non_zero_milli_cpu &&
                  with_defaults_[i].memory >= counted.non_zero_memory;
   }
-  if (is_covered) count(pod, -1);
-  return is_covered;
+  if (!is_covered) return false;
+  count_replica(pod, -1);
+  count(pod, -1);
+  return true;
 }
 
 SingleNode::Column SingleNode::amounts(std::string_view name) const noexcept {

@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -17,6 +18,7 @@
 #include "api/model.hpp"
 #include "api/pod.hpp"
 #include "api/resource_list.hpp"
+#include "api/workload_id.hpp"
 #include "core/arithmetic.hpp"
 #include "core/semantics.hpp"
 
@@ -60,14 +62,13 @@ class SinglePod {
 
   const Pod& spec() const noexcept { return spec_; }
   void set_spec(Pod spec);
-  void set_namespace(std::string_view name) {
-    set_everywhere(&schedule::Pod::namespace_name, std::string(name));
-  }
+  void set_namespace(const std::string& name);
   void set_strategy(std::string_view strategy) {
     set_everywhere(&schedule::Pod::strategy, std::string(strategy));
   }
   void set_label(std::string_view key, std::string_view value);
-  void set_owner_kind(std::string_view kind);
+  void set_owner(std::string_view kind, std::string_view name);
+  const std::optional<WorkloadId>& workload() const noexcept { return workload_; }
 
   const schedule::Pod& in(Semantics semantics) const noexcept {
     return releases_[releases_.size() == 1 ? 0 : static_cast<std::size_t>(semantics)];
@@ -88,6 +89,7 @@ class SinglePod {
   }
 
   Pod spec_;
+  std::optional<WorkloadId> workload_;
   Semantics release_ = kDefaultSemantics;
   std::vector<schedule::Pod> releases_;  // by Semantics; only one if the releases agree
 };
@@ -103,6 +105,12 @@ class SingleNode {
   // Returns false, and changes nothing, if a sum of requests would become negative. The number of
   // pods stops at 0, because the constructor may have got the sums without it.
   bool remove(const SinglePod& pod) noexcept;
+
+  void set_label(std::string_view key, std::string_view value);
+  // It is empty if the node lacks the label.
+  std::string_view label(std::string_view key) const noexcept;
+  // The list is sorted, and has no count of 0. It leaves out terminating pods.
+  const std::vector<WorkloadCount>& workloads() const noexcept { return workloads_; }
 
   struct Column {
     std::int64_t allocatable = 0;
@@ -140,9 +148,14 @@ class SingleNode {
   Sums sums(std::string_view name) const noexcept;
   // REQUIRES: each resource that the pod requests has an entry.
   void count(const SinglePod& pod, int sign) noexcept;
+  // It allocates only if `sign` is positive.
+  void count_replica(const SinglePod& pod, int sign);
 
   std::map<std::string, Sums, std::less<>> resources_;  // also "pods"
   std::array<WithDefaults, kSemanticsNames.size()> with_defaults_;
+  std::map<std::string, std::string, std::less<>> labels_;
+  std::vector<WorkloadCount> workloads_;
+  std::vector<WorkloadCount> terminating_;
 };
 
 }  // namespace tightfit

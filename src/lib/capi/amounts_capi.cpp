@@ -166,10 +166,16 @@ TIGHTFIT_API tightfit_status tightfit_pod_set_label(tightfit_pod* pod, const cha
 
 TIGHTFIT_API tightfit_status tightfit_pod_set_owner_kind(tightfit_pod* pod, const char* kind,
                                                          tightfit_error* error) noexcept {
+  return tightfit_pod_set_owner(pod, kind, "", error);
+}
+
+TIGHTFIT_API tightfit_status tightfit_pod_set_owner(tightfit_pod* pod, const char* kind,
+                                                    const char* name,
+                                                    tightfit_error* error) noexcept {
   return guarded(error, [&]() -> tightfit_status {
     if (!is_pod(pod)) return invalid_argument(error, "pod is not a pod handle");
-    if (kind == nullptr) return invalid_argument(error, "kind is NULL");
-    pod->pod.set_owner_kind(kind);
+    if (kind == nullptr || name == nullptr) return invalid_argument(error, "kind or name is NULL");
+    pod->pod.set_owner(kind, name);
     return TIGHTFIT_OK;
   });
 }
@@ -217,6 +223,17 @@ TIGHTFIT_API tightfit_status tightfit_node_copy(const tightfit_node* node, tight
 
 TIGHTFIT_API void tightfit_node_free(tightfit_node* node) noexcept {
   if (is_node(node)) delete node;
+}
+
+TIGHTFIT_API tightfit_status tightfit_node_set_label(tightfit_node* node, const char* key,
+                                                     const char* value,
+                                                     tightfit_error* error) noexcept {
+  return guarded(error, [&]() -> tightfit_status {
+    if (!is_node(node)) return invalid_argument(error, "node is not a node handle");
+    if (key == nullptr || value == nullptr) return invalid_argument(error, "key or value is NULL");
+    node->node.set_label(key, value);
+    return TIGHTFIT_OK;
+  });
 }
 
 TIGHTFIT_API tightfit_status tightfit_node_add_pod(tightfit_node* node, const tightfit_pod* pod,

@@ -6,6 +6,7 @@
 
 #include "capi/guard.hpp"
 #include "capi/handles.hpp"
+#include "capi/joined_rules.hpp"
 #include "core/policy.hpp"
 #include "core/replica_limits.hpp"
 #include "core/replica_rule.hpp"
@@ -24,10 +25,21 @@ TIGHTFIT_API tightfit_status tightfit_policy_for_cluster(
       return invalid_argument(error, "largest must have an amount for each resource of the policy");
     }
     if (out_policy == nullptr) return invalid_argument(error, "out_policy is NULL");
+    std::shared_ptr<const schedule::Profile> joined;
+    if (policy->joined != nullptr) {
+      schedule::Profile as_read = *policy->joined;
+      as_read.ignores_absent = ignore_absent != 0;
+      joined = std::make_shared<const schedule::Profile>(
+          profile_for_cluster(as_read, [&](const Policy& own, std::size_t i) {
+            return largest[column_named(policy->policy, own.resources[i].name)];
+          }));
+    }
     *out_policy = new tightfit_policy{
         .policy = for_cluster(policy->policy, {largest, resource_count}, ignore_absent != 0),
         .pods = policy->pods,
         .semantics = policy->semantics,
+        .left_out = policy->left_out,
+        .joined = joined,
         .live = {}};
     return TIGHTFIT_OK;
   });

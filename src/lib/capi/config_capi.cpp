@@ -10,6 +10,8 @@
 #include "base/text.hpp"
 #include "capi/guard.hpp"
 #include "capi/handles.hpp"
+#include "capi/joined_rules.hpp"
+#include "capi/left_out.hpp"
 #include "capi/named_handles.hpp"
 #include "config/named_policy.hpp"
 #include "config/scheduler_config.hpp"
@@ -114,7 +116,11 @@ Result<std::vector<tightfit::Finding>> judge(tightfit_semantics semantics, const
   options.how_to_name_plugins = "pass its name as one of your own plugins";
   for (std::string_view rest(plugins, plugins_length); !rest.empty();) {
     const std::string_view name = rest.substr(0, rest.find('\n'));
-    options.plugins.emplace_back(name);
+    if (name == "*") {
+      options.assumes_own_plugins = true;
+    } else {
+      options.plugins.emplace_back(name);
+    }
     rest.remove_prefix(std::min(rest.size(), name.size() + 1));
   }
   auto findings = judge_configuration(std::string_view(text, text_length), options).problems;
@@ -154,22 +160,17 @@ Result<tightfit::schedule::Profile> read_scoring_profile(tightfit_semantics sema
   return found;
 }
 
-tightfit_status read_policies(tightfit_semantics semantics, const char* text, size_t text_length,
-                              const char* profile, size_t profile_length, Policies& policies,
-                              tightfit_error* error) {
-  const auto found = read_scoring_profile(semantics, text, text_length, profile, profile_length,
-                                          Wrapper::kRefused);
-  if (!found.ok()) return fail(error, found.status());
-  const std::vector<tightfit::schedule::FitRule>& rules = found.value().fit_rules;
-  for (std::size_t number = 0; number <= rules.size(); ++number) {
-    std::unique_ptr<tightfit_policy> policy(new tightfit_policy{
-        .policy = numbered_policy(found.value(), number),
-        .pods = number < rules.size() ? rules[number].pods : tightfit::PodChoice(),
-        .semantics = found.value().semantics,
-        .live = {}});
-    policies.push_back(std::move(policy));
-  }
-  return TIGHTFIT_OK;
+std::unique_ptr<tightfit_policy> policy_handle(const tightfit::schedule::Profile& profile,
+                                               std::size_t number) {
+  const tightfit::Policy& policy = numbered_policy(profile, number);
+  return std::unique_ptr<tightfit_policy>(new tightfit_policy{
+      .policy = policy,
+      .pods = number < profile.fit_rules.size() ? profile.fit_rules[number].pods
+                                                : tightfit::PodChoice(),
+      .semantics = profile.semantics,
+      .left_out = tightfit::capi::left_out_of_one_node(profile) & ~TIGHTFIT_LARGEST_NODES,
+      .needs_cluster = depends_on_cluster(policy, profile.ignores_absent),
+      .live = {}});
 }
 
 }  // namespace
@@ -221,15 +222,23 @@ tightfit_status tightfit_policy_new_for(tightfit_semantics semantics, const char
                                         tightfit_error* error) noexcept {
   return guarded(error, [&]() -> tightfit_status {
     if (out_policy == nullptr) return invalid_argument(error, "out_policy is NULL");
-    Policies policies;
-    const tightfit_status status =
-        read_policies(semantics, text, text_length, profile, profile_length, policies, error);
-    if (status != TIGHTFIT_OK) return status;
-    if (policies.size() > 1) {
-      return fail(error, StatusCode::kInvalidConfig,
-                  "rules: each has a policy of its own; tightfit_policy_new_all makes them all");
+    const auto found = read_scoring_profile(semantics, text, text_length, profile, profile_length,
+                                            Wrapper::kRefused);
+    if (!found.ok()) return fail(error, found.status());
+    const tightfit::schedule::Profile& whole = found.value();
+    auto made = policy_handle(whole, whole.fit_rules.size());
+    if (!whole.fit_rules.empty()) {
+      const auto columns = tightfit::capi::joined_columns(whole);
+      if (!columns) {
+        return fail(error, StatusCode::kInvalidConfig,
+                    "rules: each has a policy of its own; tightfit_policy_new_all makes them all");
+      }
+      made->policy = *columns;
+      made->needs_cluster =
+          (tightfit::capi::left_out_of_one_node(whole) & TIGHTFIT_LARGEST_NODES) != 0;
+      made->joined = std::make_shared<const tightfit::schedule::Profile>(whole);
     }
-    *out_policy = policies.front().release();
+    *out_policy = made.release();
     return TIGHTFIT_OK;
   });
 }
@@ -244,10 +253,13 @@ tightfit_status tightfit_policy_new_all(tightfit_semantics semantics, const char
       return invalid_argument(error, "out_policies is NULL");
     }
     if (out_count == nullptr) return invalid_argument(error, "out_count is NULL");
+    const auto found = read_scoring_profile(semantics, text, text_length, profile, profile_length,
+                                            Wrapper::kRefused);
+    if (!found.ok()) return fail(error, found.status());
     Policies policies;
-    const tightfit_status status =
-        read_policies(semantics, text, text_length, profile, profile_length, policies, error);
-    if (status != TIGHTFIT_OK) return status;
+    for (std::size_t number = 0; number <= found.value().fit_rules.size(); ++number) {
+      policies.push_back(policy_handle(found.value(), number));
+    }
     *out_count = policies.size();
     if (policies.size() > capacity) return TIGHTFIT_OK;
     for (auto& policy : policies) *out_policies++ = policy.release();

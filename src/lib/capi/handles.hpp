@@ -4,8 +4,10 @@
 
 #include <atomic>
 #include <cstdint>
+#include <memory>
 
 #include "api/pod_choice.hpp"
+#include "api/profile.hpp"
 #include "core/policy.hpp"
 #include "core/semantics.hpp"
 #include "table/node_table.hpp"
@@ -61,6 +63,10 @@ struct tightfit_policy {
   tightfit::Policy policy;
   tightfit::PodChoice pods{};  // of the rule that the policy is from; else empty, for all pods
   tightfit::Semantics semantics = tightfit::kDefaultSemantics;
+  tightfit_parts left_out = 0;  // of the profile that the policy is from, but not its largest nodes
+  bool needs_cluster = false;
+  // If this is set, `policy` only names the columns: see joined_rules.hpp.
+  std::shared_ptr<const tightfit::schedule::Profile> joined{};
   tightfit::capi::LiveHandle<tightfit::capi::ScoringLibrary> live;
 };
 

@@ -95,19 +95,39 @@ void append_resources(std::string& out, const Policy& policy, bool scarce) {
   out += ']';
 }
 
-std::string tightfit_args(const Policy& policy) {
-  std::string out = "{\"apiVersion\":\"tightfit.dev/v1alpha1\",";
-  append_names(out, "ignoredResourceGroups", policy.ignored_resource_groups);
-  append_names(out, "ignoredResources", policy.ignored_resources);
-  out += "\"kind\":\"TightFitArgs\",\"scarceResources\":";
+void append_strategy(std::string& out, const Policy& policy) {
+  out += "\"scarceResources\":";
   append_resources(out, policy, true);
   out += ",\"scoringStrategy\":{\"resources\":";
   append_resources(out, policy, false);
   append_member(out, "type", strategy_name(policy.resources.front().strategy));
-  return out + "}}";
+  out += '}';
+}
+
+std::string tightfit_args(const Policy& policy, const std::vector<schedule::FitRule>& rules = {},
+                          bool ignores_absent = false) {
+  std::string out = "{\"apiVersion\":\"tightfit.dev/v1alpha1\",";
+  if (ignores_absent) out += "\"ignoreAbsentResources\":true,";
+  append_names(out, "ignoredResourceGroups", policy.ignored_resource_groups);
+  append_names(out, "ignoredResources", policy.ignored_resources);
+  out += "\"kind\":\"TightFitArgs\",";
+  for (const schedule::FitRule& rule : rules) {
+    if (&rule == &rules.front()) out += "\"rules\":[";
+    out += "{\"requests\":";
+    append_json_string(out, rule.pods.requests);
+    out += ',';
+    append_strategy(out, rule.policy);
+    out += &rule == &rules.back() ? "}]," : "},";
+  }
+  append_strategy(out, policy);
+  return out + '}';
 }
 
 }  // namespace
+
+std::string rules_to_json(const schedule::Profile& profile) {
+  return tightfit_args(profile.fit, profile.fit_rules, profile.ignores_absent);
+}
 
 std::string policy_to_json(const Policy& policy) {
   if (!is_upstreams(policy)) return tightfit_args(policy);

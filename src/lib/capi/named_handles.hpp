@@ -11,9 +11,8 @@
 #include "api/profile.hpp"
 #include "api/single_node.hpp"
 #include "capi/handles.hpp"
-#include "choice/fit_columns.hpp"
+#include "choice/node_set.hpp"
 #include "document/findings.hpp"
-#include "table/node_table.hpp"
 
 struct tightfit_pod {
   tightfit::capi::HandleMark mark{tightfit::capi::HandleKind::kPod};
@@ -34,16 +33,14 @@ struct tightfit_scorer {
   std::vector<std::string> warnings_of_source;  // those that no cluster changes
   // In a scorer for a cluster: the profile as it was read, from which to start for another cluster.
   std::shared_ptr<const tightfit::schedule::Profile> as_read{};
+  tightfit_parts left_out = 0;
   tightfit::capi::LiveHandle<tightfit::capi::ScoringLibrary> live{};
 };
 
 struct tightfit_nodes {
   tightfit::capi::HandleMark mark{tightfit::capi::HandleKind::kNodes};
-  std::shared_ptr<const tightfit::schedule::Profile> profile;
-  // Each policy has columns of its own: one table for each rule, then one for all other pods.
-  // The tables never shrink, so that removing a row cannot fail. Their further rows are not scored.
-  std::vector<tightfit::NodeTable> tables;
-  tightfit::FitColumns fit{};
+  tightfit::NodeSet set;
+  tightfit_parts left_out;  // by the scorer
   tightfit::capi::LiveHandle<tightfit::capi::ScoringLibrary> live{};
 };
 

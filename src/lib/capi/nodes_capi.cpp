@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Filters, scores and ranks many nodes at a time.
+#include <algorithm>
 #include <optional>
+#include <span>
 #include <string_view>
-#include <utility>
 #include <vector>
 
+#include "api/workload_kind.hpp"
+#include "capi/guard.hpp"
 #include "capi/named_handles.hpp"
-#include "capi/policy_rows.hpp"
-#include "choice/ranking.hpp"
+#include "choice/preferences.hpp"
 
 namespace tightfit::capi {
 namespace {
@@ -17,28 +19,69 @@ tightfit_status set_row(tightfit_nodes* nodes, size_t row, const tightfit_node* 
   return guarded(error, [&]() -> tightfit_status {
     if (!is_nodes(nodes)) return invalid_argument(error, "nodes is not a handle of nodes");
     if (!is_node(node)) return invalid_argument(error, "node is not a node handle");
-    if (row > nodes->fit.row_count() || row >= kMaxRows) {
+    if (row > nodes->set.size() || row >= kMaxRows) {
       return invalid_argument(error, "row must be at most the number of rows, and below 2^27");
     }
-    // Everything that can fail comes before the first row is written.
-    std::vector<std::int64_t> amounts;
-    for (std::size_t number = 0; number < nodes->tables.size(); ++number) {
-      NodeTable& table = nodes->tables[number];
-      const NodeRow has(*nodes->profile, numbered_policy(*nodes->profile, number), node->node);
-      for (const Row* each : {&has.allocatable, &has.requested}) {
-        amounts.insert(amounts.end(), each->data(), each->data() + table.resource_count());
-      }
-      if (row == table.row_count()) table.resize(row + 1);
-    }
-    nodes->fit.set(row, node->node, name);
-    const auto index = static_cast<std::uint32_t>(row);
-    const std::int64_t* next = amounts.data();
-    for (NodeTable& table : nodes->tables) {
-      table.set(&index, 1, next, next + table.resource_count());
-      next += 2 * table.resource_count();
-    }
+    nodes->set.set(row, node->node, name);
     return TIGHTFIT_OK;
   });
+}
+
+tightfit_status check_ranking(const tightfit_nodes* nodes, const tightfit_pod* pod,
+                              const tightfit_ranked_row* out_rows, size_t capacity,
+                              const size_t* out_count, tightfit_error* error) noexcept {
+  if (!is_nodes(nodes)) return invalid_argument(error, "nodes is not a handle of nodes");
+  if (!is_pod(pod)) return invalid_argument(error, "pod is not a pod handle");
+  return check_array(out_rows, capacity, out_count, error);
+}
+
+// Returns the number of rows that it has written.
+std::size_t rank_rows(const NodeSet& nodes, const SinglePod& pod, const PlacedReplicas& replicas,
+                      std::span<tightfit_ranked_row> out) {
+  if (out.empty()) return 0;
+  const PodRow wants(nodes.profile(), pod);
+  const Ranking plain(active_kernel(), nodes.fit(), nodes.profile().fit, pod,
+                      {&wants.policy, &nodes.table(wants.number), wants.request.data()});
+  const Preferences preferences(nodes, pod, wants, replicas);
+  std::size_t count = 0;
+  if (preferences.can_change_scores()) {
+    for (const auto [row, score] : preferences.first(out.size(), plain))
+      out[count++] = {row, score};
+  } else if (out.size() > 1) {
+    for (const auto [row, score] : plain.first(out.size())) out[count++] = {row, score};
+  } else if (const auto best = plain.best()) {
+    out[count++] = {best->row, best->score};
+  }
+  return count;
+}
+
+// Both functions return why the list is refused, or nothing.
+std::string_view read_counts(std::span<const tightfit_row_replicas> counts, std::size_t row_count,
+                             std::vector<RowReplicas>& out) {
+  std::vector<bool> is_listed(row_count);
+  std::int64_t room = INT32_MAX;
+  out.reserve(counts.size());
+  for (const auto [row, pods] : counts) {
+    if (row >= row_count || is_listed[row]) return "replicas has an unknown row, or a row twice";
+    if (pods < 0 || pods > room) return "a number of replicas is out of range";
+    is_listed[row] = true;
+    room -= pods;
+    out.push_back({static_cast<std::uint32_t>(row), static_cast<std::int32_t>(pods)});
+  }
+  return {};
+}
+
+std::string_view read_domains(std::span<const tightfit_row_label> labels, std::size_t row_count,
+                              std::vector<DomainColumn>& out) {
+  for (const auto& [row, key, value] : labels) {
+    if (row >= row_count || key == nullptr || value == nullptr) {
+      return "labels has an unknown row, or a text that is NULL";
+    }
+    const auto known = std::ranges::find(out, std::string_view(key), &DomainColumn::key);
+    DomainColumn& column = known == out.end() ? out.emplace_back(key) : *known;
+    column.assign(row, column.prepare(row_count - 1, value));
+  }
+  return {};
 }
 
 }  // namespace
@@ -52,11 +95,9 @@ TIGHTFIT_API tightfit_status tightfit_nodes_new(const tightfit_scorer* scorer,
   return guarded(error, [&]() -> tightfit_status {
     if (!is_scorer(scorer)) return invalid_argument(error, "scorer is not a scorer handle");
     if (out_nodes == nullptr) return invalid_argument(error, "out_nodes is NULL");
-    std::vector<NodeTable> tables;
-    for (std::size_t number = 0; number <= scorer->profile->fit_rules.size(); ++number) {
-      tables.emplace_back(numbered_policy(*scorer->profile, number).resources.size());
-    }
-    *out_nodes = new tightfit_nodes{.profile = scorer->profile, .tables = std::move(tables)};
+    *out_nodes = new tightfit_nodes{
+        .set = NodeSet(scorer->profile, tightfit_scorer_needs_cluster(scorer) != 0),
+        .left_out = scorer->left_out};
     return TIGHTFIT_OK;
   });
 }
@@ -66,7 +107,7 @@ TIGHTFIT_API void tightfit_nodes_free(tightfit_nodes* nodes) noexcept {
 }
 
 TIGHTFIT_API size_t tightfit_nodes_count(const tightfit_nodes* nodes) noexcept {
-  return is_nodes(nodes) ? nodes->fit.row_count() : 0;
+  return is_nodes(nodes) ? nodes->set.size() : 0;
 }
 
 TIGHTFIT_API tightfit_status tightfit_nodes_set(tightfit_nodes* nodes, size_t row,
@@ -86,21 +127,10 @@ TIGHTFIT_API tightfit_status tightfit_nodes_set_named(tightfit_nodes* nodes, siz
 TIGHTFIT_API tightfit_status tightfit_nodes_remove(tightfit_nodes* nodes, size_t row,
                                                    tightfit_error* error) noexcept {
   if (!is_nodes(nodes)) return invalid_argument(error, "nodes is not a handle of nodes");
-  if (row >= nodes->fit.row_count()) {
+  if (row >= nodes->set.size()) {
     return invalid_argument(error, "row is beyond the number of rows");
   }
-  nodes->fit.remove(row);
-  const std::size_t last = nodes->fit.row_count();
-  const auto index = static_cast<std::uint32_t>(row);
-  Row allocatable;
-  Row requested;
-  for (NodeTable& table : nodes->tables) {
-    for (std::size_t i = 0; i < table.resource_count(); ++i) {
-      allocatable[i] = table.allocatable(i)[last];
-      requested[i] = table.allocated(i)[last];
-    }
-    table.set(&index, 1, allocatable.data(), requested.data());
-  }
+  nodes->set.remove(row);
   return TIGHTFIT_OK;
 }
 
@@ -111,13 +141,13 @@ TIGHTFIT_API tightfit_status tightfit_nodes_score(const tightfit_nodes* nodes,
   return guarded(error, [&]() -> tightfit_status {
     if (!is_nodes(nodes)) return invalid_argument(error, "nodes is not a handle of nodes");
     if (!is_pod(pod)) return invalid_argument(error, "pod is not a pod handle");
-    if (row_count != nodes->fit.row_count()) {
+    if (row_count != nodes->set.size()) {
       return invalid_argument(error, "row_count must be the number of rows");
     }
     if (row_count == 0) return TIGHTFIT_OK;
     if (out_scores == nullptr) return invalid_argument(error, "out_scores is NULL");
-    const PodRow wants(*nodes->profile, pod->pod);
-    active_kernel().score({&wants.policy, &nodes->tables[wants.number], wants.request.data(),
+    const PodRow wants(nodes->set.profile(), pod->pod);
+    active_kernel().score({&wants.policy, &nodes->set.table(wants.number), wants.request.data(),
                            nullptr, row_count, out_scores});
     return TIGHTFIT_OK;
   });
@@ -129,23 +159,54 @@ TIGHTFIT_API tightfit_status tightfit_nodes_rank(const tightfit_nodes* nodes,
                                                  size_t* out_count,
                                                  tightfit_error* error) noexcept {
   return guarded(error, [&]() -> tightfit_status {
-    if (!is_nodes(nodes)) return invalid_argument(error, "nodes is not a handle of nodes");
-    if (!is_pod(pod)) return invalid_argument(error, "pod is not a pod handle");
-    if (const tightfit_status status = check_array(out_rows, capacity, out_count, error)) {
+    if (const auto status = check_ranking(nodes, pod, out_rows, capacity, out_count, error)) {
       return status;
     }
-    const PodRow wants(*nodes->profile, pod->pod);
-    const Ranking ranking(active_kernel(), nodes->fit, nodes->profile->fit, pod->pod,
-                          {&wants.policy, &nodes->tables[wants.number], wants.request.data()});
-    std::size_t count = 0;
-    if (capacity > 1) {
-      for (const auto [row, score] : ranking.first(capacity)) out_rows[count++] = {row, score};
-    } else if (const auto best = ranking.best(); best && capacity == 1) {
-      out_rows[count++] = {best->row, best->score};
-    }
-    *out_count = count;
+    PlacedReplicas placed;
+    if (const auto& own = pod->pod.workload()) placed.rows = nodes->set.workloads().rows_of(*own);
+    *out_count = rank_rows(nodes->set, pod->pod, placed, {out_rows, capacity});
     return TIGHTFIT_OK;
   });
+}
+
+TIGHTFIT_API tightfit_status tightfit_nodes_rank_replica(
+    const tightfit_nodes* nodes, const tightfit_pod* pod, const tightfit_row_replicas* replicas,
+    size_t replica_count, const tightfit_row_label* labels, size_t label_count,
+    tightfit_ranked_row* out_rows, size_t capacity, size_t* out_count,
+    tightfit_error* error) noexcept {
+  return guarded(error, [&]() -> tightfit_status {
+    if (const auto status = check_ranking(nodes, pod, out_rows, capacity, out_count, error)) {
+      return status;
+    }
+    if ((replicas == nullptr && replica_count > 0) || (labels == nullptr && label_count > 0)) {
+      return invalid_argument(error, "replicas or labels is NULL");
+    }
+    PlacedReplicas placed;
+    for (const std::string_view problem :
+         {read_counts({replicas, replica_count}, nodes->set.size(), placed.rows),
+          read_domains({labels, label_count}, nodes->set.size(), placed.domains)}) {
+      if (!problem.empty()) return invalid_argument(error, problem);
+    }
+    *out_count = rank_rows(nodes->set, pod->pod, placed, {out_rows, capacity});
+    return TIGHTFIT_OK;
+  });
+}
+
+TIGHTFIT_API tightfit_parts tightfit_nodes_left_out(const tightfit_nodes* nodes,
+                                                    const tightfit_pod* pod) noexcept {
+  if (!is_nodes(nodes) || !is_pod(pod)) return 0;
+  const schedule::Profile& profile = nodes->set.profile();
+  tightfit_parts applied = TIGHTFIT_LARGEST_NODES;
+  if (!profile.avoided_resources.empty()) applied |= TIGHTFIT_AVOID_NODES;
+  const schedule::Pod& asking = pod->pod.in(profile.semantics);
+  const auto& workload = pod->pod.workload();
+  // A scheduler may find the replicas by Services, which a table does not have.
+  const bool finds_replicas =
+      workload && (!may_count_by_services(asking) || nodes->set.workloads().has(*workload));
+  if (profile.protects_replicas && (finds_replicas || !has_replicas(workload_kind_of(asking)))) {
+    applied |= TIGHTFIT_REPLICAS;
+  }
+  return nodes->left_out & ~applied;
 }
 
 }  // extern "C"

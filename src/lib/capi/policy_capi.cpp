@@ -93,6 +93,7 @@ tightfit_status tightfit_policy_new_from(tightfit_semantics semantics, const cha
     }
     *out_policy = new tightfit_policy{
         .policy = tightfit::make_policy(std::move(specs)), .semantics = *release, .live = {}};
+    (*out_policy)->needs_cluster = depends_on_cluster((*out_policy)->policy, false);
     return TIGHTFIT_OK;
   });
 }
@@ -148,12 +149,18 @@ const char* tightfit_policy_resource_name(const tightfit_policy* policy, size_t 
   return policy->policy.resources[index].name.c_str();
 }
 
+tightfit_parts tightfit_policy_left_out(const tightfit_policy* policy) noexcept {
+  if (!is_policy(policy)) return 0;
+  return policy->left_out | (policy->needs_cluster ? TIGHTFIT_LARGEST_NODES : 0);
+}
+
 tightfit_status tightfit_policy_json(const tightfit_policy* policy, char* out, size_t capacity,
                                      size_t* out_length, tightfit_error* error) noexcept {
   return guarded(error, [&]() -> tightfit_status {
     if (!is_policy(policy)) return invalid_argument(error, "policy is not a policy handle");
-    return tightfit::capi::write_text(tightfit::policy_to_json(policy->policy), out, capacity,
-                                      out_length, error);
+    const std::string json = policy->joined != nullptr ? tightfit::rules_to_json(*policy->joined)
+                                                       : tightfit::policy_to_json(policy->policy);
+    return tightfit::capi::write_text(json, out, capacity, out_length, error);
   });
 }
 

@@ -4,10 +4,12 @@
 
 #include "capi/guard.hpp"
 #include "capi/handles.hpp"
+#include "capi/joined_rules.hpp"
 #include "capi/json_text.hpp"
 #include "core/node_score.hpp"
 #include "kernels/kernel.hpp"
 
+using tightfit::capi::ChosenRule;
 using tightfit::capi::guarded;
 using tightfit::capi::invalid_argument;
 using tightfit::capi::is_policy;
@@ -102,6 +104,16 @@ tightfit_status check_node(const tightfit_policy* policy, const int64_t* allocat
   return TIGHTFIT_OK;
 }
 
+// Calls `use` with the pod's policy, and the three arrays in the order of that policy.
+template <typename Use>
+auto by_own_policy(const tightfit_policy& handle, const int64_t* allocatable,
+                   const int64_t* allocated, const int64_t* pod_request, const Use& use) {
+  if (handle.joined == nullptr) return use(handle.policy, allocatable, allocated, pod_request);
+  const ChosenRule rule(handle, pod_request);
+  return use(rule.policy(), rule.own(allocatable).data(), rule.own(allocated).data(),
+             rule.own(pod_request).data());
+}
+
 }  // namespace
 
 extern "C" {
@@ -132,6 +144,10 @@ tightfit_status tightfit_score_rows(const tightfit_policy* policy, const tightfi
     if (rows != nullptr && *std::max_element(rows, rows + row_count) >= table->table.row_count()) {
       return invalid_argument(error, "a row is beyond the table's row count");
     }
+    if (policy->joined != nullptr) {
+      ChosenRule(*policy, pod_request).score(table->table, rows, row_count, out_scores);
+      return TIGHTFIT_OK;
+    }
     tightfit::active_kernel().score(
         {&policy->policy, &table->table, pod_request, rows, row_count, out_scores});
     return TIGHTFIT_OK;
@@ -147,7 +163,8 @@ tightfit_status tightfit_score_node(const tightfit_policy* policy, const int64_t
         check_node(policy, allocatable, allocated, pod_request, resource_count, error);
     if (status != TIGHTFIT_OK) return status;
     if (out_score == nullptr) return invalid_argument(error, "out_score is NULL");
-    *out_score = tightfit::score_node(policy->policy, allocatable, allocated, pod_request);
+    *out_score = by_own_policy(*policy, allocatable, allocated, pod_request,
+                               [](const auto&... all) { return tightfit::score_node(all...); });
     return TIGHTFIT_OK;
   });
 }
@@ -160,10 +177,12 @@ tightfit_status tightfit_explain_node(const tightfit_policy* policy, const int64
     const tightfit_status status =
         check_node(policy, allocatable, allocated, pod_request, resource_count, error);
     if (status != TIGHTFIT_OK) return status;
+    const auto explain = [&](const tightfit::Policy& own, auto... amounts) {
+      return tightfit::explain_node_json(own, policy->semantics, amounts...);
+    };
     return tightfit::capi::write_text(
-        tightfit::explain_node_json(policy->policy, policy->semantics, allocatable, allocated,
-                                    pod_request),
-        out, capacity, out_length, error);
+        by_own_policy(*policy, allocatable, allocated, pod_request, explain), out, capacity,
+        out_length, error);
   });
 }
 

@@ -7,23 +7,32 @@
 #include <utility>
 #include <vector>
 
-#include "api/workload_kind.hpp"
 #include "base/text.hpp"
 #include "capi/guard.hpp"
+#include "capi/left_out.hpp"
 #include "capi/named_handles.hpp"
-#include "capi/policy_rows.hpp"
+#include "choice/policy_rows.hpp"
 #include "core/node_score.hpp"
 
 namespace tightfit::capi {
 
 namespace {
 
-tightfit_status check_handles(const tightfit_scorer* scorer, const tightfit_pod* pod,
-                              const tightfit_node* node, tightfit_error* error) {
-  if (!is_scorer(scorer)) return invalid_argument(error, "scorer is not a scorer handle");
+using schedule::Profile;
+
+static_assert(kMostPolicyColumns == kMaxResources);
+
+tightfit_status check_objects(const tightfit_pod* pod, const tightfit_node* node,
+                              tightfit_error* error) {
   if (!is_pod(pod)) return invalid_argument(error, "pod is not a pod handle");
   if (!is_node(node)) return invalid_argument(error, "node is not a node handle");
   return TIGHTFIT_OK;
+}
+
+tightfit_status check_handles(const tightfit_scorer* scorer, const tightfit_pod* pod,
+                              const tightfit_node* node, tightfit_error* error) {
+  if (!is_scorer(scorer)) return invalid_argument(error, "scorer is not a scorer handle");
+  return check_objects(pod, node, error);
 }
 
 void write_resource_score(const ResourceExplanation& from, tightfit_resource_score& to) {
@@ -39,12 +48,32 @@ void write_resource_score(const ResourceExplanation& from, tightfit_resource_sco
   write_field(left_out_text(from.result.left_out), to.left_out);
 }
 
-// Whether any policy of the profile depends on the largest nodes.
-bool needs_cluster(const Profile& profile) noexcept {
-  for (std::size_t number = 0; number <= profile.fit_rules.size(); ++number) {
-    if (depends_on_cluster(numbered_policy(profile, number), profile.ignores_absent)) return true;
-  }
-  return false;
+tightfit_status explain_by(const Profile& profile, const tightfit_pod* pod,
+                           const tightfit_node* node, tightfit_explanation* out_explanation,
+                           tightfit_resource_score* out_resources, size_t capacity,
+                           size_t* out_count, tightfit_error* error) noexcept {
+  return guarded(error, [&]() -> tightfit_status {
+    if (const tightfit_status status = check_objects(pod, node, error)) return status;
+    if (const tightfit_status status = check_array(out_resources, capacity, out_count, error)) {
+      return status;
+    }
+    if (out_explanation == nullptr) return invalid_argument(error, "out_explanation is NULL");
+    const PodRow wants(profile, pod->pod);
+    const NodeRow has(profile, wants.policy, node->node);
+    const NodeExplanation explained = explain_node(wants.policy, has.allocatable.data(),
+                                                   has.requested.data(), wants.request.data());
+    *out_explanation = {
+        .weighted_sum = explained.mean.weighted_sum,
+        .weight_sum = explained.mean.weight_sum,
+        .score = static_cast<int32_t>(explained.score),
+        .rule = wants.number < profile.fit_rules.size() ? static_cast<int32_t>(wants.number) : -1};
+    *out_count = explained.resources.size();
+    if (explained.resources.size() > capacity) return TIGHTFIT_OK;
+    for (const auto& resource : explained.resources) {
+      write_resource_score(resource, *out_resources++);
+    }
+    return TIGHTFIT_OK;
+  });
 }
 
 std::vector<std::string> warnings_of(const Profile& profile, std::vector<std::string> warnings,
@@ -65,22 +94,20 @@ std::vector<std::string> warnings_of(const Profile& profile, std::vector<std::st
         "The scores leave out scarceNodeLabels, which needs the labels and the pods of the whole "
         "cluster. In a scheduler it can lower a node's score by up to half.");
   }
-  if (needs_cluster(profile) && !knows_cluster) {
+  if ((left_out_of_one_node(profile) & TIGHTFIT_LARGEST_NODES) != 0 && !knows_cluster) {
     warnings.emplace_back(
-        "The scores depend on the largest nodes of the cluster, so they can differ from a "
-        "scheduler's. Pass the nodes to Scorer::for_cluster or tightfit_scorer_for_cluster, "
-        "or in Go to ForCluster or NewTable.");
+        "The score of a single node depends on the largest nodes of the cluster. Use a table, or "
+        "pass the nodes to Scorer::for_cluster, tightfit_scorer_for_cluster or ForCluster.");
   }
   if (!profile.replica_limits.empty()) {
     warnings.emplace_back(
         "The scores leave out replicaLimits, unless you pass the replicas to NodeTable::best, "
-        "NodeTable::rank or tightfit_limit_replicas, or in Go to Table.RankReplica.");
+        "NodeTable::rank or tightfit_nodes_rank_replica, or in Go to Table.RankReplica.");
   }
   if (has_replica_rule(profile)) {
     warnings.emplace_back(
-        "The scores leave out protectReplicas and avoidNodes, unless you pass the replicas to "
-        "NodeTable::best, NodeTable::rank or tightfit_scorer_rank_replica, or in Go to "
-        "Table.RankReplica.");
+        "The score of a single node leaves out protectReplicas and avoidNodes. The ranking of a "
+        "table applies them.");
   }
   if (profile.ignores_unusable) {
     warnings.emplace_back(
@@ -99,9 +126,11 @@ std::vector<std::string> warnings_of(const Profile& profile, std::vector<std::st
 
 tightfit_scorer* new_scorer(Profile profile, std::vector<std::string> of_source) {
   std::vector<std::string> warnings = warnings_of(profile, of_source, /*knows_cluster=*/false);
+  const tightfit_parts left_out = left_out_of_one_node(profile);
   return new tightfit_scorer{.profile = std::make_shared<const Profile>(std::move(profile)),
                              .warnings = std::move(warnings),
-                             .warnings_of_source = std::move(of_source)};
+                             .warnings_of_source = std::move(of_source),
+                             .left_out = left_out};
 }
 
 // Within a namespace, GCC does not take the visibility from the header.
@@ -123,6 +152,11 @@ TIGHTFIT_API tightfit_status tightfit_scorer_new_from(const tightfit_policy* pol
     profile.semantics = policy->semantics;
     profile.filter = {schedule::Plugin::kNodeResourcesFit};
     profile.fit = policy->policy;
+    if (policy->joined != nullptr) {
+      profile.fit = policy->joined->fit;
+      profile.fit_rules = policy->joined->fit_rules;
+      profile.ignores_absent = policy->joined->ignores_absent;
+    }
     std::vector<std::string> warnings;
     for (const ResourceSpec& resource : profile.fit.resources) {
       if (!resource.pattern) continue;
@@ -131,6 +165,7 @@ TIGHTFIT_API tightfit_status tightfit_scorer_new_from(const tightfit_policy* pol
                          "NodeResourcesFit has no such names, so it gives other scores.");
     }
     *out_scorer = new_scorer(std::move(profile), std::move(warnings));
+    (*out_scorer)->left_out = tightfit_policy_left_out(policy);
     return TIGHTFIT_OK;
   });
 }
@@ -147,35 +182,31 @@ TIGHTFIT_API tightfit_status tightfit_scorer_for_cluster(const tightfit_scorer* 
     }
     if (out_scorer == nullptr) return invalid_argument(error, "out_scorer is NULL");
     const auto& as_read = scorer->as_read != nullptr ? scorer->as_read : scorer->profile;
-    const auto profile = std::make_shared<Profile>(*as_read);
-    const auto adapt = [&](Policy& policy) {
-      std::vector<std::int64_t> largest(policy.resources.size());
+    const auto largest_of = [&](const Policy& policy, std::size_t i) {
+      std::int64_t largest = 0;
       for (const tightfit_node* node : std::span(nodes, node_count)) {
-        for (std::size_t i = 0; i < largest.size(); ++i) {
-          largest[i] =
-              std::max(largest[i], node->node.column(policy, i, profile->semantics).allocatable);
-        }
+        largest = std::max(largest, node->node.column(policy, i, as_read->semantics).allocatable);
       }
-      policy = for_cluster(policy, largest, profile->ignores_absent);
+      return largest;
     };
-    adapt(profile->fit);
-    for (schedule::FitRule& rule : profile->fit_rules) adapt(rule.policy);
+    const auto profile = std::make_shared<const Profile>(profile_for_cluster(*as_read, largest_of));
     *out_scorer = new tightfit_scorer{
         .profile = profile,
         .warnings = warnings_of(*profile, scorer->warnings_of_source, /*knows_cluster=*/true),
         .warnings_of_source = scorer->warnings_of_source,
-        .as_read = as_read};
+        .as_read = as_read,
+        .left_out = scorer->left_out & ~TIGHTFIT_LARGEST_NODES};
     return TIGHTFIT_OK;
   });
 }
 
 TIGHTFIT_API int32_t tightfit_scorer_needs_cluster(const tightfit_scorer* scorer) noexcept {
-  return is_scorer(scorer) && scorer->as_read == nullptr && needs_cluster(*scorer->profile) ? 1 : 0;
+  return (tightfit_scorer_left_out(scorer) & TIGHTFIT_LARGEST_NODES) != 0 ? 1 : 0;
 }
 
 TIGHTFIT_API const char* tightfit_scorer_replica_limit(const tightfit_scorer* scorer, size_t index,
                                                        int32_t* out_max_percent) noexcept {
-  if (tightfit_scorer_protects_replicas(scorer) != 0 && index < 2) {
+  if (is_scorer(scorer) && scorer->profile->protects_replicas && index < 2) {
     if (out_max_percent != nullptr) *out_max_percent = 50;
     return index == 0 ? "kubernetes.io/hostname" : "topology.kubernetes.io/zone";
   }
@@ -185,49 +216,8 @@ TIGHTFIT_API const char* tightfit_scorer_replica_limit(const tightfit_scorer* sc
   return limit.topology_key.c_str();
 }
 
-TIGHTFIT_API int32_t tightfit_scorer_protects_replicas(const tightfit_scorer* scorer) noexcept {
-  return is_scorer(scorer) && scorer->profile->protects_replicas ? 1 : 0;
-}
-
-TIGHTFIT_API tightfit_status tightfit_scorer_rank_replica(
-    const tightfit_scorer* scorer, const tightfit_pod* pod, const tightfit_replica* replicas,
-    const tightfit_node* const* nodes, const tightfit_replica_node* counts, size_t node_count,
-    uint8_t* scores, tightfit_error* error) noexcept {
-  return guarded(error, [&]() -> tightfit_status {
-    if (!is_scorer(scorer)) return invalid_argument(error, "scorer is not a scorer handle");
-    if (!is_pod(pod)) return invalid_argument(error, "pod is not a pod handle");
-    if (node_count == 0) return TIGHTFIT_OK;
-    if (replicas == nullptr || counts == nullptr || scores == nullptr) {
-      return invalid_argument(error, "replicas, counts or scores is NULL");
-    }
-    if (nodes == nullptr || node_count > kMaxRows ||
-        !std::all_of(nodes, nodes + node_count, is_node)) {
-      return invalid_argument(error, "nodes must have only node handles, and at most 2^27");
-    }
-    const Profile& profile = *scorer->profile;
-    const schedule::Pod& asking = pod->pod.in(profile.semantics);
-    const WorkloadKind kind = workload_kind_of(asking);
-    tightfit_replica replica{};
-    std::vector<tightfit_replica_node> facts(node_count);
-    if (profile.protects_replicas && has_replicas(kind)) {
-      replica = *replicas;
-      replica.is_stateful = kind == WorkloadKind::kStateful ? 1 : 0;
-      for (size_t n = 0; n < node_count; ++n) {
-        facts[n] = {counts[n].on_node, counts[n].in_zone, 0, 0, 0};
-      }
-    }
-    const Policy& policy = fit_policy(profile, asking);
-    for (size_t i = 0; i < policy.resources.size(); ++i) {
-      const std::int64_t request = pod->pod.column(policy, i, profile.semantics);
-      if (!avoids_nodes_with(profile, policy.resources[i], request)) continue;
-      for (size_t n = 0; n < node_count; ++n) {
-        if (nodes[n]->node.column(policy, i, profile.semantics).allocatable > 0) {
-          facts[n].is_avoided = 1;
-        }
-      }
-    }
-    return tightfit_protect_replicas(&replica, facts.data(), node_count, scores, nullptr, error);
-  });
+TIGHTFIT_API tightfit_parts tightfit_scorer_left_out(const tightfit_scorer* scorer) noexcept {
+  return is_scorer(scorer) ? scorer->left_out : 0;
 }
 
 TIGHTFIT_API void tightfit_scorer_free(tightfit_scorer* scorer) noexcept {
@@ -284,29 +274,18 @@ TIGHTFIT_API tightfit_status tightfit_scorer_explain(
     const tightfit_scorer* scorer, const tightfit_pod* pod, const tightfit_node* node,
     tightfit_explanation* out_explanation, tightfit_resource_score* out_resources, size_t capacity,
     size_t* out_count, tightfit_error* error) noexcept {
-  return guarded(error, [&]() -> tightfit_status {
-    if (const tightfit_status status = check_handles(scorer, pod, node, error)) return status;
-    if (const tightfit_status status = check_array(out_resources, capacity, out_count, error)) {
-      return status;
-    }
-    if (out_explanation == nullptr) return invalid_argument(error, "out_explanation is NULL");
-    const Profile& profile = *scorer->profile;
-    const PodRow wants(profile, pod->pod);
-    const NodeRow has(profile, wants.policy, node->node);
-    const NodeExplanation explained = explain_node(wants.policy, has.allocatable.data(),
-                                                   has.requested.data(), wants.request.data());
-    *out_explanation = {
-        .weighted_sum = explained.mean.weighted_sum,
-        .weight_sum = explained.mean.weight_sum,
-        .score = static_cast<int32_t>(explained.score),
-        .rule = wants.number < profile.fit_rules.size() ? static_cast<int32_t>(wants.number) : -1};
-    *out_count = explained.resources.size();
-    if (explained.resources.size() > capacity) return TIGHTFIT_OK;
-    for (const auto& resource : explained.resources) {
-      write_resource_score(resource, *out_resources++);
-    }
-    return TIGHTFIT_OK;
-  });
+  if (!is_scorer(scorer)) return invalid_argument(error, "scorer is not a scorer handle");
+  return explain_by(*scorer->profile, pod, node, out_explanation, out_resources, capacity,
+                    out_count, error);
+}
+
+TIGHTFIT_API tightfit_status tightfit_nodes_explain(
+    const tightfit_nodes* nodes, const tightfit_pod* pod, const tightfit_node* node,
+    tightfit_explanation* out_explanation, tightfit_resource_score* out_resources, size_t capacity,
+    size_t* out_count, tightfit_error* error) noexcept {
+  if (!is_nodes(nodes)) return invalid_argument(error, "nodes is not a handle of nodes");
+  return explain_by(nodes->set.profile(), pod, node, out_explanation, out_resources, capacity,
+                    out_count, error);
 }
 
 }  // extern "C"

@@ -95,11 +95,36 @@ std::optional<Ranking::Ranked> Ranking::best() const noexcept {
   return winner.score < 0 ? std::nullopt : std::optional(winner);
 }
 
-// Merges the blocks: a heap holds the best remaining row of each.
 std::vector<Ranking::Ranked> Ranking::first(std::size_t count) const {
   std::vector<RowKey> keys(blocks_ * kChoiceBlock);
   std::vector<RowKey> leaders(blocks_);
   run(0, blocks_, keys.data(), leaders.data());
+  return merge(count, keys, leaders);
+}
+
+std::vector<RowKey> Ranking::exact_keys() const {
+  std::vector<RowKey> keys(blocks_ * kChoiceBlock);
+  std::vector<RowKey> leaders(blocks_);
+  run(0, blocks_, keys.data(), leaders.data());
+  for (const Need& need : rounded_needs_) {
+    for (std::size_t row = 0; row < keys.size(); ++row) {
+      if (need.column->rounded[row] == need.rounded && keys[row] != 0 && !fits(row)) keys[row] = 0;
+    }
+  }
+  return keys;
+}
+
+std::vector<Ranking::Ranked> Ranking::first(std::size_t count, std::vector<RowKey> keys) const {
+  std::vector<RowKey> leaders(blocks_);
+  for (std::size_t block = 0; block < blocks_; ++block) {
+    leaders[block] = greatest_key(&keys[block * kChoiceBlock]);
+  }
+  return merge(count, keys, leaders);
+}
+
+// Merges the blocks: a heap holds the best remaining row of each.
+std::vector<Ranking::Ranked> Ranking::merge(std::size_t count, std::vector<RowKey>& keys,
+                                            const std::vector<RowKey>& leaders) const {
   std::vector<Ranked> heap;
   heap.reserve(blocks_);
   const auto is_worse = [&](const Ranked& a, const Ranked& b) { return is_better(b, a); };

@@ -29,6 +29,12 @@ class Ranking {
   std::optional<Ranked> best() const noexcept;
   std::vector<Ranked> first(std::size_t count) const;
 
+  // For a caller that changes scores: the key of each row, in whole blocks. It is 0 exactly where
+  // the pod does not fit. The list may be empty if the pod fits nowhere.
+  std::vector<RowKey> exact_keys() const;
+  // Orders the rows by such keys.
+  std::vector<Ranked> first(std::size_t count, std::vector<RowKey> keys) const;
+
  private:
   struct Need {
     const FitColumns::Column* column;
@@ -37,6 +43,8 @@ class Ranking {
   };
 
   void run(std::size_t first, std::size_t count, RowKey* keys, RowKey* leaders) const noexcept;
+  std::vector<Ranked> merge(std::size_t count, std::vector<RowKey>& keys,
+                            const std::vector<RowKey>& leaders) const;
   bool fits(std::size_t row) const noexcept;
   RowKey exact_leader(std::size_t block, RowKey* keys, RowKey leader) const noexcept;
   Ranked ranked(std::size_t block, RowKey key) const noexcept {

@@ -131,14 +131,17 @@ bool depends_on_cluster(const Policy& policy, bool ignores_absent) noexcept {
       [=](const ResourceSpec& spec) { return depends_on_cluster(spec, ignores_absent); });
 }
 
+void set_largest(const ResourceSpec& as_read, std::int64_t largest, ResourceSpec& copy) noexcept {
+  copy.absent = largest <= 0;
+  if (as_read.strategy == ScoringStrategyType::kBestFit && as_read.largest_node == 0) {
+    copy.largest_node = copy.absent ? 0 : largest;
+  }
+}
+
 Policy for_cluster(Policy policy, std::span<const std::int64_t> largest, bool ignores_absent) {
   for (std::size_t i = 0; i < policy.resources.size(); ++i) {
     ResourceSpec& spec = policy.resources[i];
-    if (!depends_on_cluster(spec, ignores_absent)) continue;
-    spec.absent = largest[i] <= 0;
-    if (!spec.absent && spec.strategy == ScoringStrategyType::kBestFit && spec.largest_node == 0) {
-      spec.largest_node = largest[i];
-    }
+    if (depends_on_cluster(spec, ignores_absent)) set_largest(spec, largest[i], spec);
   }
   return policy;
 }
@@ -148,7 +151,7 @@ bool stands_for(const Policy& policy, std::size_t i, std::string_view name) {
   const auto is_scarce = [](const ResourceSpec& spec) {
     return spec.strategy == ScoringStrategyType::kScarce;
   };
-  return is_scalar_resource_name(name) && matches_name(own.name, name) &&
+  return matches_name(own.name, name) && is_scalar_resource_name(name) &&
          std::none_of(
              policy.resources.begin(), policy.resources.end(), [&](const ResourceSpec& other) {
                return is_scarce(other) == is_scarce(own) && matches_name(other.name, name) &&

@@ -155,6 +155,9 @@ bool depends_on_cluster(const Policy& policy, bool ignores_absent) noexcept;
 // resource does not count. With `ignores_absent`, no strategy counts a resource whose amount is 0.
 Policy for_cluster(Policy policy, std::span<const std::int64_t> largest, bool ignores_absent);
 
+// The same for the copy of one resource that depends on the cluster. It can be called repeatedly.
+void set_largest(const ResourceSpec& as_read, std::int64_t largest, ResourceSpec& copy) noexcept;
+
 // Whether the i-th resource of a policy, which is a pattern, stands for the resource `name`. The
 // longest matching pattern or name wins, separately among scarce resources and among all others.
 bool stands_for(const Policy& policy, std::size_t i, std::string_view name);

@@ -20,7 +20,6 @@ unsigned excess_of(std::int32_t replicas, std::int32_t limit) noexcept {
   return static_cast<unsigned>(std::clamp(replicas - std::max(1, limit) + 1, 0, 2));
 }
 
-// Returns a number for each node that sorts the nodes as the list does. The lowest is the best.
 std::vector<std::uint16_t> ranks_by(std::span<const Concern> list, const Replica& pod,
                                     std::span<const ReplicaNode> nodes) {
   // Thousands of nodes have only a few different facts, so each rank is remembered.
@@ -38,9 +37,7 @@ std::vector<std::uint16_t> ranks_by(std::span<const Concern> list, const Replica
         (node.is_avoided ? 1 : 0) + (node.has_soft_taint ? 2 : 0) + (node.is_empty ? 4 : 0);
     Known& known = remembered[flags][static_cast<std::size_t>(node.in_zone) % kSlots];
     if (known.on_node != node.on_node || known.in_zone != node.in_zone) {
-      unsigned rank = 0;
-      for (const Concern concern : list) rank = kConcernLevels * rank + weigh(concern, pod, node);
-      known = {node.on_node, node.in_zone, static_cast<std::uint16_t>(rank)};
+      known = {node.on_node, node.in_zone, rank_by(list, pod, node)};
     }
     ranks[i] = known.rank;
   }
@@ -86,6 +83,13 @@ unsigned weigh(Concern concern, const Replica& pod, const ReplicaNode& node) noe
       return node.is_empty ? 1 : 0;
   }
   return 0;
+}
+
+std::uint16_t rank_by(std::span<const Concern> list, const Replica& pod,
+                      const ReplicaNode& node) noexcept {
+  unsigned rank = 0;
+  for (const Concern concern : list) rank = kConcernLevels * rank + weigh(concern, pod, node);
+  return static_cast<std::uint16_t>(rank);
 }
 
 void rank_after_preferences(const Replica& pod, std::span<const ReplicaNode> nodes,

@@ -83,6 +83,10 @@ struct ReplicaNode {
 // Returns how much the concern counts against the node, from 0 to 2.
 unsigned weigh(Concern concern, const Replica& pod, const ReplicaNode& node) noexcept;
 
+// Returns a number that sorts nodes as the list does. The lowest is the best.
+std::uint16_t rank_by(std::span<const Concern> list, const Replica& pod,
+                      const ReplicaNode& node) noexcept;
+
 // Changes TightFit's scores of the nodes, 0..100, so that kAfterPreferences counts before them.
 void rank_after_preferences(const Replica& pod, std::span<const ReplicaNode> nodes,
                             std::span<std::uint8_t> scores);

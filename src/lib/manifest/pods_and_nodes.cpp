@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "api/request_schema.hpp"
+#include "api/workload_kind.hpp"
 #include "manifest/field_check.hpp"
 
 namespace tightfit {
@@ -21,6 +22,13 @@ struct ManifestsRead {
   std::set<std::string> pod_names{};
   std::vector<Finding> errors{};
 };
+
+// Returns the member's text, or "" if it has none. Earlier releases did not read these members, so
+// a wrong type must not refuse the object.
+std::string_view text_member(const ValueNode& object, std::string_view key) {
+  const Value* const found = object.kind() == ValueKind::kMap ? object.value()->find(key) : nullptr;
+  return found == nullptr ? std::string_view() : found->text;
+}
 
 class ManifestObject {
  public:
@@ -107,6 +115,9 @@ class ManifestObject {
     const FieldPath notes = path.child("annotations");
     const auto [strategy] = fields_.members<1>(annotations, notes, {schedule::kStrategyAnnotation});
     pod.strategy = fields_.text(strategy, notes.key(schedule::kStrategyAnnotation));
+    const std::string_view group_size = text_member(annotations, kGroupSizeAnnotation);
+    pod.is_group_member = !group_size.empty() && group_size != "1";
+    pod.terminating = !text_member(metadata, "deletionTimestamp").empty();
     return pod;
   }
 
@@ -116,6 +127,8 @@ class ManifestObject {
     const auto [containers, init_containers, overhead, resources, node] = fields_.members<5>(
         spec, path, {"containers", "initContainers", "overhead", "resources", "nodeName"});
     identity.node_name = fields_.name(node, path.child("nodeName"));
+    const std::string_view restart = text_member(spec, "restartPolicy");
+    identity.runs_to_completion = restart == "Never" || restart == "OnFailure";
     Pod pod;
     pod.init_containers = read_containers(init_containers, path.child("initContainers"));
     pod.containers = read_containers(containers, path.child("containers"));
@@ -131,7 +144,7 @@ class ManifestObject {
 
   void read_node(const ValueNode& metadata, const ValueNode& status) {
     const FieldPath meta = path_.child("metadata");
-    const auto [written] = fields_.members<1>(metadata, meta, {"name"});
+    const auto [written, labels] = fields_.members<2>(metadata, meta, {"name", "labels"});
     std::string name(fields_.name(written, meta.child("name")));
     if (!read_.node_indexes.emplace(name, read_.objects.nodes.size()).second) {
       report_.say(written, meta.child("name"), "the node " + quoted(name) + " is given twice");
@@ -142,7 +155,13 @@ class ManifestObject {
     ResourceList amounts = schema_.allocatable(allocatable, capacity, path);
     // kube-scheduler puts no pod on a Node that does not say how many it takes.
     if (amounts.find(kPods) == nullptr) amounts.set(kPods, Quantity());
-    read_.objects.nodes.push_back({std::move(name), SingleNode(amounts, {})});
+    SingleNode node(amounts, {});
+    if (labels.kind() == ValueKind::kMap) {
+      labels.each_member([&](std::string_view key, const ValueNode& value, bool /*repeated*/) {
+        node.set_label(key, value.string());
+      });
+    }
+    read_.objects.nodes.push_back({std::move(name), std::move(node)});
   }
 
   ValueNode root_;
@@ -174,6 +193,14 @@ void read_manifest_document(std::string_view text, ManifestsRead& read) {
 }
 
 }  // namespace
+
+Result<PodsAndNodes, Finding> read_pod_or_node(const Value& object, Semantics semantics,
+                                               bool is_stored) {
+  ManifestsRead read{semantics, is_stored};
+  ManifestObject(ValueNode(&object, /*json=*/true), FieldPath(), read).read("");
+  if (!read.errors.empty()) return std::move(read.errors.front());
+  return std::move(read.objects);
+}
 
 Result<PodsAndNodes, Finding> read_pods_and_nodes(std::string_view text, Semantics semantics,
                                                   bool are_stored) {

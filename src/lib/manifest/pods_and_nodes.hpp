@@ -31,4 +31,8 @@ struct PodsAndNodes {
 Result<PodsAndNodes, Finding> read_pods_and_nodes(std::string_view text, Semantics semantics,
                                                   bool are_stored);
 
+// Reads one object that has no text, so an error has only its field.
+Result<PodsAndNodes, Finding> read_pod_or_node(const Value& object, Semantics semantics,
+                                               bool is_stored);
+
 }  // namespace tightfit

@@ -98,6 +98,12 @@ void report_unknown(const RuleInput& input, const Name& name) {
   std::vector<Edit> fix;
   const bool strategy = name.text == strategy_name(ScoringStrategyType::kLeastAllocated) ||
                         name.text == strategy_name(ScoringStrategyType::kMostAllocated);
+  // The name of a fork often contains that of its original, and two changes or another first
+  // letter already make a plausible name, such as ZoneAffinity.
+  const bool is_slip =
+      name.text.find(nearest) == std::string_view::npos &&
+      name_distance(name.text, nearest) <= (name.text.starts_with(nearest[0]) ? 1U : 0U);
+  if (input.options.assumes_own_plugins && !strategy && !is_slip) return;
   if (strategy) {
     message += "; it is a scoringStrategy.type of NodeResourcesFit";
   } else if (nearest.empty()) {

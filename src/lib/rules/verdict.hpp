@@ -34,6 +34,7 @@ struct ClusterFacts {
   std::map<std::string, std::int64_t, std::less<>> devices;
   std::map<std::string, std::string> device_only_zones;  // see find_device_only_zones()
   std::string unconfigured_scheduler;  // the pod of kube-scheduler, if it has no --config
+  std::string kubelet_version;         // of one node; it names some installers
 
   // Nodes that some pods require and need much of. collect_facts() leaves this list empty.
   struct NeededNodes {
@@ -66,6 +67,8 @@ struct LintOptions {
   std::vector<std::string> plugins;     // plugins that were built into the scheduler
   std::optional<ClusterFacts> cluster;  // if there is a snapshot
   std::string_view how_to_name_plugins = "use --plugin";
+  // An unknown plugin counts as built in, unless its name is a slip or a retired one.
+  bool assumes_own_plugins = false;
 };
 
 struct LintReport {

@@ -176,14 +176,46 @@ TEST_F(Misuse, ReplicaRule) {
   const tightfit_replica replica{1, 1, 0, 0, 0};
   const tightfit_replica_node counts[] = {{1, 1, 0, 0, 0}, {}};
   needs_each_pointer(tightfit_protect_replicas, &replica, counts, kOne, nullptr, nullptr);
-  const tightfit_node* const nodes[] = {node, node};
+}
+
+TEST_F(Misuse, ReplicasOfATable) {
+  tightfit_nodes* nodes = nullptr;
+  needs_each_pointer(tightfit_nodes_new, as_read, &nodes);
+  needs_each_pointer(tightfit_node_set_label, node, "rack", "a");
+  for (const std::size_t row : {0, 1}) needs_each_pointer(tightfit_nodes_set, nodes, row, node);
+  tightfit_pod* small = nullptr;
+  const tightfit_amount nothing{"cpu", "0"};
+  needs_each_pointer(tightfit_pod_new, &nothing, kOne, &small);
+  const tightfit_row_replicas placed{0, 1};
+  const tightfit_row_label label{0, "topology.kubernetes.io/zone", "a"};
+  tightfit_ranked_row best{};
   for (const std::string kind : {"StatefulSet", "ReplicaSet", "Job"}) {
-    std::uint8_t scores[] = {100, 0};
-    needs_each_pointer(tightfit_pod_set_owner_kind, pod, kind.c_str());
-    needs_each_pointer(tightfit_scorer_rank_replica, scorer, pod, &replica, nodes, counts,
-                       std::size(nodes), scores);
-    EXPECT_EQ(scores[0] > scores[1], kind == "Job");
+    needs_each_pointer(tightfit_pod_set_owner_kind, small, kind.c_str());
+    needs_each_pointer(tightfit_pod_set_owner, small, kind.c_str(), "web");
+    needs_each_pointer(tightfit_nodes_rank_replica, nodes, small, &placed, kOne, &label, kOne,
+                       &best, kOne, &count);
+    EXPECT_EQ(best.row == 0, kind == "Job");
   }
+  using Counts = std::vector<tightfit_row_replicas>;
+  for (const Counts& wrong :
+       {Counts{{2, 1}}, Counts{{0, -1}}, Counts{placed, placed}, Counts{placed, {1, INT32_MAX}}}) {
+    EXPECT_EQ(tightfit_nodes_rank_replica(nodes, small, wrong.data(), wrong.size(), nullptr, 0,
+                                          &best, 1, &count, nullptr),
+              kRefused);
+  }
+  for (const auto& wrong :
+       std::vector<tightfit_row_label>{{2, "", ""}, {0, nullptr, ""}, {0, "", nullptr}}) {
+    EXPECT_EQ(
+        tightfit_nodes_rank_replica(nodes, small, nullptr, 0, &wrong, 1, &best, 1, &count, nullptr),
+        kRefused);
+  }
+  tightfit_explanation whole{};
+  needs_each_pointer(tightfit_nodes_explain, nodes, small, node, &whole, nullptr, kFirst, &count);
+  EXPECT_EQ(tightfit_nodes_left_out(nullptr, pod) | tightfit_nodes_left_out(nodes, nullptr) |
+                tightfit_scorer_left_out(nullptr) | tightfit_policy_left_out(nullptr),
+            0U);
+  tightfit_pod_free(small);
+  tightfit_nodes_free(nodes);
 }
 
 }  // namespace
