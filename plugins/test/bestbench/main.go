@@ -20,7 +20,6 @@ import (
 	"log"
 	"math/rand/v2"
 	"os"
-	"runtime"
 	"unsafe"
 
 	v1 "k8s.io/api/core/v1"
@@ -103,8 +102,7 @@ func upstreamBest(fit *noderesources.Fit, pod *v1.Pod, infos []fwk.NodeInfo) sco
 	return best
 }
 
-// measure returns the microseconds of CPU time for one call of each side, in each round.
-func measure(fullPercent int) map[string][]float64 {
+func measure(fullPercent int) stopwatch {
 	nodes, pods, infos, objects := cluster(fullPercent)
 	pod := newPod("", amounts(3501, 13_000_000_000))
 	args := must(fitargs.Decode(&apiruntime.Unknown{Raw: []byte(config)}))
@@ -118,26 +116,13 @@ func measure(fullPercent int) map[string][]float64 {
 			log.Fatalf("%s: upstream chooses %v, and the library does not", what, want)
 		}
 	}
-	times := map[string][]float64{}
-	add := func(what string, calls int, run func()) {
-		runtime.GC()
-		start := timing.CPU()
-		run()
-		times[what] = append(times[what], float64(timing.CPU()-start)/1e3/float64(calls))
-	}
-	repeat := func(what string, calls int, once func()) {
-		add(what, calls, func() {
-			for range calls {
-				once()
-			}
-		})
-	}
+	times := stopwatch{}
 	for range rounds {
 		for what, calls := range map[string]int{"memory": 4000, "scores": 4000, "best": 4000, "first 10": 2000, "rank": 40} {
-			add(what, calls, func() { C.bench_run(cText(what), C.int(calls)) })
+			times.add(what, calls, func() { C.bench_run(cText(what), C.int(calls)) })
 		}
-		repeat("Go", 2000, func() { must(table.Best(pod)) })
-		repeat("upstream", 60, func() { upstreamBest(fit, pod, infos) })
+		times.repeat("Go", 2000, func() { must(table.Best(pod)) })
+		times.repeat("upstream", 60, func() { upstreamBest(fit, pod, infos) })
 	}
 	return times
 }
@@ -146,21 +131,40 @@ func main() {
 	var gates struct {
 		OfScores float64 `json:"of_scores"`
 		Faster   float64 `json:"faster"`
+		Replica  float64 `json:"replica"`
+		Limits   float64 `json:"limits"`
+		NewSize  float64 `json:"new_size"`
+		NewTable float64 `json:"new_table"`
 	}
 	must(0, timing.ReadGates(os.Args[1], "best", &gates))
 	fmt.Printf("Kernel %s, %d nodes. Times are multiples of the time to score the table.\n\n", capi.Kernel(), nodeCount)
 	fmt.Println("| full nodes | scores, µs | reading the memory | best | first 10 | rank | Best in Go | upstream / best | upstream / Best in Go |")
 	fmt.Println("|---|---|---|---|---|---|---|---|---|")
+	missed := false
 	for _, full := range []int{0, 50, 90} {
 		times := measure(full)
-		ratio := func(over, under string) float64 { return timing.Median(timing.Ratios(times[over], times[under])) }
+		ratio := times.ratio
 		fmt.Printf("| %d %% | %.1f |", full, timing.Median(times["scores"]))
 		for _, what := range []string{"memory", "best", "first 10", "rank", "Go"} {
 			fmt.Printf(" %.2f |", ratio(what, "scores"))
 		}
 		fmt.Printf(" %.0f | %.0f |\n", ratio("upstream", "best"), ratio("upstream", "Go"))
 		if full == 90 && (ratio("best", "scores") > gates.OfScores || ratio("upstream", "best") < gates.Faster) {
-			log.Fatal("a gate is missed")
+			missed = true
 		}
+	}
+	fmt.Printf("\n| Go, %d nodes with %d pods | µs | over | ratio |\n|---|---|---|---|\n", busyNodes, busyPods)
+	times := measureCliffs()
+	row := func(title, over, under string, bound float64) {
+		fmt.Printf("| %s | %.0f | %s | %.2f |\n", title, timing.Median(times[over]), under, times.ratio(over, under))
+		missed = missed || times.ratio(over, under) > bound
+	}
+	row("Best for a replica", "replica", "Best", gates.Replica)
+	row("RankReplica, one result", "RankReplica", "Best", gates.Replica)
+	row("the same with replicaLimits", "limits", "Best", gates.Limits)
+	row("a node of a new size, then Best", "size", "Best", gates.NewSize)
+	row(fmt.Sprintf("NewTable with %d workloads, then Best", busyWorkloads), "NewTable", "upstream", gates.NewTable)
+	if missed {
+		log.Fatal("a gate is missed")
 	}
 }
