@@ -23,8 +23,12 @@ func main() {
 		wants := v1.ResourceRequirements{Requests: amounts(foo, memory, cpu)}
 		return &v1.Pod{Spec: v1.PodSpec{Containers: []v1.Container{{Resources: wants}}}}
 	}
-	one := &v1.Node{Status: v1.NodeStatus{Allocatable: amounts("4", "1Gi", "8")}}
-	two := &v1.Node{Status: v1.NodeStatus{Allocatable: amounts("8", "1Gi", "8")}}
+	node := func(foo, memory, cpu string) *v1.Node {
+		has := amounts(foo, memory, cpu)
+		has["pods"] = resource.MustParse("110")
+		return &v1.Node{Status: v1.NodeStatus{Allocatable: has}}
+	}
+	one, two := node("4", "1Gi", "8"), node("8", "1Gi", "8")
 	fmt.Println(must(scorer.Score(pod("2", "256Mi", "2"), one, pod("1", "256Mi", "1"))))
 	fmt.Println(must(scorer.Score(pod("2", "256Mi", "2"), two, pod("2", "512Mi", "6"))))
 }
