@@ -561,6 +561,7 @@ TEST(AllocationFailure, TableWithReplicas) {
     EXPECT_EQ(tightfit_scorer_left_out(scorer),
               tightfit_nodes_left_out(nodes, pod) | TIGHTFIT_REPLICAS);
     EXPECT_EQ(tightfit_policy_left_out(nullptr), 0U);
+    return TIGHTFIT_OK;
   }));
   tightfit_pod_free(pod);
   tightfit_nodes_free(nodes);

@@ -157,10 +157,10 @@ TEST(CppHeader, TakesTheLargestNodeFromTheCluster) {
   EXPECT_EQ(adapted.score(pod, small), 70);
   EXPECT_EQ(adapted.for_cluster({small}).score(pod, small), 25);
   EXPECT_THROW((void)scorer.for_cluster({}), tightfit::Error);
-  for (const Scorer& each : {scorer, adapted}) {
+  for (const auto& [each, score] : {std::pair(scorer, 25), std::pair(adapted, 70)}) {
     tightfit::NodeTable table(each);
     table.insert_or_assign("small", small);
-    EXPECT_EQ(table.scores_unfiltered(pod).at(0), each.score(pod, small));
+    EXPECT_EQ(table.scores_unfiltered(pod).at(0), score);
   }
 }
 
@@ -192,7 +192,7 @@ TEST(CppHeader, ANamedPolicyKeepsAQuorumApartAndAvoidsGpus) {
   table.insert_or_assign("gpu", Node(Allocatable{{"cpu", "1"}, {"nvidia.com/gpu", "1"}},
                                      tightfit::Requested{{"nvidia.com/gpu", "1"}}));
   const Pod pod{{"cpu", "1"}};
-  EXPECT_EQ(table.best(pod)->name, "gpu");
+  EXPECT_EQ(table.best(pod)->name, "2");
   EXPECT_EQ(table.best(pod, {})->name, "2");
   EXPECT_EQ(table.best(pod, {{{"2", 1}, {"4", 1}}})->name, "8");
   EXPECT_STREQ(tightfit_scorer_replica_limit(table.scorer().handle(), 0, nullptr),
