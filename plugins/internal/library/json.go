@@ -15,8 +15,8 @@ import (
 	"unicode/utf8"
 )
 
-// parseJSON lets encoding/json judge the text. It then splits the valid text itself, because json.Decoder.Token would
-// take longer than the rest of an autoscaler's sync.
+// parseJSON lets encoding/json judge the text. It then splits the valid text itself, because json.Decoder.Token takes
+// several times as long as that check, in each sync of an autoscaler.
 func parseJSON(text string, b *builder) {
 	if bytes := []byte(text); !json.Valid(bytes) {
 		syntax, _ := errors.AsType[*json.SyntaxError](json.Unmarshal(bytes, new(json.RawMessage)))

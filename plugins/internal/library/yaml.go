@@ -34,13 +34,28 @@ type onlyParsed struct{}
 
 func (onlyParsed) UnmarshalYAML(func(any) error) error { return nil }
 
+// firstDocument ignores a mistake at the start of the next document, which only this version of the parser reads ahead to.
+func firstDocument(text string, document *yaml.Node) error {
+	err := yaml.Unmarshal([]byte(text), document)
+	if err == nil {
+		return nil
+	}
+	// The first mark may open the document.
+	for _, mark := range documentMark.FindAllStringIndex(text, 2) {
+		if yaml.Unmarshal([]byte(text[:mark[0]+1]), document) == nil && len(document.Content) > 0 {
+			return nil
+		}
+	}
+	return err
+}
+
 // parseYAML lets kube-scheduler's own parser judge the syntax. Only the later version of it tells positions.
 func parseYAML(text string, b *builder) {
 	w := newWalker(text, b)
 	var document yaml.Node
 	err := yamlv2.Unmarshal([]byte(text), &onlyParsed{})
 	if err == nil {
-		err = yaml.Unmarshal([]byte(text), &document)
+		err = firstDocument(text, &document)
 	}
 	if err != nil {
 		message, line := err.Error(), 1

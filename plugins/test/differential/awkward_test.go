@@ -43,7 +43,7 @@ var awkwardTexts = []string{
 	"%YAML 1.2\n---\n" + typeMetaYAML, "%YAML 1.1\n---\n" + typeMetaYAML, "%YAML 1.1\n%YAML 1.1\n---\n" + typeMetaYAML, "%FOO bar\n---\n" + typeMetaYAML,
 	"%TAG ! tag:yaml.org,2002:\n---\n" + typeMetaYAML + "parallelism: !int '5'\n", "%TAG !! x:\n---\n" + typeMetaYAML + "parallelism: !!int '5'\n",
 	"%TAG !e! a\n%TAG !e! b\n---\n" + typeMetaYAML, typeMetaYAML + "parallelism: !e!int 5\n",
-	typeMetaYAML + "...\n%foo\n---\nx", typeMetaYAML + "---\n]", typeMetaYAML + "...\n]", typeMetaYAML + "... x", typeMetaYAML + "--- x", typeMetaYAML + "kind: x\n", typeMetaYAML + "\x00",
+	"# c\n---\n" + typeMetaYAML + "---\n@", typeMetaYAML + "...\n%foo\n---\nx", typeMetaYAML + "---\n]", typeMetaYAML + "...\n]", typeMetaYAML + "... x", typeMetaYAML + "--- x", typeMetaYAML + "kind: x\n", typeMetaYAML + "\x00",
 	"\ufeff" + typeMetaYAML, strings.ReplaceAll(typeMetaYAML, "\n", "\r"), strings.ReplaceAll(typeMetaYAML, "\n", "\u2028"), typeMetaYAML + "# \x01", typeMetaYAML + "# \xed\xa0\x80",
 	strings.Replace(typeMetaYAML, "kube", "!!binary a3ViZQ== ", 1), strings.Replace(typeMetaYAML, "/v1", "/v1beta3", 1), strings.Replace(typeMetaYAML, "kind:", "Kind:", 1),
 	typeMetaYAML + "profiles: " + strings.Repeat("[", 20_000), typeMetaYAML + "profiles: " + strings.Repeat("{a: ", 1000) + strings.Repeat("}", 1000),
