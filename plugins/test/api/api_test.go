@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package api_test compares the exported Go names with those of each release in testdata.
+// Package api_test compares the exported Go names with those of each release in testdata, and runs its examples.
 package api_test
 
 import (
