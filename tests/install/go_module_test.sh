@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
 # Builds the example in Go in a module outside the checkout, which gets tightfit from a local git repository. Then builds
-# it from vendored copies. Neither build may use libyaml or nlohmann_json.
+# it from vendored copies. It also builds it in an operator, from the small module.
+# No build may use libyaml or nlohmann_json.
 set -euo pipefail
 
 root="$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)"
@@ -44,3 +45,21 @@ rm -rf "$work/tightfit.git"
 go run -mod=vendor . >../scores
 check "when it is vendored"
 [[ ! -e vendor/k8s.io/kubernetes ]]
+
+# Compiling controller-runtime takes minutes, so only --operators does that. Unchanged versions show that it still compiles.
+TIGHTFIT="$root"
+for runtime in v0.22.4 v0.23.1; do
+  mkdir "$work/$runtime" && cd "$work/$runtime"
+  go mod init example.com/operator
+  printf '//go:build operator\n\npackage main\n\nimport _ "sigs.k8s.io/controller-runtime"\n' >operator.go
+  go mod edit -require="sigs.k8s.io/controller-runtime@$runtime"
+  go mod tidy
+  go list -m all >../versions
+  cp ../mine/{main.go,bin-packing.yaml} .
+  bash "$TIGHTFIT"/plugins/scoring-module.sh third_party/tightfit
+  go mod edit -require=tightfit.dev@v0.0.0 -replace=tightfit.dev=./third_party/tightfit
+  go mod tidy
+  go list -m all | grep -v '^tightfit\.dev ' | diff ../versions -
+  go run ${1:+-tags=operator} . >../scores
+  check "beside controller-runtime $runtime"
+done
