@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "lint/deployment_rules.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
@@ -21,15 +23,46 @@ bool may_be_on_a_host(const EmbeddedConfig* embedded) {
          embedded->field.ends_with(".contents.inline");
 }
 
+struct Installer {
+  std::string_view name;
+  std::string_view in_version;  // of its kubelets
+  std::string_view kubeconfig;
+};
+
+// The last one leaves no mark, so it stands for all others.
+constexpr Installer kInstallers[] = {
+    {"k3s", "+k3s", "/var/lib/rancher/k3s/server/cred/scheduler.kubeconfig"},
+    {"RKE2", "+rke2", "/var/lib/rancher/rke2/server/cred/scheduler.kubeconfig"},
+    {"k0s", "+k0s", "/var/lib/k0s/pki/scheduler.conf"},
+    {"kubeadm", "", "/etc/kubernetes/scheduler.conf"}};
+
 // Source: Options.ApplyTo of cmd/kube-scheduler applies deprecated flags only without --config.
 void lint_kubeconfig(const RuleInput& input, const EmbeddedConfig* embedded) {
   if (!may_be_on_a_host(embedded)) return;
+  const std::string version = input.options.cluster ? input.options.cluster->kubelet_version : "";
+  const Installer& own = *std::ranges::find_if(kInstallers, [&](const Installer& each) {
+    return version.find(each.in_version) != version.npos;
+  });
   const Value* connection = input.root()->find("clientConnection");
-  if (connection != nullptr && connection->find("kubeconfig") != nullptr) return;
-  input.problems.add(rules::kNoKubeconfig, offset_or_kind(input, "clientConnection"),
-                     "clientConnection.kubeconfig",
-                     "not set, and --kubeconfig is ignored with --config; a static pod needs it "
-                     "(kubeadm: /etc/kubernetes/scheduler.conf), a Deployment does not");
+  const Value* path = connection == nullptr ? nullptr : connection->find("kubeconfig");
+  if (path == nullptr) {
+    input.problems.add(
+        rules::kNoKubeconfig, offset_or_kind(input, "clientConnection"),
+        "clientConnection.kubeconfig",
+        fmt::format("not set, and --kubeconfig is ignored with --config; {} needs it ({}: {}), a "
+                    "Deployment does not",
+                    own.in_version.empty() ? "a static pod" : "the cluster's own scheduler",
+                    own.name, own.kubeconfig));
+    return;
+  }
+  const Installer* const named = std::ranges::find(kInstallers, path->text, &Installer::kubeconfig);
+  // A redacted snapshot has only the minor, so it shows no installer.
+  if (std::ranges::count(version, '.') < 2 || named == std::end(kInstallers) || named == &own)
+    return;
+  input.problems.add(rules::kForeignKubeconfig, path->offset, "clientConnection.kubeconfig",
+                     fmt::format("this is the path of {}, but the nodes run {}, and the scheduler "
+                                 "does not start without the file; {} has it at {}",
+                                 named->name, visible_text(version), own.name, own.kubeconfig));
 }
 
 enum class LeaseUse : std::uint8_t { kNone, kOfCluster, kOwn };
@@ -92,6 +125,7 @@ void lint_deployment(const RuleInput& input, const EmbeddedConfig* embedded,
                          "kube-scheduler reads only the first document of a file; give it this one "
                          "in a file of its own");
     }
+    lint_rights(input, *embedded, file);
     if (file.find("--leader-elect=false") != file.npos) {
       lease = LeaseUse::kNone;
     } else if (file.find("--leader-elect-resource-name") != file.npos) {

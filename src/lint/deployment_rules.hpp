@@ -12,4 +12,8 @@ namespace tightfit {
 // in `file`, or null if it is the whole file.
 void lint_deployment(const RuleInput& input, const EmbeddedConfig* embedded, std::string_view file);
 
+// Checks the ClusterRoles that `file` gives the pods which mount the configuration. In
+// rights_rules.cpp.
+void lint_rights(const RuleInput& input, const EmbeddedConfig& embedded, std::string_view file);
+
 }  // namespace tightfit

@@ -125,6 +125,7 @@ ClusterFacts collect_facts(const Snapshot& snapshot) {
   if (const SnapshotPod* const own = own_scheduler(snapshot, /*has_config=*/false)) {
     facts.unconfigured_scheduler = own->name;
   }
+  if (!snapshot.nodes.empty()) facts.kubelet_version = snapshot.nodes.front().kubelet_version;
   facts.device_only_zones = find_device_only_zones(snapshot);
   for (const SnapshotNode& node : snapshot.nodes) {
     const schedule::Resources& resources = node.allocatable;

@@ -23,6 +23,8 @@ const std::vector<const Rule*>& all_rules() {
         &kDuplicate,
         &kStartUp,
         &kNoKubeconfig,
+        &kForeignKubeconfig,
+        &kMissingRights,
         &kSharedLease,
         &kSecondDefaultScheduler,
         &kUnknownPlugin,

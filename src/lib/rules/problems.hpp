@@ -142,6 +142,10 @@ inline constexpr Rule kLargestNode{"largest-node", kWarning,
 // How the scheduler is deployed.
 inline constexpr Rule kNoKubeconfig{"no-kubeconfig", kNote,
                                     "A scheduler in a static pod could not reach the API server"};
+inline constexpr Rule kForeignKubeconfig{"foreign-kubeconfig", kNote,
+                                         "The path of the kubeconfig is that of another installer"};
+inline constexpr Rule kMissingRights{"missing-rights", kNote,
+                                     "The scheduler's roles lack a right that it needs"};
 inline constexpr Rule kSharedLease{"shared-lease", kNote,
                                    "A second scheduler uses the Lease of the default one"};
 inline constexpr Rule kSecondDefaultScheduler{"second-default-scheduler", kNote,
