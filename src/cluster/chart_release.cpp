@@ -14,17 +14,29 @@
 namespace tightfit {
 namespace {
 
-void read_release_config(const Snapshot& snapshot, ChartRelease& release) {
-  for (const SchedulerConfigMap& each : snapshot.scheduler_configs) {
-    if (each.release != release.name || each.namespace_name != release.namespace_name) continue;
-    const SchedulerConfig loaded = load_scheduler_config(each.text, snapshot.semantics);
-    if (!loaded.findings.empty() || loaded.bare_args) continue;
-    release.config = each.text;
+// After a failed upgrade, the ConfigMap has a configuration that no Ready pod runs.
+void read_release_config(const Snapshot& snapshot, const SnapshotPod& pod, ChartRelease& release) {
+  const auto read = [&](const std::string& text) {
+    const SchedulerConfig loaded = load_scheduler_config(text, snapshot.semantics);
+    if (!loaded.findings.empty() || loaded.bare_args) return;
+    release.config = text;
     release.scheduler_names.clear();
     for (const schedule::Profile& profile : loaded.profiles) {
       release.scheduler_names.push_back(profile.scheduler_name);
     }
+  };
+  if (!pod.chart_config.empty()) return read(pod.chart_config);
+  for (const SchedulerConfigMap& each : snapshot.scheduler_configs) {
+    if (each.release == release.name && each.namespace_name == release.namespace_name) {
+      read(each.text);
+    }
   }
+}
+
+// The old replicas stop as soon as a new one is Ready, so the newest Ready pod stands for a
+// release.
+std::pair<bool, std::int64_t> activity_of(const SnapshotPod& pod) {
+  return {pod.pod.status.ready == ReadyStatus::kTrue, pod.creation_time};
 }
 
 // The chart's profile is named tightfit unless its values say otherwise. `free`: the names of
@@ -50,7 +62,9 @@ std::vector<ChartRelease> find_chart_releases(const Snapshot& snapshot) {
   std::map<std::pair<std::string_view, std::string_view>, const SnapshotPod*> schedulers;
   for (const SnapshotPod& pod : snapshot.pods) {
     const std::string_view name = release_of(pod);
-    if (!name.empty()) schedulers.try_emplace({pod.namespace_name, name}, &pod);
+    if (name.empty()) continue;
+    const SnapshotPod*& active = schedulers[{pod.namespace_name, name}];
+    if (active == nullptr || activity_of(pod) > activity_of(*active)) active = &pod;
   }
   if (schedulers.empty()) return {};
   SchedulerNames free = served_names(snapshot);
@@ -61,7 +75,7 @@ std::vector<ChartRelease> find_chart_releases(const Snapshot& snapshot) {
   };
   for (const auto& [key, pod] : schedulers) {
     releases.push_back({std::string(key.first), std::string(key.second), "", {}});
-    read_release_config(snapshot, releases.back());
+    read_release_config(snapshot, *pod, releases.back());
     take_names(releases.back());
   }
   for (ChartRelease& release : releases) {

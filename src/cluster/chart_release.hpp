@@ -13,7 +13,7 @@ namespace tightfit {
 struct ChartRelease {
   std::string namespace_name;
   std::string name;
-  // The KubeSchedulerConfiguration of its ConfigMap; "" if the input lacks it or it is invalid.
+  // The KubeSchedulerConfiguration that it runs; "" if the input lacks it or it is invalid.
   std::string config;
   // The names of its profiles. Without `config` they are guessed from pods, and there may be none.
   std::vector<std::string> scheduler_names;

@@ -89,6 +89,12 @@ class Router {
       pod->scheduler_name = kDefaultScheduler;
       ++forgotten;
     }
+    for (SnapshotPod& pod : snapshot_.pods) {
+      if (belongs_to_node(pod) && pod.state == PodState::kBound &&
+          pod.scheduler_name == kChartProfile) {
+        pod.scheduler_name = kDefaultScheduler;
+      }
+    }
     return forgotten;
   }
 

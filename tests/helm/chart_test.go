@@ -5,7 +5,7 @@ package helm
 
 import (
 	"path/filepath"
-	"slices"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -78,12 +78,10 @@ func TestKustomizeBase(t *testing.T) {
 	}
 	files["scheduler.yaml"] = made + strings.TrimPrefix(rest.String(), "---\n")
 	for name, want := range files {
-		// kustomize puts a hash of the content in the ConfigMap's name. This restarts the pods, as the
-		// checksum does in the chart.
-		lines := slices.DeleteFunc(strings.SplitAfter(want, "\n"), func(line string) bool {
-			return strings.Contains(line, "checksum/config") || line == "      annotations:\n"
-		})
-		want = strings.Join(lines, "")
+		// kustomize puts a hash of the content in the ConfigMap's name. So each revision has its own file, as
+		// by the annotation in the chart.
+		want = regexp.MustCompile(`(?m)^      annotations:\n(        .*\n)+`).ReplaceAllString(want, "")
+		want = regexp.MustCompile(`downwardAPI:\n(            .*\n)+`).ReplaceAllString(want, "configMap:\n            name: tightfit-scheduler-config\n")
 		wantGenerated(t, filepath.Join(base, name), want)
 	}
 }
@@ -109,7 +107,7 @@ func TestSwitches(t *testing.T) {
 
 func TestBadValues(t *testing.T) {
 	for _, values := range []string{"replica: 2", "replicas: two", "config: {profiles: []}", "args: [verbose]",
-		"serviceMonitor: {interval: often}", "image: {repository: ''}", "lease: kube-scheduler",
+		"serviceMonitor: {interval: often}", "image: {repository: ''}", "lease: kube-scheduler", "routing: {pods: resources, daemonSets: true}",
 		"{lease: mine, config: {profiles: [{}]}}", "config: {leaderElection: {leaderElect: false}}",
 		"{config: {profiles: [{}], leaderElection: {resourceNamespace: ops}}}", "args: [--leader-elect=false]",
 		"args: [--leader-elect-resource-name]", "args: [--leader_elect=0]",

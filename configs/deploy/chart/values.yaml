@@ -27,6 +27,9 @@ podDisruptionBudget: true
 routing:
   # none, all, namespaces (those with the label tightfit.dev/scheduler=SCHEDULER_NAME) or resources.
   pods: none
+  # For `all`: also the pods of DaemonSets, in every namespace. Without this, kubelets can kill running pods when a
+  # DaemonSet is updated on full nodes.
+  daemonSets: false
   # For `resources`: pods that request one of these. If empty: gpuResource.
   resources: []
   # For `resources`: also pods with a resource claim, whatever its devices are.
@@ -91,7 +94,8 @@ resources:
     memory: 128Mi
 # The most that the cluster will have, such as {nodes: 500, pods: 15000}. Sets resources.requests.memory.
 clusterSize: {}
-priorityClassName: system-cluster-critical
+# As for kubeadm's scheduler. With a lower class, a kubelet can kill a replica to admit a critical DaemonSet's pod.
+priorityClassName: system-node-critical
 # gke adds the ResourceQuota that this class needs outside kube-system. openshift leaves the user id to the
 # cluster. other does neither. If empty: as the cluster shows.
 platform: ""

@@ -27,7 +27,7 @@ spec:
         tightfit.dev/serves: "tightfit"
     spec:
       serviceAccountName: tightfit-scheduler
-      priorityClassName: system-cluster-critical
+      priorityClassName: system-node-critical
       affinity:
         # Only preferred, so that it can be installed and updated where one node is eligible.
         podAntiAffinity:

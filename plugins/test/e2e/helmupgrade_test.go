@@ -71,7 +71,7 @@ func TestWithHelmFailedUpgradeHangsNoPod(t *testing.T) {
 	awaitDefault(t, map[string]int{"Pending": 1})
 	notes := user.paste(upgrade + " --set schedulerName=packer --wait")
 	awaitRouting(t, "packer")
-	user.paste(commandIn(t, notes, "kubectl delete pods"))
+	user.paste(strings.Replace(commandIn(t, notes, "unroute.sh"), "CHART", chart, 1))
 	late := eightCores("late")
 	late.Labels["arrives"] = "later"
 	must(t, createNode(t.Context(), late))
@@ -108,7 +108,7 @@ helm install %s old -n kube-system --set stockImage.enabled=true,policy=pack-nod
 
 // commandsIn returns the commands of the chart's notes.
 func commandsIn(notes string) []string {
-	return regexp.MustCompile(`(?m)^  (?:kubectl|helm) .*`).FindAllString(strings.ReplaceAll(notes, "\\\n", ""), -1)
+	return regexp.MustCompile(`(?m)^  (?:kubectl|helm|bash) .*`).FindAllString(strings.ReplaceAll(notes, "\\\n", ""), -1)
 }
 
 func commandIn(t *testing.T, notes, part string) string {
@@ -131,10 +131,12 @@ func TestWithHelmNotesAndGuide(t *testing.T) {
 	fill := strings.NewReplacer("CHART", chart, "configs/deploy/chart", chart, "NAMESPACE", shop).Replace
 	notes := user.paste(fmt.Sprintf("helm install %s %s -n kube-system --set stockImage.enabled=true --wait", account, chart))
 	for _, command := range commandsIn(notes) {
-		notes = user.paste(fill(command))
+		if !strings.Contains(command, "--uninstall") {
+			notes = user.paste(fill(command))
+		}
 	}
 	values := func() string { return user.paste("helm get values -n kube-system -o json " + account) }
-	const want = `{"clusterSize":{"nodes":500,"pods":15000},"policy":"pack-nodes","routing":{"pods":"%s"},"stockImage":{"enabled":true}}` + "\n"
+	const want = `{"clusterSize":{"nodes":500,"pods":15000},"policy":"pack-nodes","routing":{"daemonSets":true,"pods":"%s"},"stockImage":{"enabled":true}}` + "\n"
 	if got := values(); got != fmt.Sprintf(want, "all") {
 		t.Errorf("the values are %s", got)
 	}
@@ -163,6 +165,12 @@ func TestWithHelmNotesAndGuide(t *testing.T) {
 	}
 	if upgrades < 3 {
 		t.Errorf("the guide has %d upgrades", upgrades)
+	}
+	user.paste(fill(commandIn(t, notes, "--uninstall")))
+	user.paste(fmt.Sprintf("helm install %s %s -n kube-system", account, chart))
+	followPage(t, "docs/deploy.md", "--uninstall")
+	if left := user.paste("helm list -A -q"); left != "" {
+		t.Errorf("the release %s is still there", left)
 	}
 }
 

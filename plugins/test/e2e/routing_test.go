@@ -69,11 +69,9 @@ func TestRouting(t *testing.T) {
 	// Policies are cached, so the test waits until one that would route is gone.
 	reportReplicas(t, v1.ConditionTrue)
 	awaitRouting(t, routedTo)
-	must(t, client.AdmissionregistrationV1().RESTClient().Delete().Resource("mutatingadmissionpolicybindings").
-		Name(account+"."+chartNamespace).Do(t.Context()).Error())
+	deleteRouting(t)
 	awaitRouting(t, v1.DefaultSchedulerName)
-	followPage(t, deployGuide, "kubectl get pods")
-	followPage(t, deployGuide, "kubectl delete pods")
+	followPage(t, deployGuide, "unroute.sh --scheduler")
 	awaitShop(t, map[string]int{routedTo: 2 * workloads, v1.DefaultSchedulerName: 4})
 
 	// The API server stops the informers of a policy's parameters with the last policy, unless it needs them itself.
@@ -81,6 +79,11 @@ func TestRouting(t *testing.T) {
 	awaitRouting(t, routedTo)
 	reportReplicas(t, v1.ConditionFalse)
 	awaitRouting(t, v1.DefaultSchedulerName)
+}
+
+func deleteRouting(t *testing.T) {
+	t.Helper()
+	must(t, client.AdmissionregistrationV1().RESTClient().Delete().Resource("mutatingadmissionpolicybindings").Do(t.Context()).Error())
 }
 
 func testWhichPodsAreRouted(t *testing.T) {
@@ -115,8 +118,9 @@ func testWhichPodsAreRouted(t *testing.T) {
 	}{
 		{"routing-namespaces.yaml", []string{"labelled"}},
 		{"routing-gpus.yaml", []string{"claim", "gpu", "gpu for init"}},
-		{"routing.yaml", []string{"claim", "gpu", "gpu for init", "labelled", "plain"}},
+		{"routing.yaml", []string{"claim", "gpu", "gpu for init", "labelled", "of a DaemonSet", "plain"}},
 	} {
+		deleteRouting(t)
 		applyObjects(t, "testdata/"+test.fixture)
 		var routed []string
 		t.Cleanup(func() { t.Logf("%s routes %q", test.fixture, routed) })

@@ -3,6 +3,7 @@
 package e2e
 
 import (
+	"cmp"
 	"context"
 	"flag"
 	"fmt"
@@ -73,10 +74,10 @@ func grow(t *testing.T, p pool) poolOutcome {
 	selector := metav1.ListOptions{LabelSelector: "pool=" + p.name}
 	if p.agents {
 		applyObjects(t, writeFile(t, "agents.yaml", fmt.Sprintf(`{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: %[1]s, namespace: %[2]s},
-  spec: {selector: {matchLabels: {agent: %[1]s}}, template: {metadata: {labels: {agent: %[1]s, pool: %[1]s}}, spec: {nodeSelector: {pool: %[1]s},
-    priorityClassName: %[3]q, schedulerName: %[5]q, tolerations: [{key: node.kubernetes.io/not-ready, operator: Exists}],
+  spec: {selector: {matchLabels: {agent: %[1]s}}, template: {metadata: {labels: {agent: %[1]s, pool: %[1]s, %[5]s: %[6]s}},
+    spec: {nodeSelector: {pool: %[1]s}, priorityClassName: %[3]q, tolerations: [{key: node.kubernetes.io/not-ready, operator: Exists}],
     containers: [{name: main, image: none, resources: {requests: {cpu: %[4]dm}}}]}}}}`,
-			p.name, namespace, p.priorityClass, agentMilli, p.agentScheduler)))
+			p.name, namespace, p.priorityClass, agentMilli, optOut, cmp.Or(p.agentScheduler, v1.DefaultSchedulerName))))
 	}
 	pods := times(poolPods, p.name, func(name string) *v1.Pod { return pod(name, quantities("cpu", fmt.Sprint(poolPodMilli, "m"))) })
 	for i, each := range pods {

@@ -32,9 +32,9 @@ func updateAgents(t *testing.T, name, agentScheduler string) (overfilled int) {
 		return made
 	}), createNode)
 	applyObjects(t, writeFile(t, "agents.yaml", fmt.Sprintf(`{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: %[1]s, namespace: %[2]s},
-  spec: {selector: {matchLabels: {agent: %[1]s}}, template: {metadata: {labels: {agent: %[1]s, pool: %[1]s}}, spec: {nodeSelector: {pool: %[1]s},
-    priorityClassName: %[3]s, schedulerName: %[4]s, containers: [{name: main, image: none, resources: {requests: {cpu: %[5]dm}}}]}}}}`,
-		name, namespace, critical, agentScheduler, poolPodMilli)))
+  spec: {selector: {matchLabels: {agent: %[1]s}}, template: {metadata: {labels: {agent: %[1]s, pool: %[1]s, %[6]s: %[4]s}},
+    spec: {nodeSelector: {pool: %[1]s}, priorityClassName: %[3]s, containers: [{name: main, image: none, resources: {requests: {cpu: %[5]dm}}}]}}}}`,
+		name, namespace, critical, agentScheduler, poolPodMilli, optOut)))
 	awaitPool(t, selector, func(s poolState) bool { return s.agents == nodes && s.undecided == 0 })
 	inAnyOrder(t, times(nodes*(podsOfNode+2), name, func(each string) *v1.Pod {
 		p := pod(each, quantities("cpu", fmt.Sprint(poolPodMilli, "m")))

@@ -145,19 +145,15 @@ func (r *containerRuntime) probe(ctx context.Context, p *v1.Pod, replica *schedu
 
 const accountFolder = "var/run/secrets/kubernetes.io/serviceaccount"
 
-// mountVolumes writes the pod's ConfigMap and the files of its service account below root.
+// mountVolumes writes the pod's configuration and the files of its service account below root.
 func mountVolumes(ctx context.Context, p *v1.Pod, root string) error {
-	config, err := client.CoreV1().ConfigMaps(p.Namespace).Get(ctx, p.Spec.Volumes[0].ConfigMap.Name, metav1.GetOptions{})
-	if err != nil {
-		return err
-	}
 	token, err := client.CoreV1().ServiceAccounts(p.Namespace).CreateToken(ctx, p.Spec.ServiceAccountName, &authenticationv1.TokenRequest{}, metav1.CreateOptions{})
 	if err != nil {
 		return err
 	}
 	files := map[string]string{accountFolder + "/token": token.Status.Token, accountFolder + "/ca.crt": string(plane.RestConfig().CAData)}
-	for name, text := range config.Data {
-		files[filepath.Join(p.Spec.Containers[0].VolumeMounts[0].MountPath, name)] = text
+	for _, item := range p.Spec.Volumes[0].DownwardAPI.Items {
+		files[filepath.Join(p.Spec.Containers[0].VolumeMounts[0].MountPath, item.Path)] = p.Annotations[strings.Split(item.FieldRef.FieldPath, "'")[1]]
 	}
 	err = os.Chmod(root, 0o755)
 	for name, text := range files {

@@ -132,6 +132,7 @@ struct SnapshotPod : schedule::Pod {  // of a template: with the workload's name
 
   // If it runs kube-scheduler and shows all its flags, this is the value of --config, or "".
   std::optional<std::string> scheduler_config{};
+  std::string chart_config{};  // the annotation kConfigAnnotation
   // Why the pod has failed, or why a container waits, such as "OutOfcpu" or "ImagePullBackOff".
   std::string status_reason{};
   Routing routing = Routing::kNone;
@@ -250,6 +251,8 @@ inline constexpr std::array<std::string_view, 6> kRoutingKeys = {
     "routing.resources", "routing.exceptResources", "routing.exceptNamespaces"};
 inline constexpr std::string_view kConfigMapSuffix = "-config";
 inline constexpr std::string_view kConfigMapKey = "scheduler-config.yaml";
+// From the chart 0.4.0 on, each pod has the configuration of its own revision here.
+inline constexpr std::string_view kConfigAnnotation = "tightfit.dev/scheduler-config";
 
 // An object in the input that cannot be read. A dump has objects of many people, so one invalid
 // object must not prevent reading the others.

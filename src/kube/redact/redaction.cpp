@@ -146,6 +146,7 @@ class Redactor {
     if (has_labels(field)) return names_.label(text);
     if (is_among(field, {"image", "names", "reference"})) return image(text);
     if (is_among(field, {"command", "args"})) return autoscaler_argument(text);
+    if (field == kConfigAnnotation) return redact_scheduler_config(text, names_);
     if (field == "containerName") return program(text);
     if (field == "message") return message(text);
     if (field == "kubeletVersion" && !minor_release(text).empty()) {

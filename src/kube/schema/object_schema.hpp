@@ -284,10 +284,11 @@ class ObjectSchema {
   void read_pod_annotations(const Node& annotations, const FieldPath& path, SnapshotPod& pod) {
     constexpr std::string_view kKey = schedule::kStrategyAnnotation;
     // The others are how Volcano, the KAI scheduler and Coscheduling name a pod's group.
-    const auto [strategy, volcano, kai, cost, size] =
-        fields_.template members<5>(annotations, path,
+    const auto [strategy, volcano, kai, cost, size, config] =
+        fields_.template members<6>(annotations, path,
                                     {kKey, "scheduling.k8s.io/group-name", "pod-group-name",
-                                     kDeletionCost, kGroupSizeAnnotation});
+                                     kDeletionCost, kGroupSizeAnnotation, kConfigAnnotation});
+    pod.chart_config = disruption_.word(config);
     pod.is_group_member = !disruption_.word(size).empty() && disruption_.word(size) != "1";
     pod.has_deletion_cost = cost.kind() != ValueKind::kNull;
     const std::string_view digits = disruption_.word(cost);

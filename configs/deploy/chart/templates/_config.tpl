@@ -51,3 +51,18 @@ it must not take over a profile that looks at a sample. */ -}}
 {{- /* YAML reads a bare off as false. */ -}}
 {{- if not (has (toString .Values.cycle) (list "off" "false")) }}{{ .Values.cycle | default (ternary "native" "" $native) }}{{ end -}}
 {{- end }}
+
+{{- /* The ConfigMap's present text, if pods of a chart before 0.4.0 still start from it. It must stay as it is. */ -}}
+{{- define "tightfit.mountedConfig" -}}
+{{- $name := print .Release.Name "-config" -}}
+{{- $isMounted := false -}}
+{{- range (lookup "apps/v1" "ReplicaSet" .Release.Namespace "").items -}}
+  {{- if .spec.replicas -}}
+    {{- range .spec.template.spec.volumes }}{{ if eq (dig "configMap" "name" "" .) $name }}{{ $isMounted = true }}{{ end }}{{ end -}}
+  {{- end -}}
+{{- end -}}
+{{- with and $isMounted (lookup "v1" "ConfigMap" .Release.Namespace $name | dig "data" "scheduler-config.yaml" "") -}}
+  {{- $note := "# This is a former revision's file. Newer pods read their annotation tightfit.dev/scheduler-config.\n" -}}
+  {{- print $note (trimPrefix $note . | trim) -}}
+{{- end -}}
+{{- end }}

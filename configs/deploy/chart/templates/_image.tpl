@@ -48,3 +48,47 @@
   {{- end -}}
 {{- end -}}
 {{- end }}
+
+{{- /* The release, such as 0.3, if image.tag shows one that is older than this chart. 0.1 has the policies of 0.2. */ -}}
+{{- define "tightfit.olderRelease" -}}
+{{- $tag := .Values.image.tag | default "" | trimPrefix "v" -}}
+{{- if and (not (include "tightfit.isStock" .)) (regexMatch `^0\.[123]\.([0-9]+-k8s|0$)` $tag) }}{{ trunc 3 $tag | replace "0.1" "0.2" }}{{ end -}}
+{{- end }}
+
+{{- /* `policy`, or with an older image the newest form of that policy which the image reads. */ -}}
+{{- define "tightfit.policyName" -}}
+{{- $former := printf "%s-%s" .Values.policy (include "tightfit.olderRelease" .) -}}
+{{- if or (.Files.Get (printf "policies/%s.yaml" $former)) (.Files.Get (printf "policies/former/%s.yaml" $former)) }}{{ $former }}{{ else }}{{ .Values.policy }}{{ end -}}
+{{- end }}
+
+{{- /* Fails if the configuration has a part that an older image refuses, because its pods would crash. */ -}}
+{{- define "tightfit.checkAge" -}}
+{{- with $release := include "tightfit.olderRelease" . -}}
+  {{- range (include "tightfit.scheduling" $ | fromYaml).profiles -}}
+    {{- $unknown := list -}}
+    {{- range .plugins -}}
+      {{- if contains `"TightFitReplicas"` (toJson (. | default dict).enabled) }}{{ $unknown = list "TightFitReplicas" }}{{ end -}}
+    {{- end -}}
+    {{- range .pluginConfig -}}
+      {{- with $args := and (eq (toString .name) "TightFit") .args -}}
+        {{- $unknown = concat $unknown (pick $args "policy" "protectReplicas" "ignoreUnusableNodes" | keys) -}}
+        {{- range $args.scarceResources }}{{ $unknown = concat $unknown (pick . "avoidNodes" | keys) }}{{ end -}}
+        {{- if eq $release "0.2" -}}
+          {{- $unknown = concat $unknown (pick $args "replicaLimits" "ignoreAbsentResources" | keys) -}}
+          {{- range $args.rules }}{{ if hasKey . "scarceResources" }}{{ $unknown = append $unknown "a rule's scarceResources" }}{{ end }}{{ end -}}
+          {{- range $owner := append ($args.rules | default list) $args -}}
+            {{- range ($owner.scoringStrategy).resources | default (list dict) -}}
+              {{- if and (eq (toString (.type | default ($owner.scoringStrategy).type)) "BestFit") (not .largestNode) -}}
+                {{- $unknown = append $unknown "BestFit without largestNode" -}}
+              {{- end -}}
+            {{- end -}}
+          {{- end -}}
+        {{- end -}}
+      {{- end -}}
+    {{- end -}}
+    {{- if $unknown -}}
+      {{- fail (printf "image.tag: tightfit %s does not know %s; push the image of %s, and set image.tag to its tag" $release ($unknown | uniq | sortAlpha | join ", ") $.Chart.AppVersion) -}}
+    {{- end -}}
+  {{- end -}}
+{{- end -}}
+{{- end }}

@@ -38,7 +38,8 @@ goes by the checksum of that profile. */ -}}
 
 {{- /* The file that `policy` names, with the cluster's GPU, sizes and labels. */ -}}
 {{- define "tightfit.policy" -}}
-{{- $text := .Files.Get (printf "policies/%s.yaml" .Values.policy) | default (.Files.Get (printf "policies/former/%s.yaml" .Values.policy)) -}}
+{{- $name := include "tightfit.policyName" . -}}
+{{- $text := .Files.Get (printf "policies/%s.yaml" $name) | default (.Files.Get (printf "policies/former/%s.yaml" $name)) -}}
 {{- if not $text -}}
   {{- $names := list -}}
   {{- range $path, $_ := .Files.Glob "policies/*.yaml" }}{{ $names = append $names (base $path | trimSuffix ".yaml") }}{{ end -}}

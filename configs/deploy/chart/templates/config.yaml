@@ -5,7 +5,7 @@ metadata:
   namespace: {{ .Release.Namespace }}
 data:
   scheduler-config.yaml: |
-    {{- include "config" . | nindent 4 }}
+    {{- include "tightfit.mountedConfig" . | default (include "config" .) | nindent 4 }}
   {{- /* The command line reads these keys to know which pods the release will get. */}}
   {{- with $pods := include "tightfit.routedPods" . }}
   routing.pods: {{ $pods }}

@@ -1,6 +1,6 @@
 {{- $config := include "config" . | fromYaml -}}
 {{- $stock := include "tightfit.isStock" . -}}
-{{- if $stock }}{{ include "tightfit.checkStock" . }}{{ end -}}
+{{- if $stock }}{{ include "tightfit.checkStock" . }}{{ else }}{{ include "tightfit.checkAge" . }}{{ end -}}
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -42,6 +42,9 @@ spec:
         {{- end }}
       annotations:
         checksum/config: {{ include "config" . | sha256sum }}
+        {{- /* A kubelet would write a changed ConfigMap into the old pods, which must survive a failed upgrade. */}}
+        tightfit.dev/scheduler-config: |
+          {{- include "config" . | nindent 10 }}
     spec:
       serviceAccountName: {{ .Release.Name }}
       {{- with .Values.priorityClassName }}
@@ -142,5 +145,8 @@ spec:
               readOnly: true
       volumes:
         - name: config
-          configMap:
-            name: {{ .Release.Name }}-config
+          downwardAPI:
+            items:
+              - path: scheduler-config.yaml
+                fieldRef:
+                  fieldPath: metadata.annotations['tightfit.dev/scheduler-config']

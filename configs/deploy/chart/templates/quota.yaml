@@ -13,5 +13,6 @@ spec:
     matchExpressions:
       - scopeName: PriorityClass
         operator: In
-        values: [{{ .Values.priorityClassName }}]
+        {{- /* After a failed upgrade, the old pods may have the other class. */}}
+        values: [system-cluster-critical, system-node-critical]
 {{- end }}

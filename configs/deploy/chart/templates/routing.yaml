@@ -1,5 +1,4 @@
 {{- with $pods := include "tightfit.routedPods" . }}
-{{- $name := include "tightfit.clusterWideName" $ }}
 {{- $scheduler := include "tightfit.schedulerName" $ }}
 {{- if eq $scheduler "default-scheduler" }}
   {{- fail "routing.pods: the profile default-scheduler gets all pods without routing; set it to none" }}
@@ -13,6 +12,13 @@
 {{- else if or ($served.Has "v1/Pod") (semverCompare "<1.36.0-0" $.Capabilities.KubeVersion.Version) }}
   {{- fail "routing.pods: the cluster does not serve MutatingAdmissionPolicy, which is on from Kubernetes 1.36; set it to none, and route with Kyverno as docs/deploy.md shows" }}
 {{- end }}
+{{- if and $.Values.routing.daemonSets (ne $pods "all") }}
+  {{- fail "routing.daemonSets: with only some pods routed, DaemonSets would collide with the others instead; set it to false, or routing.pods to all" }}
+{{- end }}
+{{- /* A policy of their own routes the pods of DaemonSets, because they share each node, whatever their namespace. */}}
+{{- range $daemonSets := ternary (list false) (list false true) (not $.Values.routing.daemonSets) }}
+{{- $name := print (include "tightfit.clusterWideName" $) (ternary "-daemonsets" "" $daemonSets) }}
+---
 apiVersion: {{ $version }}
 kind: MutatingAdmissionPolicy
 metadata:
@@ -32,9 +38,11 @@ spec:
         resources: [pods]
     namespaceSelector:
       matchExpressions:
+        {{- if not $daemonSets }}
         - key: kubernetes.io/metadata.name
           operator: NotIn
           values: {{ include "tightfit.unroutedNamespaces" $ }}
+        {{- end }}
         - key: tightfit.dev/scheduler
           {{- if eq $pods "namespaces" }}
           operator: In
@@ -51,11 +59,16 @@ spec:
   matchConditions:
     - name: waits-for-the-default-scheduler
       expression: object.spec.schedulerName == "default-scheduler" && !has(object.spec.nodeName)
+    {{- if $daemonSets }}
+    - name: of-a-daemonset
+      expression: object.metadata.?ownerReferences.orValue([]).exists(o, o.kind == "DaemonSet")
+    {{- else }}
     - name: not-of-a-provider
       expression: >-
         !request.namespace.matches("^({{ include "tightfit.providerNamespaces" $ }})$")
     - name: not-of-a-daemonset
       expression: '!object.metadata.?ownerReferences.orValue([]).exists(o, o.kind == "DaemonSet")'
+    {{- end }}
     {{- if eq $pods "resources" }}
     - name: requests-a-resource
       expression: >-
@@ -93,4 +106,5 @@ spec:
       matchLabels:
         kubernetes.io/service-name: {{ $.Release.Name }}
     parameterNotFoundAction: Allow
+{{- end }}
 {{- end }}

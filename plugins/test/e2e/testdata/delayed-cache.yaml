@@ -66,9 +66,41 @@ spec:
         tightfit.dev/serves: "tightfit"
       annotations:
         checksum/config: 0bdea868181ba0bb50453d1d5a03f48e6c2be7a7c4946f032ec0374980ef5f82
+        tightfit.dev/scheduler-config: |
+          apiVersion: kubescheduler.config.k8s.io/v1
+          delayCacheUntilActive: true
+          kind: KubeSchedulerConfiguration
+          leaderElection:
+            leaderElect: true
+            resourceName: tightfit-scheduler
+            resourceNamespace: tightfit
+          percentageOfNodesToScore: 100
+          profiles:
+          - pluginConfig:
+            - args:
+                scoringStrategy:
+                  resources:
+                  - name: cpu
+                    weight: 1
+                  - name: memory
+                    weight: 1
+                  type: MostAllocated
+              name: NodeResourcesFit
+            - args:
+                defaultConstraints: []
+                defaultingType: List
+              name: PodTopologySpread
+            plugins:
+              score:
+                disabled:
+                - name: NodeResourcesBalancedAllocation
+                enabled:
+                - name: NodeResourcesFit
+                  weight: 10
+            schedulerName: tightfit
     spec:
       serviceAccountName: tightfit-scheduler
-      priorityClassName: system-cluster-critical
+      priorityClassName: system-node-critical
       affinity:
         # Only preferred, so that it can be installed and updated where one node is eligible.
         podAntiAffinity:
@@ -137,8 +169,11 @@ spec:
               readOnly: true
       volumes:
         - name: config
-          configMap:
-            name: tightfit-scheduler-config
+          downwardAPI:
+            items:
+              - path: scheduler-config.yaml
+                fieldRef:
+                  fieldPath: metadata.annotations['tightfit.dev/scheduler-config']
 ---
 # The permissions of kube-scheduler, from the cluster's own roles, and one for the Lease.
 apiVersion: v1

@@ -43,9 +43,18 @@ spec:
         tightfit.dev/serves: "default-scheduler"
       annotations:
         checksum/config: d6fce33f8ed148e1c05e4a0ca35064a9a2053bf4654589c27a16a843febf8c21
+        tightfit.dev/scheduler-config: |
+          apiVersion: kubescheduler.config.k8s.io/v1
+          kind: KubeSchedulerConfiguration
+          leaderElection:
+            leaderElect: true
+            resourceName: kube-scheduler
+            resourceNamespace: kube-system
+          profiles:
+          - schedulerName: default-scheduler
     spec:
       serviceAccountName: tightfit-scheduler
-      priorityClassName: system-cluster-critical
+      priorityClassName: system-node-critical
       nodeSelector:
         node-role.kubernetes.io/control-plane: ""
       tolerations:
@@ -120,8 +129,11 @@ spec:
               readOnly: true
       volumes:
         - name: config
-          configMap:
-            name: tightfit-scheduler-config
+          downwardAPI:
+            items:
+              - path: scheduler-config.yaml
+                fieldRef:
+                  fieldPath: metadata.annotations['tightfit.dev/scheduler-config']
 ---
 apiVersion: flowcontrol.apiserver.k8s.io/v1
 kind: FlowSchema

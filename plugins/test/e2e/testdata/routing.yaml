@@ -65,9 +65,34 @@ spec:
         tightfit.dev/serves: "tightfit"
       annotations:
         checksum/config: caee85a35ef90008cfcf0b0ac6dfb8839b223d2e24784fd827642444d0eab14d
+        tightfit.dev/scheduler-config: |
+          apiVersion: kubescheduler.config.k8s.io/v1
+          kind: KubeSchedulerConfiguration
+          leaderElection:
+            leaderElect: true
+            resourceName: tightfit-scheduler
+            resourceNamespace: tightfit
+          percentageOfNodesToScore: 100
+          profiles:
+          - pluginConfig:
+            - args:
+                scoringStrategy:
+                  resources:
+                  - name: cpu
+                    weight: 1
+                  - name: memory
+                    weight: 1
+                  type: MostAllocated
+              name: NodeResourcesFit
+            plugins:
+              score:
+                enabled:
+                - name: NodeResourcesFit
+                  weight: 5
+            schedulerName: tightfit
     spec:
       serviceAccountName: tightfit-scheduler
-      priorityClassName: system-cluster-critical
+      priorityClassName: system-node-critical
       affinity:
         # Only preferred, so that it can be installed and updated where one node is eligible.
         podAntiAffinity:
@@ -137,8 +162,11 @@ spec:
               readOnly: true
       volumes:
         - name: config
-          configMap:
-            name: tightfit-scheduler-config
+          downwardAPI:
+            items:
+              - path: scheduler-config.yaml
+                fieldRef:
+                  fieldPath: metadata.annotations['tightfit.dev/scheduler-config']
 ---
 apiVersion: flowcontrol.apiserver.k8s.io/v1
 kind: FlowSchema
@@ -329,6 +357,61 @@ metadata:
   name: tightfit-scheduler.tightfit
 spec:
   policyName: tightfit-scheduler.tightfit
+  paramRef:
+    namespace: tightfit
+    selector:
+      matchLabels:
+        kubernetes.io/service-name: tightfit-scheduler
+    parameterNotFoundAction: Allow
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: MutatingAdmissionPolicy
+metadata:
+  name: tightfit-scheduler.tightfit-daemonsets
+spec:
+  # A pod that cannot be routed goes to the cluster's scheduler.
+  failurePolicy: Ignore
+  reinvocationPolicy: IfNeeded
+  paramKind:
+    apiVersion: discovery.k8s.io/v1
+    kind: EndpointSlice
+  matchConstraints:
+    resourceRules:
+      - apiGroups: [""]
+        apiVersions: [v1]
+        operations: [CREATE]
+        resources: [pods]
+    namespaceSelector:
+      matchExpressions:
+        - key: tightfit.dev/scheduler
+          operator: NotIn
+          values: [default-scheduler]
+    objectSelector:
+      matchExpressions:
+        - key: tightfit.dev/scheduler
+          operator: NotIn
+          values: [default-scheduler]
+  matchConditions:
+    - name: waits-for-the-default-scheduler
+      expression: object.spec.schedulerName == "default-scheduler" && !has(object.spec.nodeName)
+    - name: of-a-daemonset
+      expression: object.metadata.?ownerReferences.orValue([]).exists(o, o.kind == "DaemonSet")
+    - name: a-replica-is-ready
+      expression: >-
+        params.metadata.labels[?"tightfit.dev/serves"].orValue("") == "tightfit" &&
+        params.?endpoints.orValue([]).exists(e, e.?conditions.?ready.orValue(false))
+  mutations:
+    - patchType: JSONPatch
+      jsonPatch:
+        expression: >-
+          [JSONPatch{op: "replace", path: "/spec/schedulerName", value: "tightfit"}]
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: MutatingAdmissionPolicyBinding
+metadata:
+  name: tightfit-scheduler.tightfit-daemonsets
+spec:
+  policyName: tightfit-scheduler.tightfit-daemonsets
   paramRef:
     namespace: tightfit
     selector:
