@@ -8,8 +8,11 @@ usage() {
 usage: bash restart.sh [FLAGS]
 
 Restarts the Deployments and StatefulSets in workloads.txt beside this script, a
-few at a time, so that their pods are placed anew. It stops at the first rollout
-that does not finish. Each line of the list has a namespace and KIND/NAME.
+few at a time, so that their pods are placed anew. It goes on only when their
+old pods are gone. Each line of the list has a namespace and KIND/NAME.
+
+It stops if a rollout does not finish, a pod is preempted, a new pod cannot be
+scheduled, or another workload loses its last Ready pod.
 
 Just before each restart it asks the cluster again. It skips a workload that is
 protected, is not Ready, would stop all its pods, or would exceed a
@@ -19,6 +22,7 @@ time. Only `tightfit suggest` checks volumes and free room, so use a recent list
   --at-once N        how many workloads roll out at a time (default: 4)
   --rounds N         how often each one is restarted (default: 1)
   --timeout TIME     how long a rollout may take (default: 10m)
+  --pending SECONDS  how long a new pod may wait for a node (default: 60)
   --scheduler NAME   stop after the first workload unless that scheduler got it
   --if-deployed NAMESPACE/NAME   apply --scheduler only if that Deployment exists
   --with-downtime    also restart workloads that stop all their pods to do so
@@ -33,7 +37,7 @@ stop() {
   exit "${2:-1}"
 }
 
-at_once=4 rounds=1 timeout=10m scheduler="" deployed="" with_downtime=""
+at_once=4 rounds=1 timeout=10m pending=60 scheduler="" deployed="" with_downtime=""
 kubectl=(kubectl)
 while (($# > 0)); do
   case "$1" in
@@ -49,6 +53,7 @@ while (($# > 0)); do
     --at-once) at_once="${2:-}" ;;
     --rounds) rounds="${2:-}" ;;
     --timeout) timeout="${2:-}" ;;
+    --pending) pending="${2:-}" ;;
     --scheduler) scheduler="${2:-}" ;;
     --if-deployed) deployed="${2:-}" ;;
     --context | --kubeconfig) kubectl+=("$1=${2:-}") ;;
@@ -58,6 +63,7 @@ while (($# > 0)); do
   shift 2
 done
 [[ "$at_once $rounds" =~ ^[1-9][0-9]*\ [1-9][0-9]*$ ]] || stop "--at-once and --rounds take a number from 1 on" 2
+[[ "$pending" =~ ^(0|[1-9][0-9]{0,8})$ ]] || stop "--pending takes a number of seconds" 2
 if [[ -n "$deployed" ]]; then
   deployed="$("${kubectl[@]}" get --namespace="${deployed%%/*}" "deployment/${deployed#*/}" --ignore-not-found -o name)"
   if [[ -z "$deployed" ]]; then scheduler=""; fi
@@ -142,17 +148,29 @@ inspect_pods() {
   done
 }
 
-# Sets `reason` if the workload is to be skipped, and `flux` if Flux manages it.
+# find_stopping NAMESPACE FLAG SELECTOR: sets `grace` to the longest grace period of the workload's Terminating pods, in
+# seconds. It is empty if there are none.
+find_stopping() {
+  local namespace="$1" found seconds labels
+  found="$(fields_of pods '{range .items[?(@.metadata.deletionTimestamp)]}{.metadata.deletionGracePeriodSeconds}|{.metadata.labels}{"\n"}{end}' "$2")"
+  grace=""
+  while IFS='|' read -r seconds labels; do
+    if [[ -n "$labels" && "${seconds:-0}" -ge "${grace:-0}" ]] && selects "selector:${3//[\" ]/}" "${labels//[\"\{\} ]/}"; then grace="${seconds:-0}"; fi
+  done <<<"$found"
+}
+
+# Sets `reason` if the workload is to be skipped, `flux` if Flux manages it, and its `selector`.
 inspect_workload() {
-  local fields paused type replicas unavailable surge pods ready template selector matched partition seen updated
+  local fields paused type replicas unavailable surge pods ready template matched partition seen updated manager
   fields='{.spec.paused}|{.spec.strategy.type}{.spec.updateStrategy.type}|{.spec.replicas}|'
   fields+='{.spec.strategy.rollingUpdate.maxUnavailable}{.spec.updateStrategy.rollingUpdate.maxUnavailable}|'
   fields+='{.spec.strategy.rollingUpdate.maxSurge}|{.status.replicas}|{.status.readyReplicas}|'
   fields+='{.metadata.labels.kustomize\.toolkit\.fluxcd\.io/name}{.metadata.labels.helm\.toolkit\.fluxcd\.io/name}|'
   fields+='{.spec.template.metadata.labels}|{.spec.selector}|{.spec.selector.matchLabels}|'
-  fields+='{.spec.updateStrategy.rollingUpdate.partition}|{.status.observedGeneration}|{.status.updatedReplicas}'
+  fields+='{.spec.updateStrategy.rollingUpdate.partition}|{.status.observedGeneration}|{.status.updatedReplicas}|'
+  fields+='{.metadata.labels.addonmanager\.kubernetes\.io/mode}{.metadata.labels.kubernetes\.azure\.com/managedby}'
   fields="$(fields_of "$workload" "$fields")"
-  IFS='|' read -r paused type replicas unavailable surge pods ready flux template selector matched partition seen updated <<<"$fields"
+  IFS='|' read -r paused type replicas unavailable surge pods ready flux template selector matched partition seen updated manager <<<"$fields"
   label_sets=("${template//[\"\{\} ]/}") protected="" own_pods=""
   if [[ -n "$selector" ]]; then inspect_pods "${selector//[\" ]/}" "${matched:-$template}"; fi
   if [[ "$unavailable" == *% ]]; then unavailable=$((${unavailable%\%} * replicas / 100)); fi
@@ -164,6 +182,8 @@ inspect_workload() {
     reason="it no longer exists"
   elif [[ "$replicas" == 0 ]]; then
     reason="it has no replicas"
+  elif [[ "$manager" == Reconcile* || "$manager" == *aks ]]; then
+    reason="it is an add-on of the provider"
   elif [[ "$paused" == true ]]; then
     reason="it is paused"
   elif [[ "$type" == OnDelete ]]; then
@@ -179,19 +199,118 @@ inspect_workload() {
   elif [[ -z "$with_downtime" && "${unavailable:-0}" -ge "$replicas" ]]; then
     reason="all its pods would stop at once (see --with-downtime)"
   else
-    check_budgets "${unavailable:-0}"
+    find_stopping "$namespace" "$own_pods" "$selector"
+    if [[ -n "$grace" ]]; then reason="some of its old pods have not stopped yet"; else check_budgets "${unavailable:-0}"; fi
   fi
 }
 
-# Waits for the rollouts that are under way.
-await_rollouts() {
-  local line routed
-  if ((${#rolling[@]} == 0)); then return; fi
-  for line in "${rolling[@]}"; do
-    "${kubectl[@]}" rollout status --namespace="${line% *}" "${line#* }" --timeout="$timeout" >/dev/null ||
-      stop "the rollout of ${line#* } in the namespace ${line% *} has not finished, so no further workload is restarted"
+# listed KINDS FILTER FIELDS [FLAG]: prints a line for each object that the script watches.
+listed() {
+  local scope
+  for scope in $scopes; do
+    "${kubectl[@]}" get "$1" "$scope" -o "jsonpath={range .items[$2]}{.metadata.namespace} $3{\"\\n\"}{end}" ${4:+"$4"} || return
   done
-  rolling=()
+}
+
+# A scheduler gives the first reason, and a kubelet the second.
+preempted_pods() {
+  local why
+  for why in Preempted Preempting; do
+    listed events '*' '{.involvedObject.name} {.involvedObject.uid}' "--field-selector=reason=$why,involvedObject.kind=Pod" || return
+  done
+}
+
+# The pods of Jobs often queue, whatever this script does.
+unschedulable_pods() {
+  listed pods '*' '{.metadata.name} {.metadata.uid} {.metadata.ownerReferences[*].kind} {.status.conditions[*].reason}' \
+    --field-selector=spec.nodeName=,status.phase=Pending | awk '/ Unschedulable( |$)/ && !/Job / { print $1, $2, $3 }'
+}
+
+# Only the workloads with a Ready pod have a third word.
+readiness() { listed deployments,statefulsets '?(@.spec.replicas>0)' '{.kind}/{.metadata.name} {.status.readyReplicas}' | awk '{ print $1, tolower($2) ($3 > 0 ? " up" : "") }'; }
+
+# has LINES LINE
+has() { [[ $'\n'"$1"$'\n' == *$'\n'"$2"$'\n'* ]]; }
+
+# Notes the trouble that the cluster has already.
+begin_watching() {
+  scopes=-A sees_events=1 waiters=""
+  if ! { unschedulable_pods && readiness; } &>/dev/null; then
+    echo "warning: cannot list all namespaces, so only those of the list are watched" >&2
+    scopes="$(printf '%s\n' "${workloads[@]:-}" | awk 'NF { print "--namespace=" $1 }' | sort -u)"
+  fi
+  if ! preempted_before="$(preempted_pods)"; then
+    echo "warning: cannot list events, so preemptions are not noticed" >&2
+    sees_events=""
+  fi
+  unschedulable_before="$(unschedulable_pods)"
+  readiness_before="$(readiness)"
+}
+
+harm() { stop "$1 in the namespace $2 $3, so no further workload is restarted; rollouts that have begun go on"; }
+
+# Stops at the first harm. Sets `waiters` to the new pods without a node, each with the time when it was first seen.
+check_cluster() {
+  local now space name rest since waited="$waiters"
+  now="$([[ -z "$sees_events" ]] || preempted_pods)"
+  while read -r space name rest; do
+    [[ -z "$space" ]] || has "$preempted_before" "$space $name $rest" || harm "the pod $name" "$space" "was preempted"
+  done <<<"$now"
+  now="$(readiness)"
+  while read -r space name rest; do
+    if [[ -n "$rest" || (-n "$with_downtime" && " ${rolling[*]} " == *" $space $name "*) ]]; then continue; fi
+    if has "$readiness_before" "$space $name up"; then harm "$name" "$space" "has lost its last Ready pod"; fi
+  done <<<"$now"
+  readiness_before="$now" waiters="" now="$(unschedulable_pods)"
+  while read -r space name rest; do
+    if [[ -z "$space" ]] || has "$unschedulable_before" "$space $name $rest"; then continue; fi
+    since="$SECONDS"
+    if [[ "$waited" =~ $rest=([0-9]+) ]]; then since="${BASH_REMATCH[1]}"; fi
+    ((SECONDS - since < pending)) || harm "the new pod $name" "$space" "cannot be scheduled (see --pending)"
+    waiters+=" $rest=$since"
+  done <<<"$now"
+}
+
+# await_rollout NAMESPACE WORKLOAD: looks for harm every five seconds meanwhile.
+await_rollout() {
+  local ticks=0
+  "${kubectl[@]}" rollout status --namespace="$1" "$2" --timeout="$timeout" >/dev/null &
+  trap 'kill "$!" 2>/dev/null || true' EXIT
+  while kill -0 "$!" 2>/dev/null; do
+    sleep 0.2
+    if ((++ticks % 25 == 0)); then check_cluster; fi
+  done
+  trap - EXIT
+  wait "$!" || stop "the rollout of $2 in the namespace $1 has not finished, so no further workload is restarted"
+}
+
+# await_old_pods NAMESPACE WORKLOAD FLAG SELECTOR: a rollout counts as finished while they still hold their room.
+await_old_pods() {
+  local waited
+  for ((waited = 0; ; waited += 2)); do
+    find_stopping "$1" "$3" "$4"
+    if [[ -z "$grace" ]]; then return; fi
+    ((waited <= grace + 120)) || harm "an old pod of $2" "$1" "is still there after its grace period"
+    if ((waited == 10)); then echo "Waiting for the old pods of $1 $2, for up to $grace seconds."; fi
+    if ((waited % 6 == 4)); then check_cluster; fi
+    sleep 2
+  done
+}
+
+# Waits for the rollouts that are under way, for their old pods, and for all new pods to get a node.
+await_rollouts() {
+  local i routed
+  if ((${#rolling[@]} == 0)); then return; fi
+  for i in "${!rolling[@]}"; do
+    await_rollout "${rolling[i]% *}" "${rolling[i]#* }"
+    await_old_pods "${rolling[i]% *}" "${rolling[i]#* }" "${selectors[i]%|*}" "${selectors[i]#*|}"
+  done
+  check_cluster
+  while [[ -n "$waiters" ]]; do
+    sleep 2
+    check_cluster
+  done
+  rolling=() selectors=()
   if [[ -z "$scheduler" ]]; then return; fi
   routed="$("${kubectl[@]}" get pods --namespace="$namespace" -o name --field-selector="spec.schedulerName=$scheduler" ${own_pods:+"$own_pods"})"
   [[ -n "$routed" ]] || stop "no new pod went to the scheduler $scheduler, so no further workload is restarted; check the routing"
@@ -209,13 +328,14 @@ restart_workload() {
   fi
   # Flux removes what kubectl's own field managers have set, which would restart all these workloads again at once.
   "${kubectl[@]}" rollout restart --namespace="$namespace" "$workload" ${flux:+--field-manager=flux-client-side-apply}
-  rolling+=("$namespace $workload")
+  rolling+=("$namespace $workload") selectors+=("$own_pods|$selector")
   restarted[index]=1
   if [[ -n "$scheduler" || "${#rolling[@]}" -ge "$at_once" ]]; then await_rollouts; fi
 }
 
-workloads=() rolling=() restarted=()
+workloads=() rolling=() selectors=() restarted=()
 read_list "$(dirname "${BASH_SOURCE[0]}")/workloads.txt"
+begin_watching
 for ((round = 1; round <= rounds; round++)); do
   # kubectl refuses two restarts within a second, and the API server takes a second to load a new routing policy.
   sleep 2
