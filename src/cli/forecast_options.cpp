@@ -38,6 +38,10 @@ std::optional<Failure> read_rollout_interval(const std::string& text, loop::Mill
                    365 * kDayMillis, "from 1m to 365d, or 0", value);
 }
 
+std::optional<Failure> read_pod_stop(const std::string& text, loop::Millis& value) {
+  return read_span("--pod-stop", text, 0, loop::kHour, "up to 1h", value);
+}
+
 Result<Snapshot, Failure> ForecastOptions::read_groups(Semantics semantics) const {
   if (group_files_.empty()) return Snapshot();
   Snapshot manifests;
@@ -104,9 +108,7 @@ void ForecastOptions::define(CLI::App& app) {
              "Assume that a new node takes this long to boot. Default: 3m."));
   filled(add("--pod-start", pod_start_, "DURATION",
              "Assume that a scheduled pod takes this long to become Ready. Default: 10s."));
-  filled(add("--pod-stop", pod_stop_, "DURATION",
-             "Assume that a deleted pod takes this long to terminate, but at most its grace "
-             "period. Default: 10s."));
+  filled(add("--pod-stop", pod_stop_, "DURATION", kPodStopHelp));
   autoscaler_.define(app);
 }
 
@@ -137,8 +139,7 @@ Result<Scenario, Failure> ForecastOptions::make_scenario(const Scene& scene,
   scenario.restarts = {rollouts_, concurrent_, order_ == "listed"};
   RETURN_IF_FAILED(
       read_span("--pod-start", pod_start_, 1, loop::kHour, "from 1ms to 1h", scenario.pod_start));
-  RETURN_IF_FAILED(
-      read_span("--pod-stop", pod_stop_, 0, loop::kHour, "up to 1h", scenario.pod_stop));
+  RETURN_IF_FAILED(read_pod_stop(pod_stop_, scenario.pod_stop));
   auto loss = find_loss(removed_, scene);
   if (!loss.ok()) return bad_flag("--remove-nodes", loss.status());
   scenario.loss = std::move(loss.value());

@@ -12,6 +12,11 @@ namespace tightfit::cli {
 
 // Reads the value of --rollout-interval. Leaves `value` if `text` is "". Fails with kUsage.
 std::optional<Failure> read_rollout_interval(const std::string& text, loop::Millis& value);
+// The same for --pod-stop.
+std::optional<Failure> read_pod_stop(const std::string& text, loop::Millis& value);
+inline constexpr const char* kPodStopHelp =
+    "Assume that a deleted pod takes this long to terminate, but at most its grace period. "
+    "Default: 10s.";
 
 // The flags that say what happens to a cluster.
 class ForecastOptions {

@@ -88,6 +88,9 @@ class SuggestCommand final : public Command {
                   "Assume that each workload rolls out this often. 0 means never. Default: 2d.")
                ->type_name("DURATION")
                ->group("Forecast"));
+    filled(app.add_option("--pod-stop", pod_stop_, kPodStopHelp)
+               ->type_name("DURATION")
+               ->group("Forecast"));
     app.add_flag("--delete-emptydir-data", search_.loses_empty_dirs,
                  "Also restart workloads whose pods have emptyDir volumes. Their data is lost.")
         ->group("Forecast");
@@ -122,11 +125,12 @@ class SuggestCommand final : public Command {
         ->group("Node autoscaler");
     prices_.define(app);
     add_formats(app, {"table", "wide", "json", "yaml", "html", "svg"});
-    filled(app.add_option("--output-dir", folder_,
-                          "Write the files into this folder, and replace those that are there. "
-                          "Default: tightfit-suggestion.")
-               ->type_name("FOLDER")
-               ->group("Output"));
+    filled(
+        app.add_option("--output-dir", folder_,
+                       "Write the files into this folder. Replaced files are kept in its .earlier. "
+                       "Default: tightfit-suggestion.")
+            ->type_name("FOLDER")
+            ->group("Output"));
     app.add_flag("--no-files", writes_none_, "Write no files.")
         ->excludes("--output-dir")
         ->group("Output");
@@ -143,6 +147,7 @@ class SuggestCommand final : public Command {
       RETURN_IF_FAILED(
           read_rollout_interval(rollout_interval_, search_.rollout_interval.emplace()));
     }
+    RETURN_IF_FAILED(read_pod_stop(pod_stop_, search_.pod_stop));
     ASSIGN_OR_RETURN(prices, prices_.load());
     search_.choose_release(invocation);
 
@@ -218,6 +223,7 @@ class SuggestCommand final : public Command {
   std::string folder_;
   std::string name_;
   std::string rollout_interval_;
+  std::string pod_stop_;
   bool writes_none_ = false;
 };
 

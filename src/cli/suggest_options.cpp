@@ -67,6 +67,7 @@ Result<const SuggestionRun*, Failure> SuggestOptions::search(const Snapshot& sna
                                .keeps_threshold = keeps_threshold,
                                .lacks_most_pods = gap_of_most_pods(invocation.input) != nullptr},
                  .rollout_interval = rollout_interval,
+                 .pod_stop = pod_stop,
                  .has_fixed_nodes = has_fixed_nodes,
                  .loses_empty_dirs = loses_empty_dirs,
                  .wants_one_file = wants_one_file,

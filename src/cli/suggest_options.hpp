@@ -30,6 +30,7 @@ struct SuggestOptions {
   bool keeps_threshold = false;
   bool loses_empty_dirs = false;
   std::optional<loop::Millis> rollout_interval;
+  loop::Millis pod_stop = Scenario().pod_stop;
   std::int64_t orders = 0;
   // The caller prints one configuration and no saving. So only one route is tried, and the search
   // also runs where no saving could be given.

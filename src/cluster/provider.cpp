@@ -110,6 +110,21 @@ bool is_provider_namespace(std::string_view name) {
   });
 }
 
+bool is_add_on(const SnapshotPod& pod, const Snapshot& snapshot) {
+  const auto has_mark = [](const schedule::Labels& labels) {
+    return value_at(labels, "kubernetes.azure.com/managedby") == "aks" ||
+           value_at(labels, "addonmanager.kubernetes.io/mode") == "Reconcile" ||
+           value_at(labels, "configmanagement.gke.io/system") == "true" ||
+           !value_at(labels, "eks.amazonaws.com/component").empty();
+  };
+  const std::string& name = pod.namespace_name;
+  const auto& spaces = snapshot.surroundings.namespaces;
+  const auto space = std::ranges::find(spaces, name, &schedule::Namespace::name);
+  // Released charts route the pods of these two, so ProviderRules does not list them.
+  return is_provider_namespace(name) || name == "gke-system" || name == "resource-group-system" ||
+         has_mark(pod.labels) || (space != spaces.end() && has_mark(space->labels));
+}
+
 DetectedProvider detect_provider(const Snapshot& snapshot) {
   if (const std::optional<Provider> stored = parse_provider(snapshot.record.provider)) {
     return {*stored, "the snapshot says so"};

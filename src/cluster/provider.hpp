@@ -58,6 +58,10 @@ std::vector<std::string> provider_names();
 // providers apart, routes the pods of none of them.
 bool is_provider_namespace(std::string_view name);
 
+// Whether a provider manages the pod's workload: by its namespace, or by a label of the pod or of
+// that namespace.
+bool is_add_on(const SnapshotPod& pod, const Snapshot& snapshot);
+
 struct DetectedProvider {
   Provider provider = Provider::kSelfManaged;
   // A clause, such as "node n1 has the label cloud.google.com/gke-nodepool"; "" for kSelfManaged.

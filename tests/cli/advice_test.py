@@ -62,7 +62,7 @@ KARPENTER = [
 
 # What changes the cluster, and what takes that back.
 UNDO = {
-    "helm install": "helm uninstall",
+    "helm install": "unroute.sh.* --uninstall",
     "helm upgrade .*routing.pods=all": "helm upgrade .*routing.pods=none",
     "restart.sh": "restart.sh",
     "aws eks .*cat ": "aws eks .*LeastAllocated",
@@ -83,7 +83,7 @@ UNDO = {
     "# (Add these lines|Give that file)": "# Give the scheduler its former",
     "# See which nodes can go, and remove": "# Add the nodes again",
 }
-CHANGES_NO_CLUSTER = "#|tightfit |kubectl get "
+CHANGES_NO_CLUSTER = "#|tightfit |kubectl get |aws eks describe-update |oc wait |sleep "
 
 
 class EveryChange(InputCase):
@@ -127,6 +127,8 @@ class EveryChange(InputCase):
                     self.assertIn(
                         "\n".join(self.CLUSTER), "\n".join(shlex.split(line.replace("--kube-context", "--context")))
                     )
+                if line.startswith(("gcloud", "aws")):
+                    self.assertRegex(line, "--location LOCATION|--region REGION")
                 if line.startswith("tightfit") and line not in tried:
                     tried.add(line)
                     self.tightfit("", *shlex.split(line)[1:])
@@ -163,9 +165,9 @@ class EveryChange(InputCase):
         ).stdout
         self.assertLessEqual(text.count("\n"), 40)
         self.assertRegex(text, r"(?s)threshold 0\.7 [^\n]*\(does harm\).*Risks of .*tightfit-suggestion")
-        steps, undo = (self.folder / "tightfit-suggestion/steps.md").read_text().split("\n## ")[1:3]
+        steps, undo = (self.folder / "tightfit-suggestion/steps.md").read_text().split("\n## ")[3:5]
         self.assertLess(steps.index("helm install"), steps.index("the flag --scale-down-utilization-threshold=0.7"))
-        self.assertLess(undo.index("threshold=0.5"), undo.index("helm uninstall"))
+        self.assertLess(undo.index("threshold=0.5"), undo.index("unroute.sh"))
 
     def test_few_runs_do_not_clear_a_harmful_option(self):
         self.assertRegex(

@@ -55,8 +55,9 @@ class Steps(InputCase):
             ).stdout
         )
         self.assertIsNone(schemas.problem(answer))
-        self.commands = [line for line in answer["next"] if line and not line.startswith("#")]
-        self.comments = " ".join(line[2:] for line in answer["next"] if line.startswith("#"))
+        self.route = next((each for each in answer["routes"] if "second scheduler" in each["title"]), answer)
+        self.commands = [line for line in self.route["next"] if line and not line.startswith("#")]
+        self.comments = " ".join(line[2:] for line in self.route["next"] if line.startswith("#"))
         self.values = {each["name"]: each["text"] for each in answer["files"]}.get("values.yaml", "")
         return answer
 
@@ -69,7 +70,8 @@ class Steps(InputCase):
             "tightfit suggest --assume-complete --fixed-nodes --no-files",
             "tightfit drain --assume-complete"])
         self.assertIn("stockImage:\n  enabled: true\nrouting:\n  pods: all\n", self.values)
-        self.assertIn("helm uninstall tightfit-scheduler -n kube-system --wait", answer["undo"])
+        self.assertIn("bash out/.chart/unroute.sh --uninstall kube-system/tightfit-scheduler", self.route["undo"])
+        self.assertIn("with the cluster's own scheduler", answer["routes"][0]["title"])
         chart = sorted(
             str(each.relative_to(DEPLOY / "chart")) for each in (DEPLOY / "chart").rglob("*") if each.is_file()
         )
@@ -92,9 +94,9 @@ class Steps(InputCase):
         self.assertIn("on Linux for arm64", self.comments)
         self.assertRegex(
             self.values,
-            r"""(?s)kubernetes: ["']1.35["']\nnodeSelector:\n  kubernetes.io/arch: arm64\n.*cycle: native""",
+            r"""(?s)kubernetes: ["']1.35["']\n.*\nnodeSelector:\n  kubernetes.io/arch: arm64\n.*cycle: native""",
         )
-        self.assertNotRegex(self.values, "routing:|stockImage")
+        self.assertNotRegex(self.values, "pods: all|stockImage")
 
     def test_gke_and_openshift_keep_kube_system(self):
         for target in "gke", "openshift":
@@ -131,11 +133,12 @@ class Steps(InputCase):
                 "also leaves out 1 pod",
             ),
             (other(""), "", "Warning: if a webhook gives pods to theirs"),
-            (other("theirs", "batch"), "", "gets the new pods. Running pods"),
+            (other("theirs", "batch"), "", "wait for its return. Running pods"),
         ):
             with self.subTest(words):
                 self.ask(items)
-                self.assertIn(f"  pods: all\n{setting and f'  {setting}' + os.linesep}clusterSize", self.values)
+                more = setting and f"  {setting}\n"
+                self.assertIn(f"  pods: all\n  daemonSets: true\n{more}clusterSize", self.values)
                 self.assertIn(words, self.comments)
         # The chart would get no pod here.
         self.assertEqual([each["name"] for each in self.ask(other("default-scheduler"))["files"]], ["scheduler.yaml"])
@@ -169,7 +172,7 @@ class Steps(InputCase):
                 with_gpus(schedulerName="tightfit") + stock,
                 (
                     ' --set image.repository="${REGISTRY:?}/tightfit-scheduler" --set'
-                    ' stockImage.enabled=false,image.kubernetes=1.37'
+                    ' stockImage.enabled=false,image.tag=,image.kubernetes=1.37'
                 ),
                 True,
             ),
@@ -182,7 +185,7 @@ class Steps(InputCase):
             self.assertEqual("cycle: native" in self.values, is_native)
             self.assertEqual(
                 [line for line in answer["undo"] if line[0] != "#"],
-                ["helm rollback packer -n ops --wait", "bash out/restart.sh"],
+                ["helm rollback packer REVISION -n ops --wait", "bash out/restart.sh"],
             )
 
     def test_pods_of_an_uninstalled_release_show_no_webhook(self):
@@ -203,6 +206,8 @@ class Steps(InputCase):
             "release packer in the namespace ops runs the policy pack-nodes. It has placed 24 of 25 pods so far.",
             self.ask(items)["verdict"],
         )
+        items[-2]["data"] |= {"routing.pods": "all", "routing.schedulerName": "tightfit"}
+        self.assertIn("It has placed 24 of 25 pods", self.ask(items)["verdict"])
         items[-3]["status"]["conditions"][0]["status"] = "False"
         self.assertIn("has no Ready replica", self.ask(items)["verdict"])
 
@@ -212,8 +217,9 @@ class RestartScript(InputCase):
     # pods, Flux, labels, selector,
     # its matchLabels, partition, observedGeneration, and updated pods.
     KUBECTL = """#!/bin/sh
-echo "$*" >>calls
+printf '%s\\n' "$*" >>calls
 case "$*" in
+*deletionTimestamp* | *" -A "*) ;;
 *selector=app=protected) printf protected-0;;
 *selector=app=primary*) printf '|{"app":"primary"} {"app":"primary","role":"leader"}';;
 *"get pods"*) cat routed 2>/dev/null || true;;

@@ -14,20 +14,35 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
+	"time"
 
 	admissionv1 "k8s.io/api/admission/v1"
 	registrationv1 "k8s.io/api/admissionregistration/v1"
 	v1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/wait"
 
 	"tightfit.dev/plugins/internal/controlplane"
+	"tightfit.dev/plugins/internal/controlplane/controllers"
 )
 
 const (
 	sharedDevice     = "example.com/slice"
 	webhookScheduler = "slice-scheduler"
 )
+
+// slowEncoder has pods that take 20 seconds to stop. If their generations piled up, they would preempt other pods.
+const slowEncoder = `{apiVersion: scheduling.k8s.io/v1, kind: PriorityClass, metadata: {name: urgent}, value: 1000}
+---
+{apiVersion: apps/v1, kind: Deployment, metadata: {name: encoder, namespace: default},
+  spec: {replicas: 2, selector: {matchLabels: {app: encoder}}, template: {metadata: {labels: {app: encoder}}, spec: {priorityClassName: urgent,
+    containers: [{name: main, image: 'none:1', resources: {limits: {cpu: 1, memory: 1Gi}}, lifecycle: {preStop: {sleep: {seconds: 20}}}}]}}}}`
+
+// waitingJob fails if its pod is deleted.
+const waitingJob = `{apiVersion: batch/v1, kind: Job, metadata: {name: once, namespace: default}, spec: {backoffLimit: 0,
+  template: {spec: {restartPolicy: Never, nodeSelector: {arrives: later}, containers: [{name: main, image: 'none:1'}]}}}}`
 
 // A user pastes what an installed `suggest` prints, and gets the cluster that it has forecast.
 //
@@ -43,7 +58,7 @@ func TestWithHelmFromAdviceToPackedCluster(t *testing.T) {
 
 func followAdvice(t *testing.T, policy string, nodeSizes ...v1.ResourceList) {
 	const nodes, deployments, replicas = 12, 11, 2
-	const ask = "tightfit suggest --fixed-nodes"
+	const ask = "tightfit suggest --fixed-nodes --pod-stop 20s"
 	podSize := quantities("cpu", "1", "memory", "1Gi")
 	isStock := policy == "pack-nodes"
 	clusterForChart(t, controlplane.Options{Priorities: true})
@@ -61,8 +76,9 @@ func followAdvice(t *testing.T, policy string, nodeSizes ...v1.ResourceList) {
 	requests, _ := json.Marshal(podSize)
 	applyObjects(t, writeFile(t, "set.yaml", fmt.Sprintf(`{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db, namespace: default},
   spec: {replicas: %d, selector: {matchLabels: {app: db}}, template: {metadata: {labels: {app: db}},
-    spec: {containers: [{name: main, image: none, resources: {limits: %s}}]}}}}`, replicas, requests)))
-	want := map[string]int{routedTo: (deployments + 1) * replicas}
+    spec: {containers: [{name: main, image: 'none:1', resources: {limits: %s}}]}}}}`, replicas, requests)))
+	applyObjects(t, writeFile(t, "encoder.yaml", slowEncoder))
+	want := map[string]int{routedTo: (deployments + 2) * replicas}
 	if isStock {
 		startWebhook(t)
 		createDeployment(t, "sliced", 1, quantities("cpu", "100m", sharedDevice, "1"), nil)
@@ -77,7 +93,7 @@ func followAdvice(t *testing.T, policy string, nodeSizes ...v1.ResourceList) {
 	t.Setenv("REGISTRY", registry)
 	containers := startContainerRuntime(t, registry)
 	t.Log(user.paste(ask))
-	next, undo := firstRoute(user)
+	next, undo := routeWithChart(user)
 	if strings.Contains(next, "image.sh") == isStock {
 		t.Fatal("only a policy for GPUs needs our image")
 	}
@@ -90,7 +106,11 @@ func followAdvice(t *testing.T, policy string, nodeSizes ...v1.ResourceList) {
 	}
 	forecast := recommendedOption(t, user.paste(ask+" --no-files -o json")).Nodes
 
+	mostEncoders := watchMostPods(t, "app=encoder")
 	printed := user.paste(next)
+	if most := mostEncoders(); most != 2*replicas {
+		t.Errorf("the encoder had %d pods at a time, want two generations", most)
+	}
 	pods := awaitDefault(t, want)
 	t.Logf("Used nodes: %d before, %.1f in the forecast, %d now.\n%s", before, forecast, nodesOf(pods), printed)
 	// The forecast is a mean, and its single runs lie up to two nodes away from it.
@@ -106,25 +126,43 @@ func followAdvice(t *testing.T, policy string, nodeSizes ...v1.ResourceList) {
 		awaitDefault(t, want)
 	}
 
-	// This pod waits for the scheduler that goes.
+	// These pods wait for the scheduler that goes.
 	createDeployment(t, "late", 1, podSize, map[string]string{"arrives": "later"})
-	want["Pending"] = 1
+	must(t, controllers.StartJobs(t.Context(), client))
+	applyObjects(t, writeFile(t, "job.yaml", waitingJob))
+	want["Pending"] = 2
 	awaitDefault(t, want)
-	user.paste(undo)
+	if printed, err := user.try(undo); err == nil || !strings.Contains(printed, "its Job would count a deletion as a failure") {
+		t.Fatalf("the undo does not stop for the Job: %s", printed)
+	}
 	late := node("late", nodeSizes[0])
 	late.Labels["arrives"] = "later"
 	must(t, createNode(t.Context(), late))
+	user.paste(undo)
 	want[v1.DefaultSchedulerName] = want[routedTo] + 1
 	delete(want, "Pending")
-	delete(want, routedTo)
+	want[routedTo] = 1 // The Job's first pod runs.
 	awaitDefault(t, want)
 	if left := user.paste("helm list -A -q; kubectl get mutatingadmissionpolicies,deployments -n kube-system -o name"); left != "" {
 		t.Errorf("the undo leaves %s", left)
 	}
 }
 
-// firstRoute returns the commands of the first route in steps.md, and those of its undo.
-func firstRoute(user terminal) (next, undo string) {
+// watchMostPods returns a function that tells the greatest number of these pods so far, with the Terminating ones.
+func watchMostPods(t *testing.T, selector string) func() int {
+	t.Helper()
+	var most atomic.Int64
+	pods := client.CoreV1().Pods(metav1.NamespaceDefault)
+	go wait.UntilWithContext(t.Context(), func(ctx context.Context) {
+		if list, err := pods.List(ctx, metav1.ListOptions{LabelSelector: selector}); err == nil {
+			most.Store(max(most.Load(), int64(len(list.Items))))
+		}
+	}, time.Second)
+	return func() int { return int(most.Load()) }
+}
+
+// routeWithChart returns the commands of the first route in steps.md that installs the chart, and those of its undo.
+func routeWithChart(user terminal) (next, undo string) {
 	sections := strings.Split(user.paste("cat tightfit-suggestion/steps.md"), "\n## ")
 	commands := func(section string) string {
 		var all strings.Builder
@@ -133,7 +171,8 @@ func firstRoute(user terminal) (next, undo string) {
 		}
 		return all.String()
 	}
-	return commands(sections[1]), commands(sections[2])
+	first := slices.IndexFunc(sections, func(section string) bool { return strings.Contains(section, "helm install") })
+	return commands(sections[first]), commands(sections[first+1])
 }
 
 type advisedOption struct {

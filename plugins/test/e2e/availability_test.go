@@ -73,7 +73,7 @@ func (w delicateWorkload) manifest() string {
 	}
 	return fmt.Sprintf(`{apiVersion: apps/v1, kind: %s, metadata: {name: %s, namespace: %s, labels: {%s}},
   spec: {%s replicas: %d, selector: {matchLabels: {app: %[2]s}}, template: {metadata: {labels: {app: %[2]s, budget: %[7]q}, annotations: {%s}},
-    spec: {%s containers: [{name: main, image: none, resources: {requests: {cpu: %s, memory: 100Mi}}}]}}}}`,
+    spec: {%s containers: [{name: main, image: 'none:1', resources: {requests: {cpu: %s, memory: 100Mi}}}]}}}}`,
 		cmp.Or(w.kind, "Deployment"), w.name, cmp.Or(w.namespace, metav1.NamespaceDefault), w.labels, w.spec, w.replicas, w.budget, w.annotation, w.pod, cpu)
 }
 
@@ -183,7 +183,7 @@ func TestWithHelmAdviceKeepsWorkloadsAvailable(t *testing.T) {
 	user := openTerminal(t)
 
 	promised := recommendedOption(t, user.paste(ask))
-	next, undo := firstRoute(user)
+	next, undo := routeWithChart(user)
 	// The script has to notice what has changed since its list was written.
 	user.paste(`kubectl patch "$(kubectl get pods -l app=annotated-later -o name | tail -n 1)" \
   -p '{"metadata": {"annotations": {"karpenter.sh/do-not-disrupt": "true"}}}'`)

@@ -138,7 +138,7 @@ func countUsedNodes(pods []v1.Pod) int {
 func createDeployment(t *testing.T, name string, replicas int32, requests v1.ResourceList, selector map[string]string) {
 	t.Helper()
 	labels := map[string]string{"app": name}
-	container := v1.Container{Name: "main", Image: "registry.invalid/none", Resources: v1.ResourceRequirements{Requests: requests, Limits: requests}}
+	container := v1.Container{Name: "main", Image: "registry.invalid/none:1", Resources: v1.ResourceRequirements{Requests: requests, Limits: requests}}
 	_, err := client.AppsV1().Deployments("default").Create(t.Context(), &appsv1.Deployment{
 		ObjectMeta: metav1.ObjectMeta{Name: name},
 		Spec: appsv1.DeploymentSpec{Replicas: &replicas, Selector: &metav1.LabelSelector{MatchLabels: labels}, Template: v1.PodTemplateSpec{

@@ -30,6 +30,8 @@ std::string tool_words(Tool tool, const std::string& program, const std::string&
       return "helm";
     case Tool::kRestarter:
       return "bash " + shell_word(folder + std::string(kRestartScript));
+    case Tool::kUnrouter:
+      return "bash " + shell_word(fmt::format("{}{}/unroute.sh", folder, kChartFolder));
     case Tool::kDump:
       return std::string(kDumpCommand);
     case Tool::kRecorder:
@@ -80,7 +82,7 @@ bool repeats_flag(const ToolCall& call, std::string_view flag) {
       return !is_of_suggest && !is_one_of({"-c", "--delete-emptydir-data"});
     case Tool::kDrain:
       return !is_of_suggest &&
-             !is_one_of({"--runs", "--trace", "--time-format", "--rollout-interval"});
+             !is_one_of({"--runs", "--trace", "--time-format", "--rollout-interval", "--pod-stop"});
     default:
       return false;
   }

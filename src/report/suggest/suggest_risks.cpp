@@ -65,6 +65,34 @@ void add_packing_risks(const PackingRisks& risks, std::vector<std::string>& all)
                         listed_names(room.daemon_sets, kNamedAtRisk))));
 }
 
+// No forecast has two schedulers at work at the same time, or knows how long pods take to stop.
+void add_risks_of_steps(const SuggestView& view, const Option& option,
+                        std::vector<std::string>& all) {
+  const auto first = std::ranges::find_if(view.advice.routes, [&](const AdvisedRoute& route) {
+    return &view.option(route.option) == &option;
+  });
+  if (first == view.advice.routes.end() || !option.changes.has(ChangeRole::kPlacement)) return;
+  if (first->means == AdvisedRoute::Means::kChart ||
+      (option.changes.candidate() != 0 &&
+       view.tried(option).candidate.route == Route::kSecondScheduler)) {
+    all.emplace_back(kRiskOfTwoSchedulers);
+  }
+  if (view.period() ||
+      std::ranges::count(view.question.flags, "--pod-stop", &AskedQuestion::Flag::name) > 0)
+    return;
+  constexpr std::int64_t kLongGraceSeconds = 120;
+  std::vector<std::string> slow;
+  for (const ListedWorkload& each : view.tried(option).restarts) {
+    if (each.is_restarted() && each.pod->grace_seconds > kLongGraceSeconds)
+      slow.push_back(each.title);
+  }
+  if (slow.empty()) return;
+  all.push_back(
+      fmt::format("The pods of {} may take minutes to stop, and keep their room meanwhile. The "
+                  "forecast assumes seconds, so ask again with --pod-stop.",
+                  listed_names(slow, kNamedAtRisk)));
+}
+
 }  // namespace
 
 std::string quorum_remedy(const Option& option) {
@@ -109,6 +137,7 @@ std::vector<std::string> risk_sentences(const SuggestView& view, const Option& o
                               quorum_text(*tried.placement.quorums),
                               spread_advice("such a workload", tried.placement.quorums->measure)));
   }
+  add_risks_of_steps(view, option, all);
   if (risks.memory) {
     all.push_back(with_capital(overcommitment_text(*risks.memory)) +
                   ". Bring memory requests closer to the limits.");

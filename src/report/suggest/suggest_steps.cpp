@@ -156,7 +156,8 @@ std::vector<std::string> script_lines(const SuggestView& view, const StepSection
     comment(step_text(step));
     for (const std::string& line : yaml_lines(step.yaml)) lines.push_back("#   " + line);
     for (const ToolCall& call : step.calls) {
-      lines.push_back(command_line(call, view.question, section.folder));
+      lines.push_back((step.is_optional ? "#   " : "") +
+                      command_line(call, view.question, section.folder));
     }
   }
   return lines;
@@ -167,7 +168,7 @@ std::string steps_file(const SuggestView& view) {
   const auto paragraph = [](const std::string& text) {
     return text.empty() ? "" : "\n" + wrapped("", markdown_text(text), 0);
   };
-  std::string text = "# The steps of tightfit suggest\n";
+  std::string text(kStepsHead);
   for (const Caveat& each : view.advice.caveats) {
     if (each.decides()) {
       text += paragraph(fmt::format("Not sure: {}.", caveat_sentences({each}).front()));

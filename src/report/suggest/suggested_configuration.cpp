@@ -107,7 +107,7 @@ Answer suggested_configuration(const PlacementCheck& check, const TodaysSchedule
   if (candidate.route == Route::kEksSetting) {
     out.put(
         "\nThe last line is EKS's setting. Apply it with:\n"
-        "  aws eks update-cluster-config --name CLUSTER \\\n"
+        "  aws eks update-cluster-config --name CLUSTER --region REGION \\\n"
         "    --kube-scheduler-config \"$(tail -n 1 THIS_FILE)\"\n");
   }
   return out;

@@ -92,8 +92,10 @@ void add_routes(const Suggestion& suggestion, Advice& advice) {
         suggestion.tried_of(option).candidate.route == Route::kFileOrChart) {
       advice.chart_problem = why_no_chart(cluster.today, cluster.semantics);
       if (made.chart) all = {kChart, kOwnScheduler};
-      // Whoever passes the scheduler's file can change it.
-      if (cluster.today.has_file()) std::ranges::reverse(all);
+      // One scheduler cannot collide with itself. Whoever passes its file can also change its
+      // image.
+      if (cluster.today.has_file() || !suggestion.tried_of(option).candidate.needs_plugin)
+        std::ranges::reverse(all);
     }
     for (const AdvisedRoute::Means means : all) {
       AdvisedRoute& route = advice.routes.emplace_back(AdvisedRoute{place, means, subfolder});

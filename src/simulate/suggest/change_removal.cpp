@@ -27,16 +27,17 @@ class StartAutoscaler final : public PlannedChange {
     const char* const off = "Turn off the autoscaler for those node pools.";
     switch (context.suggestion.situation->provider) {
       case Provider::kGke:
-        return out.change({on,
+        return out.change({on + std::string(" MIN and MAX count for each zone of the pool."),
                            {{Tool::kGcloud,
-                             {"container", "clusters", "update", "CLUSTER", "--enable-autoscaling",
-                              "--node-pool", "POOL", "--min-nodes", "MIN", "--max-nodes", "MAX"}}}},
+                             {"container", "clusters", "update", "CLUSTER", "--location",
+                              "LOCATION", "--enable-autoscaling", "--node-pool", "POOL",
+                              "--min-nodes", "MIN", "--max-nodes", "MAX"}}}},
                           {off,
                            {{Tool::kGcloud,
-                             {"container", "clusters", "update", "CLUSTER",
-                              "--no-enable-autoscaling", "--node-pool", "POOL"}}}});
+                             {"container", "clusters", "update", "CLUSTER", "--location",
+                              "LOCATION", "--no-enable-autoscaling", "--node-pool", "POOL"}}}});
       case Provider::kAks:
-        return out.change({on,
+        return out.change({on + std::string(" MIN and MAX count for the whole pool."),
                            {{Tool::kAz,
                              {"aks", "nodepool", "update", "-g", "GROUP", "--cluster-name",
                               "CLUSTER", "-n", "POOL", "--enable-cluster-autoscaler", "--min-count",

@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 
 #include "explain/phrases.hpp"
-#include "simulate/forecast/scenario.hpp"
+#include "simulate/forecast/forecast.hpp"
 #include "simulate/suggest/scheduler_steps.hpp"
 #include "simulate/suggest/suggestion.hpp"
 
@@ -81,21 +81,41 @@ void add_comparison(const StepContext& context, Procedure& out) {
   out.steps.push_back({"See the runs of both scheduler configurations side by side.", {call}});
 }
 
+// With a node autoscaler the workloads roll out by themselves, and a new pod may wait for its node.
+UserStep restarts(const StepContext& context, std::string text, std::vector<ToolArgument> flags) {
+  const std::optional<ForecastSpan>& period = context.suggestion.period;
+  if (period)
+    flags.insert(flags.end(), {"--pending", std::to_string(2 * period->boot / loop::kSecond)});
+  return {.text = std::move(text),
+          .calls = {{Tool::kRestarter, std::move(flags)}},
+          .is_optional = period.has_value()};
+}
+
 UserStep restart_step(const StepContext& context, std::int64_t workloads) {
-  ToolCall call{Tool::kRestarter};
-  if (!context.suggestion.period) call.arguments = {"--rounds", std::to_string(kRestartRounds)};
+  std::vector<ToolArgument> flags;
+  if (!context.suggestion.period) flags = {"--rounds", std::to_string(kRestartRounds)};
   if (context.uses_chart && !context.files.chart->is_upgrade) {
-    call.arguments.insert(call.arguments.end(), {"--scheduler", kChartProfile});
+    flags.insert(flags.end(), {"--scheduler", kChartProfile});
   }
-  return {fmt::format("Running pods do not move. {} the {} in {}. {}",
-                      context.option.changes.candidate() != 0
-                          ? "When the new configuration is active, restart"
-                          : "Restart",
-                      counted(workloads, "workload"), kRestartList,
-                      context.suggestion.period
-                          ? "Or wait for their next rollouts, as the forecast does."
-                          : fmt::format("The forecast has {} such restarts.", kRestartRounds)),
-          {call}};
+  const std::string listed =
+      fmt::format("the {} in {}", counted(workloads, "workload"), kRestartList);
+  if (context.suggestion.period) {
+    return restarts(
+        context,
+        fmt::format("Wait for your next rollouts, as the forecast does, because running pods do "
+                    "not move. Only if you need the saving sooner, restart {}.",
+                    listed),
+        flags);
+  }
+  return restarts(context,
+                  fmt::format("Running pods do not move. {} {}. The forecast has {} such restarts, "
+                              "in which pods stop after about {} (--pod-stop).",
+                              context.option.changes.candidate() != 0
+                                  ? "When the new configuration is active, restart"
+                                  : "Restart",
+                              listed, kRestartRounds,
+                              period_text(context.suggestion.forecaster->scenario().pod_stop)),
+                  flags);
 }
 
 class ChangeScheduler final : public PlannedChange {
@@ -115,9 +135,12 @@ class ChangeScheduler final : public PlannedChange {
       add_comparison(context, out);
       // Only the former configuration spreads the pods, so this comes after its return.
       if (workloads > 0) {
-        out.undo.insert(out.undo.begin(), {"Running pods stay where they are. To place them as "
-                                           "before, restart the workloads once more.",
-                                           {{Tool::kRestarter}}});
+        out.undo.insert(
+            out.undo.begin(),
+            restarts(context,
+                     "Running pods stay where they are until their next rollouts. To place them as "
+                     "before now, restart the workloads when the former configuration is active.",
+                     {}));
       }
       add_configuration_steps(context, out);
     }

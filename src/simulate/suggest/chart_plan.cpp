@@ -2,8 +2,10 @@
 #include "simulate/suggest/chart_plan.hpp"
 
 #include <algorithm>
+#include <climits>
 #include <map>
 #include <nlohmann/json.hpp>
+#include <sstream>
 
 #include "base/version.hpp"
 #include "cluster/predicates.hpp"
@@ -29,6 +31,19 @@ std::string tag_of_image(std::string_view image) {
   const std::size_t colon = image.find(':');
   const bool has_tag = colon < image.find('@');
   return has_tag ? std::string(image.substr(colon + 1)) : "";
+}
+
+// The tags of plugins/image.sh show a release, and so does a release's bare number.
+bool is_of_older_release(std::string tag) {
+  if (tag.starts_with('v')) tag.erase(0, 1);
+  const auto numbers = [](const std::string& text) {
+    std::istringstream parts(text);
+    std::pair<int, int> version;
+    char dot = 0;
+    return parts >> version.first >> dot >> version.second ? version : std::pair(INT_MAX, 0);
+  };
+  return tag == "0.1.0" || tag == "0.2.0" || tag == "0.3.0" ||
+         (tag.find("-k8s") != tag.npos && numbers(tag) < numbers(std::string(kVersion)));
 }
 
 void survey_node_kinds(const Snapshot& snapshot, ChartPlan& plan) {
@@ -59,7 +74,9 @@ ReleaseState release_state(const Snapshot& snapshot, const ChartRelease& release
     } else if (is_reschedulable(pod)) {
       ++state.pods;
       const bool is_own = std::ranges::count(release.scheduler_names, pod.scheduler_name) > 0;
-      state.placed_pods += is_own && pod.state == PodState::kBound ? 1 : 0;
+      // A pod with a routing has the name that only its successor will get.
+      const bool is_placed = pod.state == PodState::kBound && pod.routing == Routing::kNone;
+      state.placed_pods += is_own && is_placed ? 1 : 0;
     }
   }
   return state;
@@ -74,8 +91,10 @@ ChartPlan plan_chart(const std::string& config, const TodaysScheduler& today, bo
     plan.name = today.release->name;
     plan.namespace_name = today.release->namespace_name;
     plan.is_stock = state.is_stock && suits_stock;
-    plan.needs_build = state.is_stock && !suits_stock;
-    if (!state.is_stock && !state.image_tag.starts_with(std::string(kVersion) + "-k8s")) {
+    plan.needs_build = !suits_stock && (state.is_stock || is_of_older_release(state.image_tag));
+    plan.needs_plugin = !suits_stock;
+    if (!state.is_stock && !plan.needs_build &&
+        !state.image_tag.starts_with(std::string(kVersion) + "-k8s")) {
       plan.kept_tag = state.image_tag;
     }
   } else {

@@ -28,9 +28,10 @@ struct ChartPlan {
   std::string name{};
   std::string namespace_name{};
   bool is_upgrade = false;
-  bool is_stock = false;     // Kubernetes' own kube-scheduler runs the configuration
-  bool needs_build = false;  // the user has yet to build our image
-  std::string minor{};       // of that image: "1.37"
+  bool is_stock = false;      // Kubernetes' own kube-scheduler runs the configuration
+  bool needs_plugin = false;  // only for an upgrade: the configuration names one of ours
+  bool needs_build = false;   // the user has yet to build our image
+  std::string minor{};        // of that image: "1.37"
   // For that image: the architecture of most nodes, unless all nodes are amd64; else "".
   std::string architecture{};
   // The tag of a release that runs an image which this chart would not choose by itself; else "".
@@ -45,6 +46,12 @@ struct ChartPlan {
 // `config` is the KubeSchedulerConfiguration that the release gets.
 ChartPlan plan_chart(const std::string& config, const TodaysScheduler& today, bool is_upgrade,
                      Semantics semantics, const Snapshot& snapshot);
+
+// What remains although DaemonSets are routed.
+inline constexpr std::string_view kRiskOfTwoSchedulers =
+    "On full nodes, both schedulers can take the same room, and a kubelet then kills pods. Give "
+    "the Deployments of kube-system and the new scheduler nodes of their own. Pods that are routed "
+    "just as that scheduler fails, also those of DaemonSets, wait for its return.";
 
 inline constexpr std::string_view kFirstReleaseOfChart = "1.34";
 

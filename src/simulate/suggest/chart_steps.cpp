@@ -66,14 +66,11 @@ std::string explain_unrouted(const UnroutedPods& unrouted) {
 
 UserStep uninstall_release(const ChartPlan& plan) {
   return {
-      "Stop routing, and remove the scheduler. When the API server has forgotten the routing, "
-      "delete the pods that still wait for that scheduler. Their controllers create new ones.",
+      "Stop routing, and remove the scheduler. The script replaces the waiting pods of "
+      "Deployments, StatefulSets and DaemonSets. It keeps the scheduler while any other pod waits "
+      "for it, such as a Job's or one without a controller. Then run it again later.",
       {helm_upgrade(plan, {"--set", "routing.pods=none"}),
-       {Tool::kHelm, {"uninstall", plan.name, "-n", plan.namespace_name, "--wait"}},
-       {Tool::kSleep, {"5"}},
-       {Tool::kKubectl,
-        {"delete", "pods", "-A", "--field-selector",
-         fmt::format("spec.schedulerName={},spec.nodeName=", kChartProfile)}}}};
+       {Tool::kUnrouter, {"--uninstall", plan.namespace_name + "/" + plan.name}}}};
 }
 
 void install_release(const ChartPlan& plan, const ToolArgument& values, Procedure& out) {
@@ -88,10 +85,11 @@ void install_release(const ChartPlan& plan, const ToolArgument& values, Procedur
   words.insert(words.end(), {"-f", values});
   if (plan.needs_build) words.insert(words.end(), {"--set", own_repository()});
   words.emplace_back("--wait");
-  out.change({fmt::format("Install the chart.{}{}{}",
+  out.change({fmt::format("Install the chart.{}{} Routing includes the pods of DaemonSets, because "
+                          "otherwise kubelets can kill running pods during their updates. {}{}",
                           plan.is_stock ? " It runs Kubernetes' own kube-scheduler image." : "",
                           plan.routes ? " While a replica is Ready, it gets the new pods." : "",
-                          explain_unrouted(plan.unrouted)),
+                          kRiskOfTwoSchedulers, explain_unrouted(plan.unrouted)),
               {{Tool::kHelm, words}}},
              uninstall_release(plan));
   if (plan.routes) return;
@@ -107,8 +105,9 @@ void install_release(const ChartPlan& plan, const ToolArgument& values, Procedur
 void upgrade_release(const ChartPlan& plan, const ToolArgument& values, Procedure& out) {
   ToolArguments words = {"-f", values};
   if (plan.needs_build) {
-    words.insert(words.end(), {"--set", own_repository(), "--set",
-                               "stockImage.enabled=false,image.kubernetes=" + plan.minor});
+    words.insert(words.end(),
+                 {"--set", own_repository(), "--set",
+                  "stockImage.enabled=false,image.tag=,image.kubernetes=" + plan.minor});
   }
   if (!plan.architecture.empty()) {
     words.insert(words.end(), {"--set", "nodeSelector.kubernetes\\.io/arch=" + plan.architecture});
@@ -117,11 +116,18 @@ void upgrade_release(const ChartPlan& plan, const ToolArgument& values, Procedur
     words.insert(words.end(), {"--set-string", "image.tag=" + plan.kept_tag});
   }
   words.emplace_back("--wait");
-  out.change({fmt::format("Change the scoring of the release, and keep its {}other values.",
-                          plan.needs_build ? "" : "image and its "),
-              {helm_upgrade(plan, words)}},
-             {"Return to the former revision of the release.",
-              {{Tool::kHelm, {"rollback", plan.name, "-n", plan.namespace_name, "--wait"}}}});
+  // Without a number, Helm rolls back to the previous revision, even if that one has failed.
+  out.steps.push_back({"For the undo, note the revision whose status is deployed.",
+                       {{Tool::kHelm, {"history", plan.name, "-n", plan.namespace_name}}}});
+  out.change(
+      {fmt::format("Change the scoring of the release, and keep its {}other values.{}",
+                   plan.needs_build ? "" : "image and its ",
+                   plan.needs_plugin && !plan.kept_tag.empty()
+                       ? fmt::format(" That image must be of tightfit {} or later.", kVersion)
+                       : ""),
+       {helm_upgrade(plan, words)}},
+      {"Return to the REVISION that you have noted.",
+       {{Tool::kHelm, {"rollback", plan.name, "REVISION", "-n", plan.namespace_name, "--wait"}}}});
 }
 
 }  // namespace

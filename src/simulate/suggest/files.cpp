@@ -78,6 +78,7 @@ std::string values_of_new_release(const ChartPlan& plan, const Snapshot& snapsho
     values["image"]["kubernetes"] = plan.minor;
   }
   if (plan.routes) values["routing"]["pods"] = "all";
+  values["routing"]["daemonSets"] = true;
   const UnroutedPods& unrouted = plan.unrouted;
   if (!unrouted.resources.empty()) values["routing"]["exceptResources"] = unrouted.resources;
   if (!unrouted.namespaces.empty()) values["routing"]["exceptNamespaces"] = unrouted.namespaces;
@@ -140,10 +141,18 @@ std::vector<SuggestedFile> configuration_files(const Candidate& candidate,
     if (outer.contains("kind") && outer["kind"] == "SchedulerConfiguration") {
       return {{"aks.yaml", candidate.outer_file}};
     }
+    // Microsoft's example names the profile, and we do not know whether AKS fills that in.
+    Tree named = read_tree(candidate.text);
+    if (Tree& first = named["profiles"][0]; !first.empty() && !first.contains("schedulerName")) {
+      set_member(first, "schedulerName", "default-scheduler", std::string(first.begin().key()));
+    }
+    const std::string config =
+        today.has_file() ? candidate.text
+                         : rewrite_document(candidate.text, named).value_or(tree_yaml(named));
     return {{"aks.yaml", own_head +
                              "apiVersion: aks.azure.com/v1alpha1\nkind: SchedulerConfiguration\n"
                              "metadata:\n  name: upstream\nspec:\n  rawConfig: |\n" +
-                             nested_document(candidate.text, 4)}};
+                             nested_document(config, 4)}};
   }
   if (outer.contains("config") && route == Route::kRelease) {  // today's file has the values
     made.chart = plan_chart(candidate.text, today, true, semantics, snapshot);

@@ -25,6 +25,7 @@ inline constexpr std::string_view kRestartScript = "restart.sh";
 inline constexpr std::string_view kRestartList = "workloads.txt";
 inline constexpr std::string_view kTodaysAksObject = "aks-today.yaml";
 inline constexpr std::string_view kStepsFile = "steps.md";
+inline constexpr std::string_view kStepsHead = "# The steps of tightfit suggest\n";
 
 struct SuggestedFiles {
   // The configuration in the forms that the candidate's route takes; a provider's packing profile

@@ -88,6 +88,51 @@ std::string hazard_of_volumes(const SnapshotPod& pod, const schedule::Volumes& v
   return "";
 }
 
+std::string hazard_of_images(const SnapshotPod& model) {
+  for (const std::string& image : model.images) {
+    const std::string_view last = std::string_view(image).substr(image.rfind('/') + 1);
+    if (last.empty() || (last.find(':') != last.npos && !last.ends_with(":latest"))) continue;
+    return fmt::format("its image {} has no fixed tag, so new pods may run another version", image);
+  }
+  return "";
+}
+
+// Admission adds requests, limits and containers, so only an amount that both pods have counts.
+std::string hazard_of_resize(const SnapshotPod& pod, const SnapshotPod& model) {
+  std::string hazard;
+  const auto compare = [&](const auto& own, const auto& fresh) {
+    for (const auto& [has, gets] :
+         {std::pair(&own.limits, &fresh.limits), std::pair(&own.requests, &fresh.requests)}) {
+      for (const std::string_view name : {kCpu, kMemory}) {
+        const Quantity* const now = has->find(name);
+        const Quantity* const then = gets->find(name);
+        if (now == nullptr || then == nullptr || std::is_eq(now->compare(*then))) continue;
+        hazard = fmt::format("a pod seems to be resized: it has {} of {}, and a new one may get {}",
+                             now->text(kDefaultSemantics), name, then->text(kDefaultSemantics));
+      }
+    }
+  };
+  compare(pod.pod, model.pod);
+  for (const auto list : {&Pod::init_containers, &Pod::containers}) {
+    for (const Container& own : pod.pod.*list) {
+      const auto fresh = std::ranges::find(model.pod.*list, own.name, &Container::name);
+      if (fresh != (model.pod.*list).end()) compare(own, *fresh);
+    }
+  }
+  return hazard;
+}
+
+// `model` is the workload's template, or without that one of its pods.
+std::string hazard_of_change(const loop::ClusterState& state, const loop::LiveWorkload& workload,
+                             const SnapshotPod& model) {
+  std::string hazard = hazard_of_images(model);
+  for (const loop::PodIndex each : workload.pods) {
+    const loop::LivePod& pod = state.pod(each);
+    if (hazard.empty() && pod.is_active()) hazard = hazard_of_resize(*pod.source, model);
+  }
+  return hazard;
+}
+
 }  // namespace
 
 RestartList list_restarts(const loop::ClusterState& state, const Configuration& today,
@@ -101,6 +146,10 @@ RestartList list_restarts(const loop::ClusterState& state, const Configuration& 
   for (const schedule::NodeState& node : scene.cluster().nodes()) {
     for (const schedule::PodId id : node.pods) bound[&scene.snapshot_cluster().pod(id)] = id;
   }
+  std::map<WorkloadName, const SnapshotPod*> templates;
+  for (const SnapshotPod& pod : scene.snapshot().pods) {
+    if (pod.state == PodState::kTemplate) templates[workload_name(pod)] = &pod;
+  }
   RestartList list;
   for (const loop::WorkloadIndex index : restartable_workloads(state, today)) {
     const loop::LiveWorkload& workload = state.workload(index);
@@ -108,12 +157,13 @@ RestartList list_restarts(const loop::ClusterState& state, const Configuration& 
     const WorkloadName name = owners.owner_of(model);
     ListedWorkload listed{index, workload.facts->title, model.namespace_name,
                           fmt::format("{}/{}", lower_case(name.kind), name.name), &model};
-    listed.is_foreign = workload.pods.empty() || is_provider_namespace(model.namespace_name) ||
-                        !release_of(model).empty();
+    const bool is_managed = is_add_on(model, scene.snapshot());
+    listed.is_foreign = workload.pods.empty() || is_managed || !release_of(model).empty();
     const auto note = [&](std::string hazard) {
       if (listed.hazard.empty()) listed.hazard = std::move(hazard);
     };
     if (is_provider_namespace(model.namespace_name)) note("it is in a namespace of the system");
+    if (is_managed) note("it is an add-on of the provider");
     if (name.kind == "Rollout" || (model.controller && !is_built_in(*model.controller))) {
       note("kubectl cannot restart it");
     }
@@ -134,6 +184,10 @@ RestartList list_restarts(const loop::ClusterState& state, const Configuration& 
     note(hazard_of_rollout(workload, own));
     if (workload.kind == loop::WorkloadKind::kDeployment) {
       note(hazard_of_volumes(model, scene.cluster().volumes()));
+    }
+    if (listed.hazard.empty()) {
+      note(hazard_of_change(state, workload, *templates.try_emplace(name, &model).first->second));
+      listed.only_changes = !listed.hazard.empty();
     }
     list.push_back(std::move(listed));
   }
@@ -171,7 +225,7 @@ std::string restart_list_text(const RestartList& list) {
       left_out += fmt::format("# {}  # {}\n", line, visible_text(each.hazard));
     }
   }
-  std::string text = "# restart.sh restarts these workloads, in this order.\n" + restarted;
+  std::string text = std::string(kRestartListHead) + restarted;
   if (!left_out.empty()) {
     text += "\n# These workloads are left out, each for its reason.\n" + left_out;
   }

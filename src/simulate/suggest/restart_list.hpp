@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <set>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "cluster/scene.hpp"
@@ -26,6 +27,8 @@ struct ListedWorkload {
   std::string hazard{};
   // The new scoring would not place its pods, or a provider manages it. It is not restarted.
   bool is_foreign = false;
+  // The only hazard is that a restart changes its pods, which its owner's rollouts do anyway.
+  bool only_changes = false;
 
   bool is_restarted() const { return hazard.empty() && !is_foreign; }
   bool is_left_out() const { return !hazard.empty() && !is_foreign; }
@@ -47,6 +50,9 @@ RestartList restarts_for(RestartList list, const Candidate& candidate,
 
 // Returns the indices of the workloads that are not restarted.
 std::set<std::uint32_t> spared_workloads(const RestartList& list);
+
+inline constexpr std::string_view kRestartListHead =
+    "# restart.sh restarts these workloads, in this order.\n";
 
 // Returns the text of workloads.txt.
 std::string restart_list_text(const RestartList& list);

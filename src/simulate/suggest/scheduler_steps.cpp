@@ -10,36 +10,50 @@
 namespace tightfit {
 namespace {
 
-ToolCall set_provider_profile(Provider provider, std::string_view profile) {
+// gcloud waits for its update by itself.
+std::vector<ToolCall> set_provider_profile(Provider provider, std::string_view profile) {
   if (provider == Provider::kGke) {
-    return {Tool::kGcloud,
-            {"container", "clusters", "update", "CLUSTER", "--autoscaling-profile",
-             std::string(profile)}};
+    return {{Tool::kGcloud,
+             {"container", "clusters", "update", "CLUSTER", "--location", "LOCATION",
+              "--autoscaling-profile", std::string(profile)}}};
   }
-  return {Tool::kOc,
-          {"patch", "scheduler", "cluster", "--type", "merge", "-p",
-           fmt::format(R"({{"spec":{{"profile":"{}"}}}})", profile)}};
+  return {{Tool::kOc,
+           {"patch", "scheduler", "cluster", "--type", "merge", "-p",
+            fmt::format(R"({{"spec":{{"profile":"{}"}}}})", profile)}},
+          {Tool::kSleep, {"60"}},  // The operator must first notice the change.
+          {Tool::kOc,
+           {"wait", "clusteroperator/kube-scheduler", "--for", "condition=Progressing=False",
+            "--timeout", "30m"}}};
 }
 
 void change_provider_profile(const ProviderRules& rules, Procedure& out) {
   out.change({fmt::format("Let {} pack.", rules.title),
-              {set_provider_profile(rules.provider, rules.packing_profile)}},
+              set_provider_profile(rules.provider, rules.packing_profile)},
              {fmt::format("Give {} its default profile again.", rules.title),
-              {set_provider_profile(rules.provider, rules.default_profile)}});
+              set_provider_profile(rules.provider, rules.default_profile)});
 }
 
 void change_eks_setting(const TodaysScheduler& today, const std::string& file, Procedure& out) {
   const auto set = [](const ToolArgument& setting) {
-    return ToolCall{
-        Tool::kAws,
-        {"eks", "update-cluster-config", "--name", "CLUSTER", "--kube-scheduler-config", setting}};
+    return ToolCall{Tool::kAws,
+                    {"eks", "update-cluster-config", "--name", "CLUSTER", "--region", "REGION",
+                     "--kube-scheduler-config", setting}};
   };
+  // A cluster is also ACTIVE before an update and after a failed one, so only the update tells.
+  const UserStep wait{
+      "Wait for the update: repeat this command until it prints Successful. UPDATE is the id that "
+      "the last command has printed.",
+      {{Tool::kAws,
+        {"eks", "describe-update", "--name", "CLUSTER", "--region", "REGION", "--update-id",
+         "UPDATE", "--query", "update.status"}}}};
   const std::string former = unchanged_candidate(today, Route::kEksSetting).text;
+  out.undo.insert(out.undo.begin(), wait);
   out.change({"Let EKS pack.", {set({ToolArgument::Kind::kContent, file})}},
              {"Give EKS its former scoring strategy.", {set(std::string(trimmed(former, "\n")))}});
+  out.steps.push_back(wait);
 }
 
-void change_aks_object(const Candidate& candidate, const std::string& file, Procedure& out) {
+void write_aks_object(const Candidate& candidate, const std::string& file, Procedure& out) {
   const auto kubectl = [](const char* verb, std::string_view name) {
     return ToolCall{Tool::kKubectl, {verb, "-f", path_argument(name)}};
   };
@@ -55,7 +69,9 @@ void change_aks_object(const Candidate& candidate, const std::string& file, Proc
         {"Apply the former scheduler configuration.", {kubectl("apply", kTodaysAksObject)}});
   }
   out.change(
-      {"Let AKS take a scheduler configuration.", {az("enable")}},
+      {"Let AKS take a scheduler configuration. This needs Azure CLI 2.90, or the extension "
+       "aks-preview.",
+       {az("enable")}},
       {"Turn off scheduler configurations in AKS, unless they were on before.", {az("disable")}});
   // Unlike apply, create never replaces a configuration that we have not seen.
   out.change(
@@ -67,9 +83,19 @@ void change_aks_object(const Candidate& candidate, const std::string& file, Proc
        {kubectl("delete", file)}});
 }
 
+void change_aks_object(const Candidate& candidate, const std::string& file, Procedure& out) {
+  const UserStep wait{
+      "Wait some minutes for AKS to reconfigure its scheduler. We know no command that tells when "
+      "it is done."};
+  out.undo.insert(out.undo.begin(), wait);
+  write_aks_object(candidate, file, out);
+  out.steps.push_back(wait);
+}
+
 void change_scheduler_file(const Candidate& candidate, const std::string& file, Procedure& out) {
-  const UserStep back{fmt::format("Give the scheduler its former configuration{}.",
-                                  candidate.needs_plugin ? " and image" : "")};
+  const UserStep back{
+      fmt::format("Give the scheduler its former configuration{}.",
+                  candidate.needs_plugin ? ", and only then its former image" : "")};
   if (candidate.lines_to_add.empty()) {
     out.steps.push_back({"The new file differs from today's only in the scoring. Check it.",
                          {{Tool::kValidate, {path_argument(file)}}}});

@@ -365,7 +365,7 @@ class Search {
     }
     Scenario scenario = forecasts_.scenario_of(chosen.changes);
     for (const ListedWorkload& each : made_.tried_of(chosen).restarts) {
-      if (!each.hazard.empty()) scenario.spared.insert(each.index);
+      if (!each.hazard.empty() && !each.only_changes) scenario.spared.insert(each.index);
     }
     if (scenario.spared.empty()) return;
     Plan& after = forecasts_.of(scenario, made_.best);

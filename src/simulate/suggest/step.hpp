@@ -17,6 +17,7 @@ enum class Tool : std::uint8_t {
   kOc,
   kHelm,
   kRestarter,  // restart.sh
+  kUnrouter,   // the chart's unroute.sh
   kDump,       // kDumpCommand
   kRecorder,   // kRecordCommand
   // These are commands of tightfit.
@@ -70,6 +71,7 @@ struct UserStep {
   std::vector<ToolCall> calls{};  // none: the user does it by hand
   std::string yaml{};             // the lines that the text says to add
   std::string_view page{};        // the page of the manual that says how; a literal
+  bool is_optional = false;       // a script that takes all steps leaves its calls out
 };
 
 // Both lists are in the order in which the user takes them.

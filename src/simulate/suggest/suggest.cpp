@@ -22,6 +22,7 @@ bool could_have_autoscaler(const Snapshot& snapshot) {
 Scenario scenario_for(const SuggestionInput& input, const SuggestionOptions& options,
                       bool needs_history) {
   Scenario scenario;
+  scenario.pod_stop = options.pod_stop;
   const NodeAutoscaling& autoscaling = options.situation.autoscaling;
   const bool has_no_autoscaler =
       options.has_fixed_nodes ||

@@ -31,6 +31,7 @@ struct SuggestionOptions {
   std::vector<Route> routes{};          // by which the scheduler may change, the least effort first
   std::optional<ClusterTrace> trace{};  // it excludes `has_fixed_nodes`
   std::optional<loop::Millis> rollout_interval{};
+  loop::Millis pod_stop = Scenario().pod_stop;
   bool has_fixed_nodes = false;   // no node autoscaler could be there
   bool loses_empty_dirs = false;  // restarts may
   // The caller wants a configuration, also where no saving can be given.

@@ -112,6 +112,7 @@ Caveats caveats_of_other_schedulers(const Suggestion& suggestion) {
     }
   }
   Caveats caveats;
+  if (pods.empty()) return caveats;
   const Effects effects = pays_despite(suggestion, pods) ? 0 : kAnyEffect;
   for (const SnapshotPod* pod : pods) {
     add_caveats(caveats,

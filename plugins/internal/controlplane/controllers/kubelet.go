@@ -4,6 +4,7 @@ package controllers
 
 import (
 	"context"
+	"time"
 
 	v1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -45,10 +46,17 @@ func (k *kubelet) observe(object any) {
 	switch pod := object.(*v1.Pod); {
 	case pod.Spec.NodeName == "":
 	case pod.DeletionTimestamp != nil:
-		k.queue.AddAfter(transition{cache.MetaObjectToName(pod), pod.UID, true}, k.StopDelay)
+		k.queue.AddAfter(transition{cache.MetaObjectToName(pod), pod.UID, true}, k.StopDelay+sleepBeforeStop(pod))
 	case pod.Status.Phase == v1.PodPending && (k.NeverStarts == nil || !k.NeverStarts(pod)):
 		k.queue.AddAfter(transition{cache.MetaObjectToName(pod), pod.UID, false}, k.StartDelay)
 	}
+}
+
+func sleepBeforeStop(pod *v1.Pod) time.Duration {
+	if hooks := pod.Spec.Containers[0].Lifecycle; hooks != nil && hooks.PreStop != nil && hooks.PreStop.Sleep != nil {
+		return time.Duration(hooks.PreStop.Sleep.Seconds) * time.Second
+	}
+	return 0
 }
 
 func (k *kubelet) start(ctx context.Context) {
