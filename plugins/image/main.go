@@ -6,8 +6,11 @@
 // usage: image check REFERENCE
 //
 //	image push REFERENCE EXECUTABLE [FILE=PLACE...]
+//	image save ARCHIVE REFERENCE EXECUTABLE [FILE=PLACE...]
+//	image join REFERENCE ARCHIVE...
 //
-// check asks the registry whether the user may push. push adds each FILE to the image as PLACE.
+// check asks the registry whether the user may push. push adds each FILE to the image as PLACE. save writes the image
+// as `docker save` does. join pushes such archives of different architectures under one tag.
 package main
 
 import (
@@ -18,6 +21,7 @@ import (
 
 	"github.com/google/go-containerregistry/pkg/authn"
 	"github.com/google/go-containerregistry/pkg/name"
+	v1 "github.com/google/go-containerregistry/pkg/v1"
 	"github.com/google/go-containerregistry/pkg/v1/remote"
 )
 
@@ -29,9 +33,12 @@ func main() {
 }
 
 func run(args []string) error {
+	if len(args) >= 4 && args[0] == "save" {
+		return save(args[1], args[2], args[3], args[4:])
+	}
 	isCheck := len(args) == 2 && args[0] == "check"
-	if !isCheck && (len(args) < 3 || args[0] != "push") {
-		return errors.New("expected check REFERENCE, or push REFERENCE EXECUTABLE [FILE=PLACE...]")
+	if !isCheck && (len(args) < 3 || args[0] != "push" && args[0] != "join") {
+		return errors.New("expected check, push, save or join with their arguments")
 	}
 	// A strict reference names its registry, so a forgotten one never means Docker Hub.
 	tag, err := name.NewTag(args[1], name.StrictValidation)
@@ -44,19 +51,26 @@ func run(args []string) error {
 		}
 		return nil
 	}
+	if args[0] == "join" {
+		return join(tag, args[2:])
+	}
+	return push(tag, args[2], args[3:])
+}
+
+func build(executable string, pairs []string) (v1.Image, error) {
 	files := map[string]string{}
-	for _, each := range args[3:] {
+	for _, each := range pairs {
 		at := strings.LastIndex(each, "=")
 		if at < 0 {
-			return fmt.Errorf("%q is not of the form FILE=PLACE", each)
+			return nil, fmt.Errorf("%q is not of the form FILE=PLACE", each)
 		}
 		files[each[at+1:]] = each[:at]
 	}
-	return push(tag, args[2], files)
+	return schedulerImage(executable, files)
 }
 
-func push(tag name.Tag, executable string, files map[string]string) error {
-	image, err := schedulerImage(executable, files)
+func push(tag name.Tag, executable string, files []string) error {
+	image, err := build(executable, files)
 	if err != nil {
 		return err
 	}

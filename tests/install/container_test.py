@@ -65,10 +65,10 @@ class Images:
         return image
 
 
-def follow(scratch, arguments):
+def follow(scratch, arguments, containerfile=CONTAINERFILE):
     """Executes each line; returns the last image and its entry point."""
     images, image, workdir, entrypoint = Images(scratch), None, "/", None
-    text = re.sub(r"\\\n", "", CONTAINERFILE.read_text())
+    text = re.sub(r"\\\n", "", containerfile.read_text())
     for line in text.splitlines():
         if not line or line.startswith("#"):
             continue
@@ -86,10 +86,13 @@ def follow(scratch, arguments):
             context(image / workdir[1:])
         elif instruction == "COPY" and words[0].startswith("--from="):
             source = images.stages[words[0].removeprefix("--from=")]
-            shutil.copy2(source / words[1][1:], image / words[2][1:])
+            (image / words[-1].rpartition("/")[0][1:]).mkdir(parents=True, exist_ok=True)
+            for file in words[1:-1]:
+                shutil.copy2(source / file[1:], image / words[-1][1:])
         elif instruction == "RUN":
             binds, environment = [], {}
-            if rest.startswith("bash plugins/build.sh "):
+            if rest.startswith("--mount="):  # This machine's caches stand in for the engine's.
+                rest = re.sub(r"--mount=\S+\s+", "", rest)
                 binds = [(go_env(name), path) for name, path in CACHES.items()]
                 environment = {"PATH": "/usr/local/go/bin:/usr/sbin:/usr/bin:/sbin:/bin", "GOTOOLCHAIN": "local",
                                "GOMODCACHE": CACHES["GOMODCACHE"], "GOPROXY": go_env("GOPROXY"),
@@ -99,6 +102,7 @@ def follow(scratch, arguments):
             entrypoint = shlex.join(json.loads(rest))
         else:
             sys.exit(f"container_test: does not know {line}")
+    inside(image, "cd /usr/share/doc/tightfit && test -s LICENSE && test -s NOTICE")
     return image, entrypoint
 
 
@@ -122,6 +126,9 @@ def main():
         for program in (entrypoint, "/bin/kube-scheduler"):  # the second as OpenShift's operator
             inside(image, program + " --help", user=f"--userspec={user}:{user}", stdout=subprocess.DEVNULL)
     print("the image's scheduler starts, as root and as the Deployment's user")
+    with tempfile.TemporaryDirectory(prefix="tightfit-container-") as scratch:
+        image, entrypoint = follow(pathlib.Path(scratch), {}, ROOT / "configs/deploy/autoscaler/Containerfile")
+        inside(image, entrypoint + " --help", stdout=subprocess.DEVNULL)
 
 
 if __name__ == "__main__":
