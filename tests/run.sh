@@ -101,6 +101,7 @@ for step in "${steps[@]}"; do
     instructions) packages+=("${SETUP_COUNTING[@]}") ;;
     emulation) packages+=("${SETUP_EMULATION[@]}") ;;
     pages) packages+=("${SETUP_PAGES[@]}") ;;
+    real-nodes) packages+=(iproute2:ip procps:pgrep curl:curl) ;;
     debian13) packages+=("${SETUP_CHROOT[@]}") ;;
     container | release) packages+=("${SETUP_CONTAINER[@]}" "${SETUP_RELEASE[@]}") ;;
   esac
@@ -146,7 +147,7 @@ progress_child=""
 summary="$(for step in "${steps[@]}"; do
   [[ ! -e "$step.log" ]] || awk -v step="$step" '
     match($0, /out of [0-9]+$/) { total += substr($0, RSTART + 7) }
-    /^[0-9]+ (passed|failed)/ { total += $1 + ($4 ~ /^passed/ ? $3 : 0) - (step != "limits" && step != "docs") }
+    /^[0-9]+ (passed|failed)/ { total += $1 + ($4 ~ /^passed/ ? $3 : 0) - (step !~ /^(limits|docs|real-nodes)$/) }
     /^ *--- (PASS|FAIL): / { total++ }
     /^upstream tests: [0-9]+ of [0-9]+/ { total += $5 }
     /^ *--- SKIP: | \(Skipped\)$/ { print step ": skipped " $3 }

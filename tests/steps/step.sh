@@ -85,6 +85,8 @@ run() {
     helm) PATH="$PATH:$root/build/tools" go test -C tests/helm -vet=off -count=1 -v ./... ;;
     subproject) tests/install/subproject_test.sh ;;
     go-module) tests/install/go_module_test.sh ;;
+    real-nodes) tests/real_nodes/run.sh ;;
+    operators) tests/install/go_module_test.sh --operators ;;
     docs)
       version="$(plugins/kubernetes-version.sh)"
       go build -C plugins -ldflags "-w $version" -o bin/ ./cmd/tightfit-scheduler ./cmd/tightfit-autoscaler
@@ -159,7 +161,7 @@ set +e
 status="$?"
 # User and system time of all processes of the step, for the summary of tests/run.sh.
 LC_ALL=C times >"${log%.log}.times"
-if [[ "$status" -ne 0 ]]; then
+if [[ "$status" -ne 0 && "$status" -ne 77 ]]; then
   grep -E '^ *--- FAIL|\*\*\*(Failed|Timeout|Exception)' "$log" | head -n 20
   tail -n 40 "$log"
   echo "whole log: $log"

@@ -6,14 +6,14 @@
 #   NEEDS   steps that are added to the run and must pass first
 #   AFTER   steps that come first if they run at all
 #   BUILDS  folders of build/ that no other step may build in at the same time
-# Among the steps that are ready, the one listed first starts first.
+# Among the steps that are ready, the one listed first starts first. One that exits with 77 counts as skipped.
 set(priority 1000)
 macro(step name set description)
   cmake_parse_arguments(step "" "" "NEEDS;AFTER;BUILDS" ${ARGN})
   math(EXPR priority "${priority} - 1")
   list(APPEND earlier ${name})
   add_test(${name} "${CMAKE_CURRENT_LIST_DIR}/step.sh" ${name})
-  set_tests_properties(${name} PROPERTIES COST ${priority} FIXTURES_SETUP ${name}
+  set_tests_properties(${name} PROPERTIES SKIP_RETURN_CODE 77 COST ${priority} FIXTURES_SETUP ${name}
     FIXTURES_REQUIRED "${step_NEEDS}" DEPENDS "${step_AFTER}" RESOURCE_LOCK "${step_BUILDS}")
 endmacro()
 
@@ -25,7 +25,7 @@ step(build default "the optimized libraries and command line" AFTER core style B
 step(e2e-short default "scheduler, autoscaler and drain on a control plane" NEEDS build AFTER vet)
 step(cpp default "C++ and command line: unit, golden, ABI, fuzz replay" AFTER core build BUILDS release)
 step(go default "unit tests in Go" NEEDS build AFTER vet)
-step(api default "exported Go names of the releases (apidiff)" AFTER vet)
+step(api default "exported Go names and example programs of the releases" NEEDS build AFTER vet)
 step(upstream default "upstream's own tests, with our plugins" NEEDS build AFTER vet)
 step(helm default "the chart, its alerts and its dashboard" NEEDS build AFTER vet)
 step(docs default "the commands that the pages show" NEEDS build core AFTER vet cpp BUILDS release)
@@ -43,7 +43,9 @@ step(tsan all "C++ with threads, under the thread sanitizer")
 step(analyzer all "clang's static analyzer on new files")
 step(patches all "no newer patch of Kubernetes is out")
 step(minors all "the plugin with other minors of Kubernetes" NEEDS build AFTER vet)
+step(operators all "go-module, with controller-runtime 0.22 and 0.23 compiled" AFTER vet go-module)
 step(e2e-long all "failures, Helm and our image, schedulers of other modules" NEEDS build AFTER vet)
+step(real-nodes all "the image, the chart and its scripts under real kubelets" NEEDS build AFTER vet e2e-long)
 step(mutation all "upstream's tests must notice planted faults" NEEDS build AFTER vet upstream)
 step(core-mutation all "the scorer's unit tests must notice each changed operator")
 step(coverage all "lines and branches of the library that tests reach")
