@@ -26,7 +26,7 @@ func TestEachPodHasItsOwnConfiguration(t *testing.T) {
 
 func TestAnOlderImageGetsWhatItReads(t *testing.T) {
 	for _, policy := range []string{"best-fit", "pack-gpus", "pack-gpus-spread-cpu", "pack-jobs", "pack-nodes-scale-in"} {
-		for tag, suffix := range map[string]string{"0.2.0-k8s1.37": "-0.2", "0.3.0-k8s1.35": "-0.3", "v0.3.0": "-0.3", "0.1.0": "-0.2", "0.3.7": "", "mine": ""} {
+		for tag, suffix := range map[string]string{"0.2.0-k8s1.37": "-0.2", "0.3.0-k8s1.35": "-0.3", "v0.3.0": "-0.3", "0.1.0-arm64": "-0.2", "0.3.7": "", "mine": ""} {
 			if policy == "pack-jobs" || policy == "pack-nodes-scale-in" {
 				suffix = ""
 			}

@@ -52,7 +52,7 @@
 {{- /* The release, such as 0.3, if image.tag shows one that is older than this chart. 0.1 has the policies of 0.2. */ -}}
 {{- define "tightfit.olderRelease" -}}
 {{- $tag := .Values.image.tag | default "" | trimPrefix "v" -}}
-{{- if and (not (include "tightfit.isStock" .)) (regexMatch `^0\.[123]\.([0-9]+-k8s|0$)` $tag) }}{{ trunc 3 $tag | replace "0.1" "0.2" }}{{ end -}}
+{{- if and (not (include "tightfit.isStock" .)) (regexMatch `^0\.[123](\.[0-9]+-k8s|(\.0)?($|[-@]))` $tag) }}{{ trunc 3 $tag | replace "0.1" "0.2" }}{{ end -}}
 {{- end }}
 
 {{- /* `policy`, or with an older image the newest form of that policy which the image reads. */ -}}
