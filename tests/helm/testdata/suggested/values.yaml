@@ -4,6 +4,7 @@ stockImage:
   enabled: true
 routing:
   pods: all
+  daemonSets: true
 clusterSize:
   nodes: 8
   pods: 24
