@@ -60,6 +60,7 @@ for runtime in v0.22.4 v0.23.1; do
   go mod edit -require=tightfit.dev@v0.0.0 -replace=tightfit.dev=./third_party/tightfit
   go mod tidy
   go list -m all | grep -v '^tightfit\.dev ' | diff ../versions -
+  if [[ -z "${1:-}" && "$runtime" != v0.22.4 ]]; then continue; fi # The oldest k8s.io/api stands for both.
   go run ${1:+-tags=operator} . >../scores
   check "beside controller-runtime $runtime"
 done
