@@ -453,6 +453,7 @@ class Scorer {
   // if there is none.
   [[nodiscard]] Scorer for_cluster(const std::vector<Node>& nodes) const;
   // The same for nodes by name, such as those of Manifests.
+  // NOLINTNEXTLINE(readability-redundant-typename): C++17 needs it.
   template <typename Map, typename = typename Map::mapped_type>
   [[nodiscard]] Scorer for_cluster(const Map& nodes) const {
     std::vector<Node> list;

@@ -31,8 +31,9 @@ bool begins_with(const std::filesystem::path& file, std::string_view head) {
 void withdraw_earlier_run(const std::filesystem::path& folder, NamedTexts& texts) {
   const auto withdraw = [&](const std::string& name, std::string_view head, const char* note) {
     const bool is_written = std::ranges::count(texts, name, &NamedTexts::value_type::first) > 0;
-    if (!is_written && begins_with(folder / name, head))
+    if (!is_written && begins_with(folder / name, head)) {
       texts.emplace_back(name, std::string(head) + note);
+    }
   };
   withdraw(std::string(kStepsFile), kStepsHead,
            "\nThe last answer has no steps. The other files here are of an earlier run, so do\nnot "
@@ -43,8 +44,9 @@ void withdraw_earlier_run(const std::filesystem::path& folder, NamedTexts& texts
   for (std::filesystem::directory_iterator each(folder, failure), end; each != end;
        each.increment(failure)) {
     const std::filesystem::path name = each->path().filename();
-    if (name.string().starts_with("option-"))
+    if (name.string().starts_with("option-")) {
       withdraw(name / kRestartList, kRestartListHead, kNoRestart);
+    }
   }
 }
 
@@ -70,8 +72,9 @@ std::string keep_and_write(const SuggestView& view, const std::filesystem::path&
     if (!problem.empty() || !std::filesystem::is_regular_file(file, failure)) continue;
     std::filesystem::create_directories((copies / name).parent_path(), failure);
     if (!failure) std::filesystem::copy_file(file, copies / name, failure);
-    if (failure)
+    if (failure) {
       problem = fmt::format("cannot keep a copy of {}: {}", file.string(), failure.message());
+    }
   }
   if (problem.empty()) problem = write_files(view.folder, texts);
   if (!problem.empty()) {

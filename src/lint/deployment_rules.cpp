@@ -57,8 +57,9 @@ void lint_kubeconfig(const RuleInput& input, const EmbeddedConfig* embedded) {
   }
   const Installer* const named = std::ranges::find(kInstallers, path->text, &Installer::kubeconfig);
   // A redacted snapshot has only the minor, so it shows no installer.
-  if (std::ranges::count(version, '.') < 2 || named == std::end(kInstallers) || named == &own)
+  if (std::ranges::count(version, '.') < 2 || named == std::end(kInstallers) || named == &own) {
     return;
+  }
   input.problems.add(rules::kForeignKubeconfig, path->offset, "clientConnection.kubeconfig",
                      fmt::format("this is the path of {}, but the nodes run {}, and the scheduler "
                                  "does not start without the file; {} has it at {}",

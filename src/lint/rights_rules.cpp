@@ -82,8 +82,9 @@ class SchedulerManifests {
     for (const Value* object : objects_) {
       const Value& pod = below(object, {"spec", "template", "spec"});
       for (const Value* volume : below(&pod, {"volumes"}).items) {
-        if (!name.empty() && below(volume, {"configMap", "name"}).text == name)
+        if (!name.empty() && below(volume, {"configMap", "name"}).text == name) {
           return below(&pod, {"serviceAccountName"}).text;
+        }
       }
     }
     return "";
@@ -96,8 +97,9 @@ class SchedulerManifests {
     for (const Value* object : objects_) {
       if (!below(object, {"kind"}).text.ends_with(kind_ends_with)) continue;
       for (const Value* subject : below(object, {"subjects"}).items) {
-        if (below(subject, {"name"}).text == account || below(subject, {"kind"}).text == "Group")
+        if (below(subject, {"name"}).text == account || below(subject, {"kind"}).text == "Group") {
           roles.push_back(below(object, {"roleRef", "name"}).text);
+        }
       }
     }
     return roles;
@@ -113,13 +115,15 @@ class SchedulerManifests {
           below(object, {"metadata", "name"}).text != role) {
         continue;
       }
-      if (object->find("aggregationRule") != nullptr || role_grants(object, right, verb))
+      if (object->find("aggregationRule") != nullptr || role_grants(object, right, verb)) {
         return true;
+      }
       is_shown = true;
     }
     if (role == "system:kube-scheduler") return !is_class && right.name.empty();
-    if (role == "system:volume-scheduler")
+    if (role == "system:volume-scheduler") {
       return is_class || right.resource.starts_with("persistentvolume");
+    }
     return !is_shown && role != "system:auth-delegator" &&
            role != "extension-apiserver-authentication-reader";
   }
@@ -136,8 +140,9 @@ void lint_lease_right(const RuleInput& input, const SchedulerManifests& manifest
   const Value& lease = below(input.root(), {"leaderElection", "resourceName"});
   const Value& elects = below(input.root(), {"leaderElection", "leaderElect"});
   if (lease.text.empty() || lease.text == "kube-scheduler" ||
-      (elects.kind == ValueKind::kBool && !elects.boolean))
+      (elects.kind == ValueKind::kBool && !elects.boolean)) {
     return;
+  }
   const std::vector<std::string> roles = manifests.roles_of(account, "RoleBinding");
   const auto may = [&](std::string_view verb) {
     return std::ranges::any_of(roles, [&](const std::string& role) {
@@ -157,8 +162,9 @@ void lint_lease_right(const RuleInput& input, const SchedulerManifests& manifest
 void lint_rights(const RuleInput& input, const EmbeddedConfig& embedded, std::string_view file) {
   // With a kubeconfig the scheduler does not act as its service account.
   if (file.find("ClusterRoleBinding") == file.npos ||
-      !below(input.root(), {"clientConnection", "kubeconfig"}).text.empty())
+      !below(input.root(), {"clientConnection", "kubeconfig"}).text.empty()) {
     return;
+  }
   const SchedulerManifests manifests(file, embedded.offsets[embedded.offsets.size() / 2]);
   const std::string account = manifests.account();
   const std::vector<std::string> roles = manifests.roles_of(account, "ClusterRoleBinding");

@@ -71,8 +71,9 @@ extern "C" tightfit_status tightfit_go_read_tree(tightfit_semantics semantics, c
       return invalid_argument(error, read.status().message);
     }
     for (auto& pod : read.value().pods) *out_pod = new tightfit_pod{.pod = std::move(pod)};
-    for (auto& each : read.value().nodes)
+    for (auto& each : read.value().nodes) {
       *out_node = new tightfit_node{.node = std::move(each.node)};
+    }
     return TIGHTFIT_OK;
   });
 }

@@ -22,7 +22,7 @@ void load_in_c(const char* config, const char* manifests) {
   must(tightfit_manifests_new(0, manifests, strlen(manifests), 0, &objects, NULL, NULL));
 }
 
-static table_answer rank(table_step step, const tightfit_pod* pod) {
+static TableAnswer rank(TableStep step, const tightfit_pod* pod) {
   const size_t rows = tightfit_nodes_count(table);
   tightfit_row_replicas replicas[kNames];
   for (size_t row = 0; row < rows; row++) {
@@ -33,7 +33,7 @@ static table_answer rank(table_step step, const tightfit_pod* pod) {
   must(step.kind == kRank ? tightfit_nodes_rank(table, pod, ranked, step.most, &count, NULL)
                           : tightfit_nodes_rank_replica(table, pod, replicas, rows, NULL, 0, ranked,
                                                         step.most, &count, NULL));
-  table_answer answer = {.count = (int)count, .left_out = tightfit_nodes_left_out(table, pod)};
+  TableAnswer answer = {.count = (int)count, .left_out = tightfit_nodes_left_out(table, pod)};
   for (size_t i = 0; i < count; i++) {
     answer.names[i] = names[ranked[i].row];
     answer.scores[i] = ranked[i].score;
@@ -41,7 +41,7 @@ static table_answer rank(table_step step, const tightfit_pod* pod) {
   return answer;
 }
 
-static void change(table_step step, const tightfit_pod* pod) {
+static void change(TableStep step, const tightfit_pod* pod) {
   size_t row = 0;
   while (row < tightfit_nodes_count(table) && names[row] != step.name) row++;
   if (step.kind == kRemoveNode) {
@@ -60,8 +60,8 @@ static void change(table_step step, const tightfit_pod* pod) {
   names[row] = step.name;
 }
 
-table_answer step_in_c(table_step step) {
-  table_answer answer = {0};
+TableAnswer step_in_c(TableStep step) {
+  TableAnswer answer = {0};
   tightfit_pod* pod = NULL;
   if (step.kind >= kAddPod) must(tightfit_manifests_pod(objects, step.object, &pod, NULL));
   if (step.kind == kClear) {

@@ -8,7 +8,7 @@ namespace {
 std::unique_ptr<tightfit::Manifests> objects;
 std::unique_ptr<tightfit::NodeTable> table;
 
-table_answer rank(const table_step& step, const tightfit::Pod& pod) {
+TableAnswer rank(const TableStep& step, const tightfit::Pod& pod) {
   tightfit::Replicas replicas;
   for (const std::string& name : table->names()) {
     replicas.on_node[name] = step.replicas[name[0] - '0'];
@@ -20,7 +20,7 @@ table_answer rank(const table_step& step, const tightfit::Pod& pod) {
   } else if (const auto best = is_told ? table->best(pod, replicas) : table->best(pod)) {
     ranked = {*best};
   }
-  table_answer answer{0, {}, {}, table->left_out(pod)};
+  TableAnswer answer{0, {}, {}, table->left_out(pod)};
   for (const auto& [name, score] : ranked) {
     answer.names[answer.count] = name[0] - '0';
     answer.scores[answer.count++] = score;
@@ -35,7 +35,7 @@ void load_in_cpp(const char* config, const char* manifests) {
   table = std::make_unique<tightfit::NodeTable>(tightfit::Scorer::from_text(config));
 }
 
-table_answer step_in_cpp(table_step step) {
+TableAnswer step_in_cpp(TableStep step) {
   const std::string name = std::to_string(step.name);
   const tightfit::Pod& pod = objects->pods.at(step.object).pod;
   if (step.kind == kClear) *table = tightfit::NodeTable(table->scorer());
@@ -45,5 +45,5 @@ table_answer step_in_cpp(table_step step) {
   if (step.kind == kRemoveNode) table->erase(name);
   if (step.kind == kAddPod) table->add_pod(name, pod);
   if (step.kind == kRemovePod && !table->remove_pod(name, pod)) std::abort();
-  return step.kind >= kRank ? rank(step, pod) : table_answer{};
+  return step.kind >= kRank ? rank(step, pod) : TableAnswer{};
 }

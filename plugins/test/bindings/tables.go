@@ -29,13 +29,13 @@ const (
 	RankReplica = C.kRankReplica
 )
 
-// Step is a table_step.
+// Step is a TableStep.
 type Step struct {
 	Kind, Name, Object, Most int
 	Replicas                 map[string]int
 }
 
-// Answer is a table_answer.
+// Answer is a TableAnswer.
 type Answer struct {
 	Ranked  []scoring.NodeScore
 	LeftOut scoring.Parts
@@ -50,14 +50,14 @@ func Load(config, manifests []byte) {
 
 // Take lets both sides take the step.
 func (s Step) Take() (inC, inCpp Answer) {
-	step := C.table_step{kind: C.int(s.Kind), name: C.int(s.Name), object: C.int(s.Object), most: C.int(s.Most)}
+	step := C.TableStep{kind: C.int(s.Kind), name: C.int(s.Name), object: C.int(s.Object), most: C.int(s.Most)}
 	for name, count := range s.Replicas {
 		step.replicas[name[0]-'0'] = C.int(count)
 	}
 	return answerOf(C.step_in_c(step)), answerOf(C.step_in_cpp(step))
 }
 
-func answerOf(from C.table_answer) Answer {
+func answerOf(from C.TableAnswer) Answer {
 	answer := Answer{LeftOut: scoring.Parts(from.left_out)}
 	for i := range from.count {
 		answer.Ranked = append(answer.Ranked, scoring.NodeScore{Name: strconv.Itoa(int(from.names[i])), Score: int64(from.scores[i])})

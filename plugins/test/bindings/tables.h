@@ -10,25 +10,25 @@ extern "C" {
 enum { kNames = 8 }; /* The nodes of a table are named from "0" to "7". */
 enum { kClear, kSetNode, kRemoveNode, kAddPod, kRemovePod, kRank, kRankReplica };
 
-typedef struct table_step {
+typedef struct TableStep {
   int kind;
   int name;
   int object;           /* the index of a node or a pod in the manifests */
   int most;             /* the length of a ranking: 1 or kNames */
   int replicas[kNames]; /* by name, for kRankReplica */
-} table_step;
+} TableStep;
 
-typedef struct table_answer {
+typedef struct TableAnswer {
   int count;
   int names[kNames];
   int scores[kNames];
   unsigned left_out;
-} table_answer;
+} TableAnswer;
 
 void load_in_c(const char* config, const char* manifests);
 void load_in_cpp(const char* config, const char* manifests);
-table_answer step_in_c(table_step step);
-table_answer step_in_cpp(table_step step);
+TableAnswer step_in_c(TableStep step);
+TableAnswer step_in_cpp(TableStep step);
 
 #ifdef __cplusplus
 }

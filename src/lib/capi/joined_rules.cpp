@@ -33,8 +33,9 @@ std::optional<Policy> joined_columns(const schedule::Profile& profile) {
     const Policy& policy = numbered_policy(profile, number);
     for (const ResourceSpec& resource : policy.resources) {
       if (lacks(resource.name)) columns.resources.emplace_back().name = resource.name;
-      if (columns.resources.size() > kMaxResources || is_narrowed(resource, policy))
+      if (columns.resources.size() > kMaxResources || is_narrowed(resource, policy)) {
         return std::nullopt;
+      }
     }
   }
   for (const auto& [pods, policy] : profile.fit_rules) {

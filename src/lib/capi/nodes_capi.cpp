@@ -45,8 +45,9 @@ std::size_t rank_rows(const NodeSet& nodes, const SinglePod& pod, const PlacedRe
   const Preferences preferences(nodes, pod, wants, replicas);
   std::size_t count = 0;
   if (preferences.can_change_scores()) {
-    for (const auto [row, score] : preferences.first(out.size(), plain))
+    for (const auto [row, score] : preferences.first(out.size(), plain)) {
       out[count++] = {row, score};
+    }
   } else if (out.size() > 1) {
     for (const auto [row, score] : plain.first(out.size())) out[count++] = {row, score};
   } else if (const auto best = plain.best()) {

@@ -16,8 +16,9 @@ NodeSet::NodeSet(std::shared_ptr<const schedule::Profile> as_read, bool is_clust
     const std::vector<ResourceSpec>& resources = numbered_policy(profile_, number).resources;
     tables_.emplace_back(resources.size());
     for (std::size_t i = 0; is_cluster && i < resources.size(); ++i) {
-      if (depends_on_cluster(resources[i], profile_.ignores_absent))
+      if (depends_on_cluster(resources[i], profile_.ignores_absent)) {
         followed_.push_back({number, i});
+      }
     }
   }
   domains_.emplace_back(kZoneTopology);

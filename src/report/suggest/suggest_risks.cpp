@@ -78,13 +78,15 @@ void add_risks_of_steps(const SuggestView& view, const Option& option,
     all.emplace_back(kRiskOfTwoSchedulers);
   }
   if (view.period() ||
-      std::ranges::count(view.question.flags, "--pod-stop", &AskedQuestion::Flag::name) > 0)
+      std::ranges::count(view.question.flags, "--pod-stop", &AskedQuestion::Flag::name) > 0) {
     return;
+  }
   constexpr std::int64_t kLongGraceSeconds = 120;
   std::vector<std::string> slow;
   for (const ListedWorkload& each : view.tried(option).restarts) {
-    if (each.is_restarted() && each.pod->grace_seconds > kLongGraceSeconds)
+    if (each.is_restarted() && each.pod->grace_seconds > kLongGraceSeconds) {
       slow.push_back(each.title);
+    }
   }
   if (slow.empty()) return;
   all.push_back(

@@ -94,8 +94,9 @@ void add_routes(const Suggestion& suggestion, Advice& advice) {
       if (made.chart) all = {kChart, kOwnScheduler};
       // One scheduler cannot collide with itself. Whoever passes its file can also change its
       // image.
-      if (cluster.today.has_file() || !suggestion.tried_of(option).candidate.needs_plugin)
+      if (cluster.today.has_file() || !suggestion.tried_of(option).candidate.needs_plugin) {
         std::ranges::reverse(all);
+      }
     }
     for (const AdvisedRoute::Means means : all) {
       AdvisedRoute& route = advice.routes.emplace_back(AdvisedRoute{place, means, subfolder});

@@ -84,8 +84,9 @@ void add_comparison(const StepContext& context, Procedure& out) {
 // With a node autoscaler the workloads roll out by themselves, and a new pod may wait for its node.
 UserStep restarts(const StepContext& context, std::string text, std::vector<ToolArgument> flags) {
   const std::optional<ForecastSpan>& period = context.suggestion.period;
-  if (period)
+  if (period) {
     flags.insert(flags.end(), {"--pending", std::to_string(2 * period->boot / loop::kSecond)});
+  }
   return {.text = std::move(text),
           .calls = {{Tool::kRestarter, std::move(flags)}},
           .is_optional = period.has_value()};
