@@ -161,7 +161,7 @@ set +e
 status="$?"
 # User and system time of all processes of the step, for the summary of tests/run.sh.
 LC_ALL=C times >"${log%.log}.times"
-if [[ "$status" -ne 0 && "$status" -ne 77 ]]; then
+if [[ "$status" -ne 0 && "$1/$status" != real-nodes/77 ]]; then
   grep -E '^ *--- FAIL|\*\*\*(Failed|Timeout|Exception)' "$log" | head -n 20
   tail -n 40 "$log"
   echo "whole log: $log"

@@ -6,14 +6,14 @@
 #   NEEDS   steps that are added to the run and must pass first
 #   AFTER   steps that come first if they run at all
 #   BUILDS  folders of build/ that no other step may build in at the same time
-# Among the steps that are ready, the one listed first starts first. One that exits with 77 counts as skipped.
+# Among the steps that are ready, the one listed first starts first.
 set(priority 1000)
 macro(step name set description)
   cmake_parse_arguments(step "" "" "NEEDS;AFTER;BUILDS" ${ARGN})
   math(EXPR priority "${priority} - 1")
   list(APPEND earlier ${name})
   add_test(${name} "${CMAKE_CURRENT_LIST_DIR}/step.sh" ${name})
-  set_tests_properties(${name} PROPERTIES SKIP_RETURN_CODE 77 COST ${priority} FIXTURES_SETUP ${name}
+  set_tests_properties(${name} PROPERTIES COST ${priority} FIXTURES_SETUP ${name}
     FIXTURES_REQUIRED "${step_NEEDS}" DEPENDS "${step_AFTER}" RESOURCE_LOCK "${step_BUILDS}")
 endmacro()
 
@@ -46,6 +46,8 @@ step(minors all "the plugin with other minors of Kubernetes" NEEDS build AFTER v
 step(operators all "go-module, with controller-runtime 0.22 and 0.23 compiled" AFTER vet go-module)
 step(e2e-long all "failures, Helm and our image, schedulers of other modules" NEEDS build AFTER vet)
 step(real-nodes all "the image, the chart and its scripts under real kubelets" NEEDS build AFTER vet e2e-long)
+# Only this step may skip itself, because programs such as curl fail with 77.
+set_tests_properties(real-nodes PROPERTIES SKIP_RETURN_CODE 77)
 step(mutation all "upstream's tests must notice planted faults" NEEDS build AFTER vet upstream)
 step(core-mutation all "the scorer's unit tests must notice each changed operator")
 step(coverage all "lines and branches of the library that tests reach")
