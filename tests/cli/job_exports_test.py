@@ -160,6 +160,28 @@ class Exports(unittest.TestCase):
             with self.subTest(cause):
                 self.assertRegex(simulate(text, "--duration=1m").stderr, r"(error: jobs:\d+:|not sure:).*" + cause)
 
+    def test_the_full_export_of_slurm_has_its_gpus_and_nodes(self):
+        def outcome(text):
+            done = simulate(text)
+            self.assertEqual(done.returncode, 0, done.stderr)
+            return json.loads(done.stdout)["outcome"]["median"]
+        heading = "JobID|Start|Elapsed|ReqCPUS|ReqMem|NNodes|AllocNodes|AllocTRES\n"
+        for slurm, plain in {
+            "6|12G|3|3|cpu=6,mem=12G,node=3": "2,4Gi,,3",
+            "6|4Gn|3|3|cpu=6,mem=12G,node=3": "2,4Gi,,3",
+            "2|2G|2|2|cpu=2,gres/gpu:a100=4,gres/gpu=4": "1,1Gi,2,2",
+            "1|1G|1|1|cpu=1,gres/gpu:a100=1": "1,1Gi,1,1",
+        }.items():
+            with self.subTest(slurm):
+                self.assertEqual(
+                    outcome(f"{heading}7|2026-11-30T05:01:00|01:00:00|{slurm}\n"),
+                    outcome(f"name,start,duration,cpu,memory,gpu,count\n7,2026-11-30T05:01:00,1h,{plain}\n"),
+                )
+
+    def test_a_row_that_stands_twice_is_doubted(self):
+        clean = (EXAMPLE / "jobs.csv").read_text()
+        self.assertRegex(simulate(clean + clean.partition("\n")[2], "--duration=1m").stderr, "not sure:.*repeat")
+
     def test_a_stuck_job_does_not_prolong_the_run(self):
         clean = (EXAMPLE / "jobs.csv").read_text()
         stuck = clean + "stuck,2026-11-30T05:00:00Z,300d,1,1Gi,1\n"

@@ -113,6 +113,13 @@ std::vector<std::string> history_doubts(const JobHistory& history) {
         "duration; name its unit as in \"duration (min)\", or remove that column",
         history.contradictions, counted(jobs, "row"), history.first_contradiction));
   }
+  if (50 * history.repeats > jobs) {
+    doubts.push_back(
+        fmt::format("an earlier row is repeated in {} of {}, first in line {}, and each counts as "
+                    "a job; remove "
+                    "the repeats, or give the jobs different names",
+                    history.repeats, counted(jobs, "row"), history.first_repeat));
+  }
   if (history.shows_no_change) {
     doubts.emplace_back(
         "the file shows no pod start or end, so it is a list of pods and no recording; the jobs "

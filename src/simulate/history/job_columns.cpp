@@ -50,7 +50,8 @@ constexpr Spelling kJobHeadings[] = {
     {"count",
      " parallelism pods podcount numpods replicas instances workers executors numexecutors "
      "executorinstances sparkexecutorinstances "},
-    {"nodes", " nnodes allocnodes "},
+    {"nodes", " nnodes "},
+    {"nodes", " allocnodes "},
     {"nodeSelector", " nodeselector "},
     {"evictable", " evictable safetoevict "},
     {"cpu", " cpu cpurequest "},
@@ -58,8 +59,9 @@ constexpr Spelling kJobHeadings[] = {
      " cpurequests cpureq requestedcpu requestedcpus requestcpu requestcpus requestscpu "
      "resourcesrequestscpu reqcpu reqcpus "},
     {"cpu",
-     " cpus vcpu vcpus cores vcores ncpu ncpus numcpu numcpus cpucount alloccpus executorcores "
+     " cpus vcpu vcpus cores vcores ncpu ncpus numcpu numcpus cpucount executorcores "
      "sparkexecutorcores "},
+    {"cpu", " alloccpus "},
     {"memory", " memory memoryrequest "},
     {"memory",
      " memoryrequests memoryreq memrequest memrequests memreq requestedmemory requestmemory "
@@ -67,7 +69,9 @@ constexpr Spelling kJobHeadings[] = {
     {"memory", " mem ram executormemory sparkexecutormemory "},
     {"ephemeral-storage", " ephemeralstorage "},
     {"nvidia.com/gpu", " gpu gpus "},
-    {"nvidia.com/gpu", " gpurequest gpurequests requestedgpus gpucount ngpus numgpu numgpus "}};
+    {"nvidia.com/gpu", " gpurequest gpurequests requestedgpus gpucount ngpus numgpu numgpus "},
+    {"nvidia.com/gpu", " alloctres "},
+    {"nvidia.com/gpu", " reqtres "}};
 
 // If no column is read as the first, one that has the second in its heading may be meant.
 constexpr Spelling kLookalikes[] = {{"cpu", "cpu"},
@@ -162,6 +166,10 @@ class ColumnFinder {
     for (const JobHeading& each : found_) {
       if (can_be_requested(each.column) && &each == best(each.column)) add_request(each);
     }
+    // Only sacct writes such a list, so the other columns have its meaning too.
+    columns_.has_totals = columns_.nodes && !columns_.count &&
+                          std::ranges::any_of(columns_.requests, &RequestColumn::is_list);
+    if (columns_.has_totals) columns_.count = columns_.nodes;
     for (const auto& [column, part] : kLookalikes) {
       for (std::size_t place = 0; best(column) == nullptr && place < heading_.size(); ++place) {
         ReadColumn& each = columns_.all[place];
@@ -278,7 +286,8 @@ class ColumnFinder {
     }
     const std::string word = bare_word(heading_[own.place].text);
     columns_.requests.push_back({own.place, std::string(own.column), std::string(unit->first),
-                                 word == "reqmem" || word.ends_with("executormemory")});
+                                 word == "reqmem" || word.ends_with("executormemory"),
+                                 word.ends_with("tres")});
   }
 
   const TableRow& heading_;
@@ -312,6 +321,21 @@ std::string with_quantity_suffix(std::string_view amount, bool is_binary) {
   // "M" and "m" are Kubernetes' own, and differ.
   const Spelling* const suffix = unit.size() > 1 ? find_spelling(kAmountUnits, unit) : nullptr;
   return suffix != nullptr ? number + std::string(suffix->first) : std::string(amount);
+}
+
+std::string gpus_in_list(std::string_view list) {
+  double of_types = 0;
+  while (!list.empty()) {
+    const std::string_view entry = list.substr(0, list.find(','));
+    list.remove_prefix(std::min(list.size(), entry.size() + 1));
+    const std::string_view amount = entry.substr(entry.find('=') + 1);
+    if (entry.starts_with("gres/gpu=")) return std::string(amount);
+    if (!entry.starts_with("gres/gpu:")) continue;
+    const std::optional<double> count = parse_real(amount);
+    if (!count || *count < 0) return std::string(amount);
+    of_types += *count;
+  }
+  return of_types > 0 ? std::to_string(of_types) : "";
 }
 
 Result<JobColumns, TableCell> find_job_columns(const TableRow& heading, const TableRow& first) {

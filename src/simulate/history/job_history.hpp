@@ -47,6 +47,8 @@ struct JobHistory {
   std::vector<ReadColumn> columns;
   std::int64_t contradictions = 0;  // rows whose duration is far from the time up to their end
   std::uint32_t first_contradiction = 0;  // its line
+  std::int64_t repeats = 0;               // rows that equal an earlier one in every cell
+  std::uint32_t first_repeat = 0;         // its line
   // Only of a recording.
   bool shows_no_change = false;  // no pod was seen before and after its start or its end
   std::int64_t cut_objects = 0;  // that are left out, because they were not written whole

@@ -101,6 +101,13 @@ void tolerate_selected_nodes(const Snapshot& snapshot, SnapshotPod& pod) {
   }
 }
 
+// Rounds up, because a pod cannot have a part of a device.
+Quantity share_of_request(const Quantity& total, std::string_view resource, std::uint32_t sharers) {
+  const bool is_cpu = resource == kCpu;
+  const std::int64_t amount = is_cpu ? total.milli_value() : total.value();
+  return Quantity::of(amount / sharers + (amount % sharers > 0 ? 1 : 0), is_cpu ? -3 : 0);
+}
+
 // Refers to its arguments. The functions that read a cell report a bad one, and return nothing.
 class JobTableReader {
  public:
@@ -131,6 +138,7 @@ class JobTableReader {
       }
     }
     if (findings_.empty() && history_.empty()) findings_.push_back({{file_, 1, 1}, "has no jobs"});
+    count_repeats();
     return std::move(findings_);
   }
 
@@ -190,7 +198,7 @@ class JobTableReader {
 
   void read_rows(TableText& table) {
     while (!has_stopped()) {
-      const TableRow row = table.next();
+      TableRow row = table.next();
       if (table.broken()) stop(*table.broken(), "a quoted cell does not end");
       if (row.empty() || is_stopped_) return;
       if (is_comment(row)) continue;
@@ -205,21 +213,43 @@ class JobTableReader {
     }
   }
 
-  void read_row(const TableText& table, const TableRow& row) {
+  void read_row(const TableText& table, TableRow& row) {
     const Result<JobTimes::Span, TableCell> span = times_->read(table, row);
     // Joined exports repeat their heading.
     if ((!span.ok() && is_job_heading(row)) || !is_one_job(row) || !has_clear_numbers(table, row)) {
       return;
     }
     if (!span.ok()) refuse(span.status(), span.status().text);
+    note_repeat(row);
+    for (const RequestColumn& each : columns_->requests) {
+      if (each.is_list) row[each.place].text = gpus_in_list(row[each.place].text);
+    }
     const std::optional<std::uint32_t> pods = read_count(table, row);
-    const std::optional<std::uint32_t> kind = kind_of(table, row);
+    const std::optional<std::uint32_t> kind =
+        kind_of(table, row, columns_->has_totals ? std::max(1U, pods.value_or(1)) : 1);
     if (!span.ok() || !pods || !kind || *pods == 0) return;
     const auto [start, duration, is_contradicted] = span.value();
     if (is_contradicted && ++history_.contradictions == 1) {
       history_.first_contradiction = row.front().line + skipped_lines_;
     }
     history_.runs.push_back({start, std::max<std::int64_t>(1, duration), *kind, *pods});
+  }
+
+  // Without a name, equal rows may well be different jobs.
+  void note_repeat(const TableRow& row) {
+    if (!columns_->name) return;
+    std::string cells;
+    for (const TableCell& cell : row) cells.append(cell.text).append(1, '\0');
+    rows_.emplace_back(std::hash<std::string>()(cells), row.front().line + skipped_lines_);
+  }
+
+  void count_repeats() {
+    std::ranges::sort(rows_);
+    for (std::size_t i = 1; i < rows_.size(); ++i) {
+      const auto [hash, line] = rows_[i];
+      if (hash != rows_[i - 1].first) continue;
+      if (++history_.repeats == 1 || line < history_.first_repeat) history_.first_repeat = line;
+    }
   }
 
   bool has_clear_numbers(const TableText& table, const TableRow& row) {
@@ -246,8 +276,10 @@ class JobTableReader {
     return expect(cell, "count", "a whole number from 0 to 100000");
   }
 
-  // Rows whose pods look alike share a kind. They stay jobs of their own.
-  std::optional<std::uint32_t> kind_of(const TableText& table, const TableRow& row) {
+  // Rows whose pods look alike share a kind. They stay jobs of their own. So many pods as
+  // `sharers` divide the requests among them.
+  std::optional<std::uint32_t> kind_of(const TableText& table, const TableRow& row,
+                                       std::uint32_t sharers) {
     const TableCell unnamed{"job", row.front().line, 1};
     const TableCell& name = columns_->name ? row[*columns_->name] : unnamed;
     if (name.text.empty()) return expect(name, "name", "NAME or NAMESPACE/NAME");
@@ -259,7 +291,7 @@ class JobTableReader {
     if (columns_->name_space && is_dns_subdomain(row[*columns_->name_space].text)) {
       name_space = row[*columns_->name_space].text;
     }
-    std::string key = name_space;
+    std::string key = name_space + '/' + std::to_string(sharers);
     for (const RequestColumn& each : columns_->requests) {
       key.append(1, '\0').append(row[each.place].text);
     }
@@ -277,13 +309,14 @@ class JobTableReader {
     pod.namespace_name = name_space;
     pod.name = visible_text(has_namespace ? name.text.substr(slash + 1) : name.text);
     const std::size_t errors = findings_.size();
-    describe_pod(table, row, pod);
+    describe_pod(table, row, sharers, pod);
     if (findings_.size() > errors) return std::nullopt;
     history_.kinds.push_back(std::move(pod));
     return kinds_[key] = static_cast<std::uint32_t>(history_.kinds.size() - 1);
   }
 
-  void describe_pod(const TableText& table, const TableRow& row, SnapshotPod& pod) {
+  void describe_pod(const TableText& table, const TableRow& row, std::uint32_t sharers,
+                    SnapshotPod& pod) {
     pod.state = PodState::kTemplate;
     pod.workload_kind = "Job";
     pod.controller = {"batch/v1", "Job", pod.name};
@@ -293,7 +326,10 @@ class JobTableReader {
     for (const RequestColumn& column : columns_->requests) {
       if (row[column.place].text.empty()) continue;
       if (const auto amount = read_amount(table, row[column.place], column)) {
-        container.requests.set(column.resource, *amount);
+        const bool is_of_one = sharers == 1 || row[column.place].text.ends_with('n');
+        container.requests.set(
+            column.resource,
+            is_of_one ? *amount : share_of_request(*amount, column.resource, sharers));
       }
     }
     set_requests(pod.pod, snapshot_.semantics, pod);
@@ -369,8 +405,9 @@ class JobTableReader {
   std::optional<JobColumns> columns_;
   std::optional<JobTimes> times_;
   std::size_t width_ = 0;
-  std::uint32_t skipped_lines_ = 0;                       // between the heading and this block
-  std::unordered_map<std::string, std::uint32_t> kinds_;  // by their cells
+  std::uint32_t skipped_lines_ = 0;                          // between the heading and this block
+  std::unordered_map<std::string, std::uint32_t> kinds_;     // by their cells
+  std::vector<std::pair<std::size_t, std::uint32_t>> rows_;  // the hash and the line of each
   std::vector<Finding> findings_;
   bool is_stopped_ = false;
 };
