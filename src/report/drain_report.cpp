@@ -77,11 +77,13 @@ HoldLabel hold_label(HoldReason reason) {
     case HoldReason::kGroupMinimum:
       return {"NodeGroupMinSizeReached", "node group {} would fall below its minimum size"};
     case HoldReason::kPendingPod:
-      return {"PendingPod", "a Pending pod needs its {}"};
+      return {"PendingPod", "a Pending pod would not get the {} that it waits for"};
     case HoldReason::kMaxUtilization:
       return {"MaxUtilization", "the remaining nodes would be at {} (--max-utilization)"};
     case HoldReason::kRolloutStalls:
       return {"RolloutStalls", "the next rollout would stall"};
+    case HoldReason::kReplicasOnOneNode:
+      return {"ReplicasOnOneNode", "all {} replicas could end up on one node"};
     case HoldReason::kNotVerified:
       return {"NotVerified", "no plan with this node was found that works in all simulated drains"};
   }
@@ -114,8 +116,9 @@ std::string holds_text(const std::vector<Hold>& holds) {
     if (group.first->pod == nullptr) continue;
     const SnapshotPod& pod = *group.first->pod;
     text += ": ";
-    text += key.first == HoldReason::kRolloutStalls ? workload_title(workload_name(pod))
-                                                    : pod_title(pod);
+    text += key.first == HoldReason::kRolloutStalls || key.first == HoldReason::kReplicasOnOneNode
+                ? workload_title(workload_name(pod))
+                : pod_title(pod);
     if (group.pods.size() > 1) text += fmt::format(" and {} more", group.pods.size() - 1);
     if (follows_pod(key.first)) text += ": " + group.first->detail;
   }
@@ -142,32 +145,19 @@ Money monthly_saving(const Scene& scene, const DrainPlan& plan, const Prices& pr
 }
 
 // The workloads that run on several nodes now, and afterwards on one: "shop/web (3)".
-std::vector<std::string> workloads_on_one_node(const Scene& scene, const DrainPlan& plan) {
-  std::map<const SnapshotPod*, std::string_view> targets;
-  for (const DrainedNode& one : plan.nodes) {
-    for (const MovedPod& moved : one.moved) targets[moved.pod] = scene.node(moved.to).name;
+std::vector<std::string> workloads_on_one_node(const DrainPlan& plan) {
+  std::set<std::string> names;
+  for (const Hold& each : plan.gathered) {
+    names.insert(fmt::format("{} ({})", workload_title(workload_name(*each.pod)), each.detail));
   }
-  struct Replicas {
-    std::size_t count = 0;
-    std::set<std::string_view> before;
-    std::set<std::string_view> after;
-  };
-  std::map<std::string, Replicas> workloads;
-  for (const SnapshotPod& pod : scene.snapshot().pods) {
-    if (pod.state != PodState::kBound || pod.terminating || !pod.controller) continue;
-    Replicas& replicas = workloads[workload_title(workload_name(pod))];
-    const auto target = targets.find(&pod);
-    ++replicas.count;
-    replicas.before.insert(pod.node_name);
-    replicas.after.insert(target != targets.end() ? target->second : pod.node_name);
-  }
-  std::vector<std::string> names;
-  for (const auto& [name, replicas] : workloads) {
-    if (replicas.before.size() > 1 && replicas.after.size() == 1) {
-      names.push_back(fmt::format("{} ({})", name, replicas.count));
-    }
-  }
-  return names;
+  return {names.begin(), names.end()};
+}
+
+std::vector<std::string> hopeless_pods(const DrainPlan& plan) {
+  std::vector<std::string> titles;
+  titles.reserve(plan.hopeless.size());
+  for (const SnapshotPod* pod : plan.hopeless) titles.push_back(pod_title(*pod));
+  return titles;
 }
 
 // Replays may keep no room for these, or keep it on a node that cannot run them.
@@ -297,8 +287,9 @@ double remaining_percent(const DrainPlan& plan, std::size_t resource) {
 Answer drain_document(const Scene& scene, const DrainPlan& plan, const DrainListing& listing) {
   Json document = make_document("Drain");
   document["warnings"] = drain_warnings(scene, plan, listing).all();
-  for (const std::string& each : caveat_sentences(listing.caveats))
+  for (const std::string& each : caveat_sentences(listing.caveats)) {
     document["warnings"].push_back(each);
+  }
   document["semantics"] = semantics_name(listing.semantics);
   document["notConsidered"] = Json::array();
   if (!listing.prices.empty()) {
@@ -308,6 +299,7 @@ Answer drain_document(const Scene& scene, const DrainPlan& plan, const DrainList
   document["replays"] = plan.replays;
   document["requested"] = {{"cpu", remaining_percent(plan, 0)},
                            {"memory", remaining_percent(plan, 1)}};
+  document["pendingAnyway"] = hopeless_pods(plan);
   document["nodes"] = Json::array();
   HoldCauses causes(scene.snapshot(), listing.rules);
   for (const DrainedNode& one : plan.nodes) {
@@ -454,8 +446,9 @@ Answer drain_tables(const Scene& scene, const DrainPlan& plan, const DrainListin
   const DrainWarnings warnings = drain_warnings(scene, plan, listing);
   out.warnings = warnings.doubts;
   if (is_page && !warnings.effects.empty()) out.add(Heading{"Warnings"});
-  for (const std::string& each : warnings.effects)
+  for (const std::string& each : warnings.effects) {
     out.add(Paragraph{each, Tone::kRisk, "Warning: "});
+  }
 
   const NodeNames names(scene.snapshot(), style);
   Table gone({{"DRAINED"}, {"PODS", true}, {"WHICH GO TO"}});
@@ -476,6 +469,12 @@ Answer drain_tables(const Scene& scene, const DrainPlan& plan, const DrainListin
   out.add_section(std::move(held));
   out.put(names.legend());
   add_hold_causes(scene, plan, listing, out);
+  if (!plan.hopeless.empty()) {
+    out.put("\n");
+    out.say(fmt::format(
+        "No node is kept for {} that would not start even if all batch pods ended: {}.",
+        counted(std::ssize(plan.hopeless), "Pending pod"), listed_names(hopeless_pods(plan), 3)));
+  }
   if (listing.scale_down) add_scale_down(*listing.scale_down, listing.prices, style, out);
   if (is_page) add_page_parts(scene, plan, listing, out);
   return out;
@@ -529,8 +528,7 @@ DrainWarnings drain_warnings(const Scene& scene, const DrainPlan& plan,
            {controllers.begin(), controllers.end()});
   add_list(warnings.effects, "Jobs lose their work, and may reach their backoffLimit: ", jobs);
   add_list(warnings.effects, "may move to another OS or architecture: ", other_platform);
-  add_list(warnings.effects,
-           "all replicas may end up on one node: ", workloads_on_one_node(scene, plan));
+  add_list(warnings.effects, "all replicas may end up on one node: ", workloads_on_one_node(plan));
 
   const bool drains = plan.replays > 0;
   const std::int64_t limit = listing.rules.max_utilization;
@@ -539,15 +537,10 @@ DrainWarnings drain_warnings(const Scene& scene, const DrainPlan& plan,
     warnings.effects.push_back("the nodes without a taint or cordon would be at " +
                                plan.untainted.above(limit));
   }
-  if (drains && plan.unschedulable_pods > 0) {
-    warnings.effects.push_back(
-        "the cluster already has " +
-        counted(static_cast<std::int64_t>(plan.unschedulable_pods), "Pending pod") +
-        " for which no node fits, and evicted pods can make the wait longer");
-  }
-  if (drains)
+  if (drains) {
     add_list(warnings.doubts,
              "Pending, and may need a drained node: ", unjudged_pending_pods(scene));
+  }
 
   return warnings;
 }

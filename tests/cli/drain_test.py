@@ -1,15 +1,17 @@
 # SPDX-License-Identifier: Apache-2.0
 """Checks that the advice of `drain` and `compare` is safe to carry out."""
-import itertools
 import json
 import pathlib
-import random
+import sys
 import tempfile
 import unittest
 
 import schemas
 import small_cluster as build
-from launcher import launch
+from launcher import ROOT, launch, program
+
+sys.path.insert(0, str(ROOT / "bench"))
+import drain_pending  # noqa: E402
 
 HOST, ZONE = "kubernetes.io/hostname", "topology.kubernetes.io/zone"
 CA = "cluster-autoscaler.kubernetes.io/"
@@ -38,6 +40,14 @@ def pod(name, on, cpu=1, owner="apps/v1/ReplicaSet", meta=None, phase="Running",
 
 def stateful(name, on, cpu=1, **more):
     return pod(name, on, cpu, "apps/v1/StatefulSet", **more)
+
+
+def job(name, on, cpu, **more):
+    return pod(name, on, cpu, "batch/v1/Job", phase="Running" if on else "Pending", **more)
+
+
+def waiting(name, cpu, **more):
+    return pod(name, "", cpu, phase="Pending", **more)
 
 
 def kept(name, free, **more):
@@ -282,169 +292,72 @@ class Advice(unittest.TestCase):
         items = [node("a"), pod("x", "", 3, phase="Pending"), *kept("b", 2), *kept("c", 2)]
         self.assertEqual(listed(items), [])
 
-    def test_a_node_stays_for_each_pending_pod_that_lacks_room(self):
-        def staying(items):
-            return sum("PendingPod" in reasons(each) for each in plan(items).values())
-        half_full = [each for name in "abcd" for each in (node(name), pod(f"web-{name}", name, 1.5))]
-        self.assertEqual(staying([*half_full, *(pod(name, "", 3, phase="Pending") for name in ("x", "y"))]), 2)
-        # One node lacks cpu, and the other lacks memory.
-        unequal = [
-            node("a"),
-            node("b"),
-            pod("web-1", "a", 2),
-            build.pod("db-1", "b", cpu="100m", more={"memory": "10Gi"}),
-        ]
-        self.assertEqual(staying([*unequal, build.pod("x-1", cpu="3", more={"memory": "10Gi"})]), 1)
-
-    def test_as_many_pending_pods_as_possible_keep_a_node(self):
-        half_full = [
-            each for name in "abcde" for each in (node(name, labels={ZONE: name}), pod(f"web-{name}", name, 1.5))
-        ]
-
-        def waiting(name, zones):
-            terms = [{"matchExpressions": [{"key": ZONE, "operator": "In", "values": list(zones)}]}]
-            required = {"requiredDuringSchedulingIgnoredDuringExecution": {"nodeSelectorTerms": terms}}
-            return pod(name, "", 3, phase="Pending", affinity={"nodeAffinity": required})
-
-        def most_served(wishes, nodes):
-            return max(len(set(choice) & set(nodes)) for choice in itertools.product(*wishes))
-
-        chance = random.Random(1)
-        drawn = [[chance.sample("abcde", chance.randint(1, 3)) for _ in range(4)] for _ in range(8)]
-        # With the second pattern, all pods belong to one workload.
-        for wishes, pattern in itertools.product(
-            [["ab", "a"], ["ab", "bc", "a"], ["a", "a", "e"], *drawn], ["x{}", "x-{}"]
-        ):
-            with self.subTest(wishes=wishes, pattern=pattern):
-                nodes = plan([*half_full, *(waiting(pattern.format(i), zones) for i, zones in enumerate(wishes))])
-                staying = [name for name, each in nodes.items() if "PendingPod" in reasons(each)]
-                self.assertEqual([len(staying), most_served(wishes, staying)], [most_served(wishes, "abcde")] * 2)
-
-    def test_a_pending_pod_keeps_what_its_topology_rules_need(self):
-        gpu = {"nvidia.com/gpu": "1"}
-
-        def held(*items):
-            return " ".join(sorted(name for name, each in plan(list(items)).items() if "PendingPod" in reasons(each)))
-
-        def nodes(names, cpu=4, more=None):
-            return [build.node(name, {ZONE: name[0]}, {"cpu": str(cpu), **(more or {})}) for name in names.split()]
-
-        def busy(names, more=None):
-            return [*nodes(names, more=more), *(pod(f"web-{name}", name, 1.5) for name in names.split())]
-
-        def large(name, on="", more=None, **spec):
-            made = pod(name, on, 3, phase="Running" if on else "Pending", **spec)
-            made["spec"]["containers"][0]["resources"]["requests"] |= more or {}
-            return made
-
-        def near(app, key=ZONE, **term):
-            terms = [{"topologyKey": key, "labelSelector": selector(app), **term}]
-            return {"affinity": {"podAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": terms}}}
-
-        spread = {"topologySpreadConstraints": [
-            {"maxSkew": 1, "topologyKey": ZONE, "whenUnsatisfiable": "DoNotSchedule", "labelSelector": selector("x")}]}
-        for more in None, gpu:
-            with self.subTest(more):
-                # The skew forbids the idle a2 only until a replica runs in zone b.
-                self.assertLessEqual({"a2", "b1", "b2"}, set(held(
-                    *nodes("a1 a2", more=more), *busy("b1 b2", more), large("x-0", "a1", more, **spread),
-                    *(large(f"x-{i}", "", more, **spread) for i in (1, 2, 3))).split()))
-                databases = [
-                    *busy("a1", more),
-                    *nodes("a2 a3 b1", 2),
-                    *(pod(f"db-{on}", on) for on in ("a2", "a3", "b1")),
-                ]
-                self.assertEqual(held(*databases, large("x-1", "", more, **near("db"))), "a1 a2")
-                self.assertEqual(held(*databases, pod("db-a1", "a1"), large("x-1", "", more, **near("db"))), "a1")
-                self.assertEqual(held(*databases, large("x-1", "", more, **near("db", namespaces=["other"]))), "")
-                self.assertEqual(held(*busy("a1"), *busy("a2 a3", more), large("leader-1"),
-                                      *(large(f"x-{i}", "", more, **near("leader")) for i in (1, 2))), "a1 a2 a3")
-                self.assertEqual(held(*busy("a1"), *busy("b1", more), pod("leader-1", "", 64, phase="Pending"),
-                                      large("x-1", "", more, **near("leader"))), "")
-                self.assertEqual(held(*busy("a1 b1"), *busy("b2", more), large("leader-1"),
-                                      large("x-1", "", more, nodeSelector={HOST: "b2"}, **near("leader"))), "a1 b1 b2")
-                # Beside the required pod, a1 never has room.
-                self.assertEqual(
-                    held(
-                        *nodes("a1", 4, more),
-                        *nodes("a2", 8, more),
-                        pod("db-1", "a1", 2),
-                        pod("db-2", "a2", 2),
-                        pod("web-1", "a2", 5),
-                        large("x-1", "", more, **near("db", HOST)),
-                    ),
-                    "a2",
-                )
-                self.assertEqual(
-                    held(
-                        *busy("a1 a2", more),
-                        *nodes("a3", 8, more),
-                        pod("web-1", "a3", 7),
-                        large("leader-1"),
-                        large("x-1", "", more, **near("leader", HOST)),
-                    ),
-                    "a1 a3",
-                )
-        small = [pod(f"x-{i}", "", 0.1, phase="Pending", **near("leader")) for i in range(5)]
-        self.assertEqual(held(*busy("a1 a2 a3 b1"), large("leader-1", nodeSelector={ZONE: "a"}), *small), "a1 a2")
-        self.assertEqual(held(*busy("a1 b1 b2 b3"), *(large(f"x-{i}", **near("x")) for i in (1, 2))), "a1 b1 b2")
-        self.assertEqual(
-            held(*busy("a1 a2 a3"), large("leader-1"), pod("x-1", "", phase="Pending", **near("leader", HOST))), "a1"
-        )
-        for name in "w-1", "y-1":
-            self.assertEqual(
-                held(*busy("a1 b1"), large("x-1", **spread), large(name, nodeSelector={ZONE: "a"})), "a1 b1"
-            )
-        self.assertIn(
-            "evicted pods can make the wait longer", run([*busy("a1 a2"), large("x-1")], "drain", "-o", "name").stderr
-        )
-
-    def test_a_pending_pod_keeps_the_nodes_that_it_would_fit(self):
-        def held(*items):
-            return {name: hold["detail"] for name, each in plan(list(items)).items() for hold in each["holds"]
-                    if hold["reason"] == "PendingPod"}
-
-        def apart(app, key):
-            terms = [{"topologyKey": key, "labelSelector": selector(app)}]
-            return {"affinity": {"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": terms}}}
-
-        def waiting(name="x-1", cpu=3, **spec):
-            return pod(name, "", cpu, phase="Pending", **spec)
-
-        # A DaemonSet's pod never makes room.
-        self.assertEqual(
-            held(
-                node("a"),
-                pod("agent-a", "a", 0.2, "apps/v1/DaemonSet"),
-                node("b", 8),
-                pod("web-1", "b", 5),
-                waiting(cpu=3.9),
-            ),
-            {"b": "cpu"},
-        )
-        # A free GPU on one node does not hide the busy one of another.
-        gpu = {"nvidia.com/gpu": "1"}
-        self.assertEqual(held(*(build.node(name, None, {"cpu": "4", **gpu}) for name in "ab"), pod("web-1", "a", 2),
-                              build.pod("train-1", "b", cpu="1", more=gpu), build.pod("x-1", cpu="3", more=gpu)),
-                         dict.fromkeys("ab", "nvidia.com/gpu"))
-        zones = [each for name in ("a1", "a2", "b1", "b2", "c1", "c2") for each in (
-            build.node(name, {ZONE: name[0]}, {"cpu": "4", "hugepages-2Mi": "1Gi"}), pod(f"web-{name}", name, 1.5))]
-        for more in {"nvidia.com/gpu": "0"}, {"hugepages-2Mi": "2Mi"}:
-            self.assertEqual(held(*zones, build.pod("x-1", cpu="3", more=more)), {"a1": "cpu"})
-        skew = {"maxSkew": 1, "topologyKey": ZONE, "whenUnsatisfiable": "DoNotSchedule", "labelSelector": selector("x")}
-        for rule in apart("x", ZONE), {"topologySpreadConstraints": [skew]}:
-            self.assertEqual(sorted(held(*zones, *(waiting(f"x-{i}", **rule) for i in range(3)))), ["a1", "b1", "c1"])
-        self.assertEqual(held(node("a"), pod("web-1", "a"), waiting(**apart("web", HOST))), {"a": "topology domain"})
-        self.assertEqual(held(node("a"), pod("x-2", "a"), waiting(**apart("x", HOST))), {})
-        rivals = [pod("web-1", "a"), waiting()]
-        for each in rivals:
-            each["spec"]["containers"][0]["ports"] = [{"containerPort": 80, "hostPort": 80}]
-        self.assertEqual(held(node("a"), *rivals), {"a": "host port"})
+    def test_replicas_stay_on_several_nodes(self):
+        items = [node("a"), node("b"), node("c"), *(pod("web-" + on, on) for on in "abc")]
+        self.assertEqual(sorted(reasons(each) for each in plan(items).values()),
+                         [[], ["ReplicasOnOneNode"], ["ReplicasOnOneNode"]])
+        self.assertEqual(len(listed([node("a"), node("b"), pod("web-1", "a"), pod("web-2", "a"), pod("x", "b")])), 1)
+        self.assertEqual(len(listed([node("a"), node("b"), job("run-1", "a", 1), job("run-2", "b", 1)])), 1)
 
     def test_the_search_beats_the_best_ratio(self):
         items = [node("a", 2, {"price": "3"}), node("b", 4, {"price": "5"}), pod("x", "a", 2), pod("y", "b", 4),
                  *kept("c", 5, labels={"price": "1"})]
         self.assertEqual(listed(items, "--price-label", "price"), ["b"])
+
+
+class PendingPods(unittest.TestCase):
+    def test_evicted_pods_do_not_take_the_room(self):
+        items = [node("big", 16), job("run", "big", 4), waiting("search", 14), node("a"), pod("x", "a", 2.1),
+                 node("b"), pod("y", "b", 2.1)]
+        self.assertEqual(listed(items), [])
+        self.assertEqual([(each["reason"], each["pod"], each["detail"]) for each in plan(items, "a")["a"]["warnings"]],
+                         [("PendingPod", "default/search", "cpu")])
+
+    def test_the_node_stays_on_which_the_pod_would_start(self):
+        items = [node("a", 16), pod("db", "a", 3, meta=DO_NOT_DISRUPT), node("b", 16), job("run", "b", 6), node("c")]
+        self.assertEqual(listed([*items, waiting("x", 14)]), ["c"])
+        self.assertNotIn("warning", run([*items, waiting("x", 14)], "drain", "-o", "name").stderr)
+
+    def test_a_pod_that_would_never_start_holds_nothing(self):
+        items = [node("a"), node("b"), pod("x", "a", 1.5), pod("y", "b", 1.5), waiting("big", 3)]
+        self.assertEqual(len(listed(items)), 1)
+        self.assertEqual(document(items, "drain")["pendingAnyway"], ["default/big"])
+        self.assertIn("No node is kept for 1 Pending pod", run(items, "drain").stdout)
+
+    def test_a_terminating_pod_frees_its_room_unless_it_comes_back(self):
+        meta = {"deletionTimestamp": "2026-01-01T00:00:00Z"}
+        for make, hopeless in (pod, []), (stateful, ["default/x"]):
+            items = [node("a"), make("old-0", "a", 2, meta=meta), waiting("x", 3), *kept("b", 2.5)]
+            self.assertEqual(document(items, "drain")["pendingAnyway"], hopeless)
+
+    def test_each_kind_in_a_queue_gets_its_turn(self):
+        items = [node("big", 16), job("run", "big", 9), job("first", "", 8), node("a"), pod("x", "a", 2)]
+        self.assertEqual(listed(items), ["a"])
+        self.assertEqual(listed([*items, job("second", "", 15)]), [])
+
+    def test_topology_rules_count(self):
+        term = {"topologyKey": ZONE, "labelSelector": selector("x")}
+        skew = {"maxSkew": 1, "whenUnsatisfiable": "DoNotSchedule", **term}
+        items = [each for name, cpu in (("a1", 8), ("a2", 8), ("b1", 8), ("b2", 4))
+                 for each in (node(name, cpu, {ZONE: name[0]}), job("run" + name, name, cpu / 4))]
+        for rule in ({"topologySpreadConstraints": [skew]},
+                     {"affinity": {"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [term]}}}):
+            gone = listed([*items, waiting("x-1", 7, **rule), waiting("x-2", 7, **rule)])
+            self.assertIn(sorted(gone), (["a1", "b2"], ["a2", "b2"]))
+
+    def test_a_group_that_needs_one_node_keeps_the_large_one(self):
+        terms = [{"topologyKey": HOST, "labelSelector": selector("x")}]
+        near = {"podAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": terms}}
+        items = [node("small", 8), job("one", "small", 3), node("large", 16), job("two-1", "large", 11),
+                 *kept("other", 40, taints=[{"key": "batch", "effect": "NoSchedule"}])]
+        items[3]["spec"]["tolerations"] = [{"key": "batch", "operator": "Exists"}]
+        gone = listed([*items, *(waiting(f"x-{i}", 6, affinity=near) for i in (1, 2))], "--max-utilization", "100")
+        self.assertEqual(gone, ["small"])
+
+    def test_no_list_strands_a_pod_of_seeded_clusters(self):
+        counts = drain_pending.count_all(str(program()), str(program()), 12)
+        self.assertEqual(counts["all"]["stranding"], 0)
+        self.assertGreater(min(counts["all"]["starting"], counts["GPUs"]["nodes"]), 0)
 
 
 class Compare(unittest.TestCase):

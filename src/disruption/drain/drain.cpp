@@ -33,7 +33,8 @@ class DrainPlanner {
   DrainPlan drain(const NodeList& named) {
     if (progress_ != nullptr) progress_->total = check_.effort();
     for (const NodeId node : named) replay_.cluster().cordon(node);
-    check_.allow_stalls();
+    check_.allow_harms();
+    replay_.allow_gathering();
     replay_.explain_failures();
     NodeList list = evictable(named);
     if (!check_.passes(list, 1)) drop_what_never_fits(list);
@@ -48,7 +49,7 @@ class DrainPlanner {
       add_to_named(node, remaining.objections(node));
       remaining.remove(node);
     }
-    for (const auto& [hold, suspects] : check_.find_stalls(list)) {
+    for (const auto& [hold, suspects] : check_.find_harms(list)) {
       add_to_named(suspects.front(), {hold});
     }
     carry_out(list);
@@ -120,7 +121,10 @@ class DrainPlanner {
   void carry_out(const NodeList& list) {
     plan_.replays = list.empty() ? 0 : check_.replays_for(list);
     const ReplayResult result = replay_.apply(list, where_);
-    replay_.rollouts().keep(result.moves);
+    for (const LaterHarm& each : replay_.replicas().find_gathered(result.moves)) {
+      plan_.gathered.push_back(each.hold);
+    }
+    replay_.keep(list, result);
     for (const ReplayedMove& move : result.moves) {
       const SnapshotPod* const pod = move.pod.pod->source;
       if (pod->state == PodState::kBound) nodes_[move.from].moved.push_back({pod, move.to});
@@ -152,7 +156,7 @@ class DrainPlanner {
 
   DrainPlan finish(const NodeList& order) {
     for (const NodeId node : order) plan_.nodes.push_back(std::move(nodes_[node]));
-    plan_.unschedulable_pods = replay_.unschedulable_pods();
+    plan_.hopeless = replay_.pending().hopeless();
     plan_.remaining = remaining_.utilization();
     const schedule::Cluster& cluster = replay_.cluster();
     for (NodeId node = 0; node < nodes_.size(); ++node) {

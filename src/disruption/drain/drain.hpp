@@ -27,11 +27,12 @@ struct DrainedNode {
 
 // Refers to the snapshot.
 struct DrainPlan {
-  std::vector<DrainedNode> nodes;      // those without holds in the order in which to drain them
-  std::size_t replays = 0;             // in how many orders every pod found a node
-  std::size_t unschedulable_pods = 0;  // before the drain
-  Utilization remaining;               // after it, of the nodes that take pods
-  Utilization untainted;               // and of those that take any pod
+  std::vector<DrainedNode> nodes;  // those without holds in the order in which to drain them
+  std::size_t replays = 0;         // in how many orders every pod found a node
+  std::vector<const SnapshotPod*> hopeless;  // see PendingStarts
+  std::vector<Hold> gathered;                // each is a kReplicasOnOneNode
+  Utilization remaining;                     // after the drain, of the nodes that take pods
+  Utilization untainted;                     // and of those that take any pod
 };
 
 // These need the scene of a running cluster, without preemption. They cannot fail, may run in

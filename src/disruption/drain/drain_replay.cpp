@@ -2,12 +2,12 @@
 #include "disruption/drain/drain_replay.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <random>
 #include <string>
 #include <utility>
 
-#include "disruption/drain/pending_holds.hpp"
 #include "schedule/cycle/decide.hpp"
 
 namespace tightfit {
@@ -241,7 +241,8 @@ DrainReplay::DrainReplay(const Scene& scene, const Configuration& configuration,
       progress_(progress),
       cluster_(scene.cluster()),
       schedulers_(cluster_, without_preemption(configuration.profiles)),
-      pods_(scene.node_count()) {
+      pods_(scene.node_count()),
+      replicas_(scene) {
   const EvictionRules evictions(scene, configuration, rules);
   for (NodeId node = 0; node < scene.node_count(); ++node) {
     std::vector<Hold>& holds = holds_.emplace_back(evictions.of_node(node));
@@ -269,7 +270,7 @@ void DrainReplay::add_leaving(const SnapshotPod& pod, PodId id, const Eviction& 
 
 void DrainReplay::add_pending() {
   schedule::PodRun run(schedulers_);
-  std::vector<const SnapshotPod*> pending;  // by number in the run
+  std::vector<const ScenePod*> pending;  // by number in the run
   for (const ScenePod& pod : scene_.pods()) {
     const auto profile = profile_of(configuration_, *pod.asked);
     if (!profile || pod.asked->gated) continue;
@@ -279,19 +280,18 @@ void DrainReplay::add_pending() {
     } else {
       run.add_waiting(*pod.asked, *profile);
     }
-    pending.push_back(pod.source);
+    pending.push_back(&pod);
   }
   run.place();
-  std::vector<const SnapshotPod*> stuck;
+  std::vector<const ScenePod*> stuck;
   for (std::size_t i = 0; i < pending.size(); ++i) {
     if (run.node(i) == kNoNode) {
       stuck.push_back(pending[i]);
-    } else if (!belongs_to_node(*pending[i])) {
-      add_leaving(*pending[i], run.id(i), {PodFate::kRecreated, nullptr, {}});
+    } else if (!belongs_to_node(*pending[i]->source)) {
+      add_leaving(*pending[i]->source, run.id(i), {PodFate::kRecreated, nullptr, {}});
     }
   }
-  unschedulable_ = stuck.size();
-  hold_nodes_for_pending(scene_, configuration_, cluster_, pods_, stuck, holds_);
+  pending_.emplace(scene_, configuration_, schedulers_, pods_, stuck);
 }
 
 // Pods can share a ReadWriteOnce volume only while they are on one node.
@@ -343,18 +343,36 @@ void DrainReplay::measure_pods() {
 }
 
 ReplayResult DrainReplay::replay(const NodeList& nodes, std::uint64_t order,
-                                 std::size_t most_failures, std::size_t most_stalls) {
+                                 std::size_t most_failures, std::size_t most_harms) {
   // So much work is too little to save on.
   constexpr std::size_t kFreeWork = 20;
+  // The search would else find lists whose pods miss the needed room only by their very order.
+  if (!allows_gathering_ && most_harms > 0 && !nodes.empty() && !pending_->empty() &&
+      order % 4 >= 2) {
+    const schedule::Trial other(cluster_);
+    NodeList shuffled;
+    for (const std::size_t i : arrival_order(nodes.size(), order)) shuffled.push_back(nodes[i]);
+    ReplayResult result = Run(*this, order, 1).drain(shuffled, pods_);
+    if (result.failures.empty()) {
+      result.harms = pending_->find_stranded(nodes, result.moves, order, most_harms);
+    }
+    if (!result.harms.empty()) return result;
+  }
   const schedule::Trial trial(cluster_);
   ReplayResult result = Run(*this, order, most_failures).drain(nodes, pods_);
-  if (!result.failures.empty() || most_stalls == 0 || nodes.empty()) return result;
+  if (!result.failures.empty() || most_harms == 0 || nodes.empty()) return result;
+  result.harms = pending_->find_stranded(nodes, result.moves, order, most_harms);
+  if (result.harms.empty() && !allows_gathering_) {
+    result.harms = replicas_.find_gathered(result.moves);
+  }
+  if (result.harms.size() >= most_harms) return result;
   if (order > kSmallestFirst) {
     rollout_credit_ += kFreeWork + result.moves.size() / 3;
     if (rollout_credit_ < rollouts_->cost()) return result;
     rollout_credit_ -= rollouts_->cost();
   }
-  result.stalls = rollouts_->find_stalls(nodes, result.moves, most_stalls);
+  std::ranges::move(rollouts_->find_stalls(nodes, result.moves, most_harms),
+                    std::back_inserter(result.harms));
   return result;
 }
 
@@ -368,11 +386,19 @@ ReplayResult DrainReplay::apply(const NodeList& nodes, PodsByNode& where) {
   return result;
 }
 
+void DrainReplay::keep(const NodeList& nodes, const ReplayResult& result) {
+  rollouts_->keep(result.moves);
+  pending_->keep(nodes, result.moves);
+  replicas_.keep(result.moves);
+}
+
 std::optional<Hold> DrainReplay::probe(NodeId node, const PodsByNode& where) {
   const schedule::Trial trial(cluster_);
   const ReplayResult result = Run(*this, kListedOrder, 1).drain({node}, where);
-  if (result.failures.empty()) return rollouts_->find_known_stall(result.moves);
-  return result.failures.front().hold;
+  if (!result.failures.empty()) return result.failures.front().hold;
+  std::vector<LaterHarm> harms = pending_->find_stranded({node}, result.moves, kListedOrder, 1);
+  if (harms.empty()) harms = replicas_.find_gathered(result.moves);
+  return harms.empty() ? rollouts_->find_known_stall(result.moves) : harms.front().hold;
 }
 
 }  // namespace tightfit

@@ -10,6 +10,8 @@
 
 #include "base/status.hpp"
 #include "disruption/drain/next_rollouts.hpp"
+#include "disruption/drain/pending_starts.hpp"
+#include "disruption/drain/replica_nodes.hpp"
 #include "schedule/run/place.hpp"
 
 namespace tightfit {
@@ -21,7 +23,7 @@ struct ReplayResult {
   };
   std::vector<ReplayedMove> moves;
   std::vector<Failure> failures;  // at most one for each node, in the order in which they occur
-  std::vector<NextRollouts::Stall> stalls;  // only looked for if nothing fails
+  std::vector<LaterHarm> harms;   // only looked for if nothing fails
 };
 
 // Not thread-safe. The arguments of the constructor must outlive this.
@@ -41,24 +43,28 @@ class DrainReplay {
   // Before any drain: the pods that would leave each node, and what holds it.
   const PodsByNode& pods() const { return pods_; }
   const std::vector<Hold>& holds(schedule::NodeId node) const { return holds_[node]; }
-  // Pending pods that fit nowhere even without a drain.
-  std::size_t unschedulable_pods() const { return unschedulable_; }
+  const PendingStarts& pending() const { return *pending_; }
+  const ReplicaNodes& replicas() const { return replicas_; }
   // How many pods all replays have placed. It measures effort alike on all machines.
-  std::uint64_t work() const { return work_ + rollouts_->work(); }
-  NextRollouts& rollouts() { return *rollouts_; }
+  std::uint64_t work() const { return work_ + rollouts_->work() + pending_->work(); }
+  bool can_stall_or_strand() const { return rollouts_->cost() > 0 || !pending_->empty(); }
+  // From now on it is no harm if all replicas of a workload come to one node.
+  void allow_gathering() { allows_gathering_ = true; }
   // From now on, the hold of a pod that fits nowhere has its cause. A search has no time for that.
   void explain_failures() { explains_ = true; }
 
   // Cordons all the nodes, drains one after another, and rolls the cluster back. It stops after
-  // `most_failures`. If nothing fails, it looks for up to `most_stalls` rollouts that would stall
-  // then: in the first two orders, and in as many others as adds a third to their work.
+  // `most_failures`. If nothing fails, it looks for about `most_harms` later harms. It
+  // tries rollouts in the first two orders, and in as many others as adds a third to their work.
   ReplayResult replay(const NodeList& nodes, std::uint64_t order, std::size_t most_failures,
-                      std::size_t most_stalls);
+                      std::size_t most_harms);
   // The same in the listed order, with the pods where `where` has them. If nothing fails, the
   // changes stay in the cluster and in `where`: call it within a Trial.
   ReplayResult apply(const NodeList& nodes, PodsByNode& where);
-  // The same for one node, but nothing stays. Returns what fails, or a rollout that stalls and
-  // has done so in a replay.
+  // Tells the checks of later harm about a result of apply() that stays for good.
+  void keep(const NodeList& nodes, const ReplayResult& result);
+  // As apply() for one node, but nothing stays. Returns what fails, or a later harm. Of the
+  // rollouts it tries only those that have stalled in a replay.
   std::optional<Hold> probe(schedule::NodeId node, const PodsByNode& where);
 
  private:
@@ -77,10 +83,12 @@ class DrainReplay {
   std::deque<LeavingPod> leaving_;
   PodsByNode pods_;
   std::vector<std::vector<Hold>> holds_;  // by node
-  std::size_t unschedulable_ = 0;
   std::uint64_t work_ = 0;
   bool explains_ = false;
-  std::optional<NextRollouts> rollouts_;  // set by the constructor
+  bool allows_gathering_ = false;
+  ReplicaNodes replicas_;
+  std::optional<PendingStarts> pending_;  // set by the constructor
+  std::optional<NextRollouts> rollouts_;  // likewise
   std::uint64_t rollout_credit_ = 0;      // work that may be spent on them
 };
 

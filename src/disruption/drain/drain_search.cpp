@@ -194,33 +194,35 @@ std::size_t DrainCheck::replays_for(const NodeList& nodes) const {
 }
 
 ReplayResult DrainCheck::find_failing(const NodeList& nodes, std::size_t replays,
-                                      std::size_t most_failures, std::size_t most_stalls) {
+                                      std::size_t most_failures, std::size_t most_harms) {
   for (std::size_t i = 0; i < replays; ++i) {
     const std::uint64_t order = i <= DrainReplay::kSmallestFirst ? i : ++last_order_;
-    ReplayResult result = replay_.replay(nodes, order, most_failures, most_stalls);
+    ReplayResult result = replay_.replay(nodes, order, most_failures, most_harms);
     for (const auto& [node, hold] : result.failures) failures_[node] = hold;
-    if (!result.failures.empty() || !result.stalls.empty()) return result;
+    if (!result.failures.empty() || !result.harms.empty()) return result;
   }
   return {};
 }
 
 bool DrainCheck::passes(const NodeList& nodes, std::size_t replays) {
-  const ReplayResult result = find_failing(nodes, replays, 1, most_stalls_);
-  return result.failures.empty() && result.stalls.empty();
+  const ReplayResult result = find_failing(nodes, replays, 1, most_harms_);
+  return result.failures.empty() && result.harms.empty();
 }
 
 void DrainCheck::trim(NodeList& nodes, std::size_t most_replays) {
-  for (std::size_t stalls = 0;;) {
+  for (std::size_t rounds = 0;;) {
     const ReplayResult result =
-        find_failing(nodes, std::min(most_replays, replays_for(nodes)), SIZE_MAX, most_stalls_);
-    if (result.failures.empty() && result.stalls.empty()) return;
+        find_failing(nodes, std::min(most_replays, replays_for(nodes)), SIZE_MAX, most_harms_);
+    if (result.failures.empty() && result.harms.empty()) return;
     // A node that stays leaves room for others, so most of the later failures go away with it.
     for (std::size_t i = 0; i < (result.failures.size() + 2) / 3; ++i) {
       std::erase(nodes, result.failures[i].node);
     }
-    // One node is mostly enough for a rollout. Where it is not, the steps grow.
-    for (const auto& [hold, suspects] : result.stalls) {
-      const std::size_t count = std::min(suspects.size(), 1 + stalls++ / 4);
+    // One node is mostly enough against a harm. Where it is not, the steps grow.
+    const std::size_t step = 1 + (result.harms.empty() ? 0 : rounds++ / 4);
+    for (std::size_t harm = 0; harm < (result.harms.size() + 2) / 3; ++harm) {
+      const auto& [hold, suspects] = result.harms[harm];
+      const std::size_t count = std::min(suspects.size(), step);
       for (std::size_t i = 0; i < count; ++i) {
         failures_[suspects[i]] = hold;
         std::erase(nodes, suspects[i]);
@@ -229,10 +231,10 @@ void DrainCheck::trim(NodeList& nodes, std::size_t most_replays) {
   }
 }
 
-std::vector<NextRollouts::Stall> DrainCheck::find_stalls(const NodeList& nodes) {
+std::vector<LaterHarm> DrainCheck::find_harms(const NodeList& nodes) {
   constexpr std::size_t kMostNamed = 100;
-  if (replay_.rollouts().cost() == 0) return {};
-  return find_failing(nodes, replays_for(nodes) / 5, 1, kMostNamed).stalls;
+  if (!replay_.can_stall_or_strand()) return {};
+  return find_failing(nodes, replays_for(nodes) / 5, 1, kMostNamed).harms;
 }
 
 std::optional<Hold> DrainCheck::failure(NodeId node) const {

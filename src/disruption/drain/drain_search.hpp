@@ -20,8 +20,8 @@ class DrainCheck {
  public:
   explicit DrainCheck(DrainReplay& replay);
 
-  // From now on a list passes even if a rollout would stall after it.
-  void allow_stalls() { most_stalls_ = 0; }
+  // From now on a list passes whatever its later harm is.
+  void allow_harms() { most_harms_ = 0; }
 
   // How many pods the replays of one list may place.
   std::uint64_t effort() const { return effort_; }
@@ -34,21 +34,21 @@ class DrainCheck {
   // Drops nodes until the rest passes its replays, or `most_replays` of them.
   void trim(NodeList& nodes, std::size_t most_replays = SIZE_MAX);
 
-  // The first few rollouts that would stall after the list, in the first replay in which any does.
-  std::vector<NextRollouts::Stall> find_stalls(const NodeList& nodes);
+  // The first few later harms of the list, in the first replay that has any.
+  std::vector<LaterHarm> find_harms(const NodeList& nodes);
 
-  // The last failure of a pod of the node, or the stall that it was dropped for.
+  // The last failure of a pod of the node, or the harm that it was dropped for.
   std::optional<Hold> failure(schedule::NodeId node) const;
 
  private:
-  // The first replay with a failure or a stall; an empty result if there is none.
+  // The first replay with a failure or a later harm; an empty result if there is none.
   ReplayResult find_failing(const NodeList& nodes, std::size_t replays, std::size_t most_failures,
-                            std::size_t most_stalls);
+                            std::size_t most_harms);
 
   DrainReplay& replay_;
   std::uint64_t effort_ = 0;
   std::uint64_t last_order_ = DrainReplay::kSmallestFirst;
-  std::size_t most_stalls_ = 1;
+  std::size_t most_harms_ = 1;
   std::map<schedule::NodeId, Hold> failures_;
 };
 

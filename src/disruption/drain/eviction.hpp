@@ -57,11 +57,12 @@ enum class HoldReason : std::uint8_t {
   kControlPlane,  // detail: "the only one", "one of 3"
   kLastOfZone,    // detail: the zone
   kLastNode,
-  kGroupMinimum,    // detail: the node group
-  kPendingPod,      // the pod waits for room on such a node; detail: the resource
-  kMaxUtilization,  // detail: "cpu 93.5%"
-  kRolloutStalls,   // of the pod's workload; detail: why its new pod fits nowhere
-  kNotVerified,     // no plan with this node was found that passes all replays
+  kGroupMinimum,       // detail: the node group
+  kPendingPod,         // it would start without the drain; detail: what it lacks today
+  kMaxUtilization,     // detail: "cpu 93.5%"
+  kRolloutStalls,      // of the pod's workload; detail: why its new pod fits nowhere
+  kReplicasOnOneNode,  // of the pod's workload; detail: how many they are
+  kNotVerified,        // no plan with this node was found that passes all replays
 };
 
 // Whether the reason holds only nodes that tightfit chooses. For a named node it is a warning, but

@@ -41,6 +41,27 @@ bool cannot_surge(const SnapshotPod& pod, PodCreation& creation, const schedule:
   });
 }
 
+// The pod could go to a node whose labels, taints and size allow it, above all if it has room
+// today.
+std::vector<NodeNeed> node_uses(const Scene& scene, schedule::Cluster& cluster,
+                                const schedule::Pod& pod) {
+  const schedule::RequiredNodeAffinity affinity(pod.node_selector, pod.node_affinity,
+                                                cluster.facts().texts());
+  const auto amounts = cluster.facts().amounts_of(pod.filter_request);
+  std::vector<NodeNeed> uses(scene.node_count());
+  for (schedule::NodeId node = 0; node < uses.size(); ++node) {
+    if (affinity.matches(cluster.node(node), cluster.facts().texts()) &&
+        schedule::untolerated_taint(scene.node(node).taints, pod.tolerations) == nullptr &&
+        !scene.node(node).unschedulable && std::ranges::all_of(amounts, [&](const auto& each) {
+          return each.amount <= cluster.allocatable(node, each.resource);
+        })) {
+      uses[node] =
+          has_room(scene.cluster().room(node), pod) ? NodeNeed::kLikely : NodeNeed::kPossible;
+    }
+  }
+  return uses;
+}
+
 }  // namespace
 
 NextRollouts::NextRollouts(const Scene& scene, const Configuration& configuration,
@@ -177,45 +198,16 @@ void NextRollouts::keep(const std::vector<ReplayedMove>& moves) {
   for (const auto& [pod, id] : ids_after(moves)) ids_[pod] = id;
 }
 
-// A node is missed if the new pod could go there, above all if it has room today. Or else its pods
-// have taken the room on such a node.
-NodeList NextRollouts::rank_suspects(const Restart& restart, NodeList drained,
-                                     const std::vector<ReplayedMove>& moves) {
-  schedule::Cluster& cluster = schedulers_.cluster();
-  const schedule::Pod& pod = restart.successors.back();
-  const schedule::RequiredNodeAffinity affinity(pod.node_selector, pod.node_affinity,
-                                                cluster.facts().texts());
-  const auto amounts = cluster.facts().amounts_of(pod.filter_request);
-  const schedule::Cluster& today = scene_.cluster();
-  const auto could_take = [&](NodeId node) {
-    return affinity.matches(cluster.node(node), cluster.facts().texts()) &&
-           schedule::untolerated_taint(scene_.node(node).taints, pod.tolerations) == nullptr &&
-           !scene_.node(node).unschedulable && std::ranges::all_of(amounts, [&](const auto& each) {
-             return each.amount <= cluster.allocatable(node, each.resource);
-           });
-  };
-  std::vector<int> suspicion(scene_.node_count());
-  for (const ReplayedMove& move : moves) {
-    if (could_take(move.to)) suspicion[move.from] = 1;
-  }
-  for (const NodeId node : drained) {
-    if (could_take(node)) suspicion[node] = has_room(today.room(node), pod) ? 3 : 2;
-  }
-  // Lists begin with the empty nodes, which are the safest to drain.
-  std::ranges::reverse(drained);
-  std::ranges::stable_sort(drained, {}, [&](NodeId node) { return -suspicion[node]; });
-  return drained;
-}
-
-std::vector<NextRollouts::Stall> NextRollouts::find_stalls(const NodeList& drained,
-                                                           const std::vector<ReplayedMove>& moves,
-                                                           std::size_t most) {
+std::vector<LaterHarm> NextRollouts::find_stalls(const NodeList& drained,
+                                                 const std::vector<ReplayedMove>& moves,
+                                                 std::size_t most) {
   const PodIds moved = ids_after(moves);
-  std::vector<Stall> stalls;
+  std::vector<LaterHarm> stalls;
   for (std::size_t i = 0; i < restarts_.size() && stalls.size() < most; ++i) {
     std::optional<Hold> hold = try_restart(restarts_[i], moved);
     if (!hold) continue;
-    stalls.push_back({std::move(*hold), rank_suspects(restarts_[i], drained, moves)});
+    const auto uses = node_uses(scene_, schedulers_.cluster(), restarts_[i].successors.back());
+    stalls.push_back({std::move(*hold), rank_suspects(drained, moves, uses)});
     if (i >= stalled_) std::swap(restarts_[i], restarts_[stalled_++]);
   }
   return stalls;

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "cluster/rollout.hpp"
-#include "disruption/drain/leaving_pod.hpp"
+#include "disruption/drain/later_harm.hpp"
 #include "schedule/run/place.hpp"
 
 namespace tightfit {
@@ -21,11 +21,6 @@ namespace tightfit {
 // this.
 class NextRollouts {
  public:
-  struct Stall {
-    Hold hold;
-    NodeList suspects;  // the drained nodes, first those that are likeliest to be missed
-  };
-
   // REQUIRES: the schedulers' cluster is as before any drain, with these pods.
   NextRollouts(const Scene& scene, const Configuration& configuration,
                schedule::Schedulers& schedulers, const PodsByNode& pods);
@@ -36,8 +31,8 @@ class NextRollouts {
 
   // Both leave the cluster as it is.
   // REQUIRES: it has these moves, and no others but those of keep().
-  std::vector<Stall> find_stalls(const NodeList& drained, const std::vector<ReplayedMove>& moves,
-                                 std::size_t most);
+  std::vector<LaterHarm> find_stalls(const NodeList& drained,
+                                     const std::vector<ReplayedMove>& moves, std::size_t most);
   // Tries only the rollouts that find_stalls() has returned.
   std::optional<Hold> find_known_stall(const std::vector<ReplayedMove>& moves);
 
@@ -60,8 +55,6 @@ class NextRollouts {
   const schedule::Pod* roll_out(const Restart& restart, const PodIds& moved);
   std::optional<Hold> try_restart(const Restart& restart, const PodIds& moved);
   PodIds ids_after(const std::vector<ReplayedMove>& moves) const;
-  NodeList rank_suspects(const Restart& restart, NodeList drained,
-                         const std::vector<ReplayedMove>& moves);
 
   const Scene& scene_;
   const Configuration& configuration_;

@@ -5,6 +5,7 @@
 
 #include <filesystem>
 #include <fstream>
+#include <map>
 #include <optional>
 #include <regex>
 #include <set>
@@ -172,6 +173,28 @@ TEST(Sources, PrintNoFractionsByLocale) {
           << fs::relative(entry.path(), root).string() << ":" << number;
     }
   }
+}
+
+// The linker silently mixes the functions of two types that share a name.
+TEST(Sources, DefineEachTypeOnce) {
+  static const std::regex kType(R"(^(?:struct|class|enum class) (\w+) [^;]*\{)");
+  std::map<std::string, fs::path> defined;
+  for (const auto& entry :
+       fs::recursive_directory_iterator(tightfit::testing::repository() / "src")) {
+    std::ifstream file(entry.path());
+    std::vector<std::string> scopes = {""};
+    for (std::string line; entry.path().extension() == ".hpp" && std::getline(file, line);) {
+      if (line.starts_with("namespace ") && line.ends_with(" {")) {
+        scopes.push_back(scopes.back() + line.substr(10, line.size() - 12) + "::");
+      } else if (line.starts_with("}  // namespace")) {
+        scopes.pop_back();
+      } else if (std::smatch type; std::regex_search(line, type, kType)) {
+        const auto first = defined.try_emplace(scopes.back() + type.str(1), entry.path()).first;
+        EXPECT_EQ(first->second, entry.path()) << first->first;
+      }
+    }
+  }
+  EXPECT_TRUE(defined.contains("tightfit::Answer"));
 }
 
 // The C header needs the standard library alone; the C++ ones may show our own types.
