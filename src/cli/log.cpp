@@ -5,15 +5,18 @@
 #include <spdlog/sinks/stdout_color_sinks.h>
 #include <spdlog/spdlog.h>
 #include <sys/ioctl.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <algorithm>
+#include <atomic>
 #include <cerrno>
 #include <chrono>
 #include <csignal>
 #include <cstddef>
 #include <cstdlib>
 #include <memory>
+#include <optional>
 #include <system_error>
 #include <utility>
 
@@ -47,6 +50,20 @@ class LevelName final : public spdlog::custom_flag_formatter {
 Log& log() {
   static Log only;
   return only;
+}
+
+std::atomic<bool> is_line_shown = false;  // by a ProgressLine
+
+void print(const std::string& text) {
+  // Written in one call, so that no other output gets in between. A closed terminal is not an error
+  // here.
+  [[maybe_unused]] const ssize_t written = write(STDERR_FILENO, text.data(), text.size());
+}
+
+// A message takes the place of the progress line, which comes again below it.
+spdlog::logger& plain_log() {
+  if (is_line_shown.exchange(false)) print("\r\033[K");
+  return *log().plain;
 }
 
 // The message in lines that fit on the terminal behind `level`, which the logger prints. A command
@@ -86,13 +103,11 @@ void open_log(int verbosity, bool color) {
   log().klog->set_pattern("%L%m%d %H:%M:%S.%f %7P %n] %v");
 }
 
-void log_error(std::string_view message) { log().plain->error("{}", fitted("error: ", message)); }
+void log_error(std::string_view message) { plain_log().error("{}", fitted("error: ", message)); }
 
-void log_warning(std::string_view message) {
-  log().plain->warn("{}", fitted("warning: ", message));
-}
+void log_warning(std::string_view message) { plain_log().warn("{}", fitted("warning: ", message)); }
 
-void log_note(std::string_view message) { log().plain->info("{}", fitted("note: ", message)); }
+void log_note(std::string_view message) { plain_log().info("{}", fitted("note: ", message)); }
 
 void log_info(int level, std::string_view message) {
   if (level <= log().verbosity) log().klog->info("{}", visible_text(message));
@@ -105,12 +120,6 @@ using Clock = std::chrono::steady_clock;
 constexpr std::chrono::seconds kFirst{1};
 constexpr std::chrono::seconds kSilence{5};
 constexpr std::chrono::milliseconds kStep{200};
-
-void print(const std::string& text) {
-  // Written in one call, so that no other output gets in between. A closed terminal is not an error
-  // here.
-  [[maybe_unused]] const ssize_t written = write(STDERR_FILENO, text.data(), text.size());
-}
 
 bool shows_lines() {
   const char* const term = std::getenv("TERM");
@@ -160,7 +169,9 @@ void ProgressLine::show() {
     if (erased.empty()) continue;
     const double seconds = std::chrono::duration<double>(passed).count();
     print("\r" + progress_text(what_, bytes_, progress_.done, progress_.total, seconds) + "\033[K");
+    is_line_shown = true;
   } while (!ended_.wait_for(guard, kStep, [this] { return end_; }));
+  is_line_shown = false;
   print(std::string(erased));
 }
 
@@ -175,6 +186,18 @@ std::string write_stdout(std::string_view text) {
     } else if (errno != EINTR) {
       return "standard output: " + std::generic_category().message(errno);
     }
+  }
+  return "";
+}
+
+std::string write_pieces(const std::function<std::string()>& next) {
+  // A pager or a terminal shows the text itself.
+  struct stat output {};
+  std::optional<ProgressLine> line;
+  if (fstat(STDOUT_FILENO, &output) == 0 && S_ISREG(output.st_mode)) line.emplace("writing", true);
+  for (std::string text = next(); !text.empty(); text = next()) {
+    if (std::string problem = write_stdout(text); !problem.empty()) return problem;
+    if (line && line->counter() != nullptr) line->counter()->done += text.size();
   }
   return "";
 }

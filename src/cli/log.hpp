@@ -2,6 +2,7 @@
 #pragma once
 
 #include <condition_variable>
+#include <functional>
 #include <mutex>
 #include <string>
 #include <string_view>
@@ -57,6 +58,9 @@ class ProgressLine {
 // Writes all of `text` to standard output. A closed pipe is not an error. Returns why it could not
 // be written, or "".
 std::string write_stdout(std::string_view text);
+
+// The same for each text that `next` returns, until that is "".
+std::string write_pieces(const std::function<std::string()>& next);
 
 // The width of the terminal in columns; 0 if the descriptor (1 or 2) is not a terminal.
 int terminal_width(int descriptor);

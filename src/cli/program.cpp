@@ -357,6 +357,10 @@ int run_program(Program& program, int argc, const char* const* argv) {
   const Rendered rendered = render(std::move(outcome.value()), program.invocation().style);
   for (const std::string& warning : rendered.warnings) log_warning(warning);
   for (const std::string& note : rendered.notes) log_note(note);
+  if (rendered.more) {
+    const std::string problem = write_pieces(rendered.more);
+    if (!problem.empty()) return fail({ExitCode::kUnreadable, {problem}});
+  }
   return finish(rendered.out, status);
 }
 

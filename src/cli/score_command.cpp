@@ -178,24 +178,30 @@ class ScoreCommand final : public Command {
            sort_by_ + "\"";
   }
 
+  Placement placement_of(SnapshotCluster& cluster, const Scored& one) const {
+    Placement placement = place(cluster, *one.pod, *one.profile);
+    if (all_ && placement.placed()) {
+      const PodAside aside(cluster, *one.pod);
+      look_at_rest(cluster, placement);
+    }
+    return placement;
+  }
+
   Answer report(SnapshotCluster& cluster, const std::vector<Scored>& scored,
                 const std::vector<schedule::Plugin>& plugins, const ScoreListing& listing) const {
     const OutputFormat format = listing.style.format;
     ScoreReport report(listing, plugins);
     Caveats caveats;
     std::size_t gated = 0;
+    const ProgressLine line("scoring", false);
     for (const Scored& one : scored) {
       if (!pods_.empty() || scored.size() == 1) {
         note_state(*one.pod);
       } else if (one.pod->gated && one.pod->state == PodState::kPending) {
         gated += one.replicas;
       }
-      Placement placement = place(cluster, *one.pod, *one.profile);
-      if (all_ && placement.placed()) {
-        const PodAside aside(cluster, *one.pod);
-        look_at_rest(cluster, placement);
-      }
-      report.add(cluster, placement, one.replicas);
+      const Placement placement = placement_of(cluster, one);
+      if (!listing.style.is_document()) report.add(cluster, placement, one.replicas);
       add_caveats(caveats, pod_caveats(cluster, placement, find_doubts(cluster, placement)));
       if (!placement.placed() && format == OutputFormat::kName) {
         log_note(pod_title(*one.pod) +
@@ -208,6 +214,12 @@ class ScoreCommand final : public Command {
     }
     Answer answer = report.answer();
     answer.caveats = std::move(caveats);
+    if (!listing.style.is_document()) return answer;
+    // The caveats stand before the items, so each pod is placed a second time.
+    answer.next_item = [this, &cluster, scored, report, next = std::size_t{0}]() mutable {
+      if (next == scored.size()) return Json();
+      return report.item(cluster, placement_of(cluster, scored[next++]));
+    };
     return answer;
   }
 

@@ -69,19 +69,18 @@ class ScoreReport {
 
   // `replicas`: how many equal pods this is the answer for.
   void add(SnapshotCluster& cluster, const Placement& placement, std::size_t replicas = 1);
+  // For a document, in place of add(): returns the pod's item for Answer::next_item.
+  Json item(SnapshotCluster& cluster, const Placement& placement);
   // Below the table it says what was left out. Call it once.
   Answer answer();
 
  private:
   // Ranks of nodes with the same scores.
   using Row = std::vector<std::size_t>;
-  std::vector<Row> rows(const SnapshotCluster& cluster, const Placement& placement);
+  std::vector<Row> rows(SnapshotCluster& cluster, const Placement& placement);
   void add_to_table(const SnapshotCluster& cluster, const Placement& placement,
                     const std::vector<Row>& listed, std::size_t replicas);
   void add_unplaced(const std::string& pod, const std::string& message);
-
-  void add_document(const SnapshotCluster& cluster, const Placement& placement,
-                    const std::vector<Row>& listed);
 
   ScoreListing listing_;
   std::vector<schedule::Plugin> plugins_;
@@ -89,7 +88,6 @@ class ScoreReport {
   std::optional<NodeNames> node_names_;  // for the cluster
   std::vector<FitArithmetic> fit_;       // of the pod being added, if needed; as in PodAnswer
   Answer out_;
-  Json items_ = Json::array();
   std::size_t left_out_ = 0;  // nodes that `top` has no rows for
   // Pods that fit nowhere, by kube-scheduler's message.
   std::vector<std::pair<std::string, std::vector<std::string>>> unplaced_;

@@ -60,8 +60,9 @@ Json profile_json(const Placement& placement) {
     entry["plugin"] = schedule::plugin_name(plugin.plugin);
     entry["weight"] = plugin.weight;
     json["score"].push_back(std::move(entry));
-    if (plugin.plugin == schedule::Plugin::kNodeResourcesFit)
+    if (plugin.plugin == schedule::Plugin::kNodeResourcesFit) {
       json["score"].back()["resources"] = resources;
+    }
   }
   const auto weight = schedule::score_weight(profile, schedule::Plugin::kNodeResourcesFit);
   json["weight"] = weight ? Json(*weight) : Json();  // deprecated, as is the next one
@@ -190,8 +191,13 @@ ScoreReport::ScoreReport(ScoreListing listing, std::vector<Plugin> plugins)
       plugins_(std::move(plugins)),
       table_(make_table(listing_, plugins_)) {}
 
-std::vector<ScoreReport::Row> ScoreReport::rows(const SnapshotCluster& cluster,
+std::vector<ScoreReport::Row> ScoreReport::rows(SnapshotCluster& cluster,
                                                 const Placement& placement) {
+  if (listing_.style.is_document() || sorts_by_resource(listing_)) {
+    const PodAside aside(cluster, *placement.pod);
+    fit_ = fit_arithmetic(cluster.scheduled(), *placement.profile, placement.asked,
+                          placement.account.feasible);
+  }
   const bool grouped = !listing_.all && listing_.style.is_text();
   std::vector<std::size_t> ranks(placement.ranking.size());
   for (std::size_t rank = 0; rank < ranks.size(); ++rank) ranks[rank] = rank;
@@ -304,8 +310,8 @@ void ScoreReport::add_unplaced(const std::string& pod, const std::string& messag
   unplaced_.push_back({message, {pod}});
 }
 
-void ScoreReport::add_document(const SnapshotCluster& cluster, const Placement& placement,
-                               const std::vector<Row>& listed) {
+Json ScoreReport::item(SnapshotCluster& cluster, const Placement& placement) {
+  const std::vector<Row> listed = rows(cluster, placement);
   Json item;
   item["pod"] = pod_json(*placement.pod);
   item["profile"] = profile_json(placement);
@@ -326,20 +332,15 @@ void ScoreReport::add_document(const SnapshotCluster& cluster, const Placement& 
           refused_json(cluster, refused.node, placement.account.refusals[refused.refusal]));
     }
   }
-  items_.push_back(std::move(item));
+  return item;
 }
 
 void ScoreReport::add(SnapshotCluster& cluster, const Placement& placement, std::size_t replicas) {
   const OutputStyle& style = listing_.style;
-  if (style.is_document() || sorts_by_resource(listing_)) {
-    const PodAside aside(cluster, *placement.pod);
-    fit_ = fit_arithmetic(cluster.scheduled(), *placement.profile, placement.asked,
-                          placement.account.feasible);
-  }
   const std::vector<Row> listed = rows(cluster, placement);
-  if (style.is_document()) return add_document(cluster, placement, listed);
-  if (style.format != OutputFormat::kName)
+  if (style.format != OutputFormat::kName) {
     return add_to_table(cluster, placement, listed, replicas);
+  }
   for (const Row& row : listed) out_.name("node/" + cluster.node(placement.node(row.front())).name);
 }
 
@@ -347,7 +348,6 @@ Answer ScoreReport::answer() {
   if (listing_.style.is_document()) {
     Json document = make_document("ScoreList");
     document["semantics"] = semantics_name(listing_.semantics);
-    document["items"] = std::move(items_);
     return Answer{.document = std::move(document)};
   }
   if (listing_.style.format == OutputFormat::kName) return std::move(out_);

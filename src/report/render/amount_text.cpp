@@ -99,13 +99,16 @@ std::vector<std::string> resource_headings(const std::vector<std::string>& names
 std::string progress_text(std::string_view what, bool bytes, std::uint64_t done,
                           std::uint64_t total, double seconds) {
   std::string text = std::string(what) + ": ";
-  if (total == 0) {
-    return text + (bytes ? std::to_string(done / 1'000'000) + " MB" : std::to_string(done));
-  }
+  if (total == 0 && bytes) return text + std::to_string(done / 1'000'000) + " MB";
+  // Work whose end is not known, or that goes on after its count, must not look as if it hung.
+  const std::string so_far = std::to_string(static_cast<int>(seconds)) + " s so far";
+  if (total == 0 && done > 0) return text + std::to_string(done) + " done, " + so_far;
+  if (done >= total && !bytes) return text + so_far;
   // A file may grow while it is read.
   const double share = done < total ? static_cast<double>(done) / static_cast<double>(total) : 1.0;
   text += std::to_string(static_cast<int>(share * 100)) + " %";
   // The beginning often takes longer than its share.
+  if (share < 0.01 && !bytes) return text + ", " + so_far;
   if (share < 0.01 || done >= total) return text;
   const double left = seconds / share - seconds;
   // An estimate of more than an hour is too inexact for digits.

@@ -149,7 +149,12 @@ Rendered render(Answer answer, const OutputStyle& style) {
     out += *answer.file;
     rendered.notes = std::move(notes);
   } else if (!answer.document.is_null()) {
-    out = document_text(qualified_document(answer), style.format);
+    Json document = qualified_document(answer);
+    if (answer.next_item) {
+      rendered.more = document_pieces(std::move(document), answer.next_item, style.format);
+    } else {
+      out = document_text(document, style.format);
+    }
   } else if (style.format == OutputFormat::kHtml) {
     for (const std::string& each : answer.warnings) above.push_back("Warning: " + each);
     out = page_html(answer, above, notes);

@@ -5,6 +5,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <utility>
@@ -110,6 +111,9 @@ struct Answer {
   std::vector<Block> blocks{};
   // If it has the members certain and notConsidered, render() sets them by the caveats.
   Json document{};
+  // Fills the list `items`, which ends the document, while it is written: each call returns the
+  // next item, and then null. What it refers to must live until the answer is printed.
+  std::function<Json()> next_item{};
   // A file for other programs, such as a snapshot or SARIF, whatever the format. With blocks it is
   // YAML, and they are comments at its top.
   std::optional<std::string> file{};
@@ -124,6 +128,7 @@ std::vector<std::string> caveat_sentences(const Caveats& caveats);
 
 struct Rendered {
   std::string out;
+  std::function<std::string()> more;  // If it is set, it returns what follows, until that is "".
   std::vector<std::string> warnings;  // for stderr, as are the notes
   std::vector<std::string> notes;
 };

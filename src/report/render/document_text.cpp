@@ -6,6 +6,7 @@
 #include <cctype>
 #include <new>
 #include <string_view>
+#include <utility>
 
 #include "base/text.hpp"
 #include "report/render/amount_text.hpp"
@@ -66,8 +67,9 @@ class Emitter {
   void emit(Initialize initialize) {
     yaml_event_t event;
     // Texts are valid UTF-8 here, so it can only fail for lack of memory.
-    if (initialize(&event) == 0 || yaml_emitter_emit(&emitter_, &event) == 0)
+    if (initialize(&event) == 0 || yaml_emitter_emit(&emitter_, &event) == 0) {
       throw std::bad_alloc();
+    }
   }
 
   void scalar(const std::string& text, bool quoted) {
@@ -158,6 +160,25 @@ std::string document_text(const Json& document, OutputFormat format) {
           : document.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
   // Characters to escape only occur within quotes, where both JSON and YAML read \u202e.
   return visible_text(text, /*lines=*/true);
+}
+
+std::function<std::string()> document_pieces(Json head, std::function<Json()> next_item,
+                                             OutputFormat format) {
+  const bool is_yaml = format == OutputFormat::kYaml;
+  // What stands around the items of a document that has nothing else.
+  const std::string_view opening = is_yaml ? "items:\n" : "{\n  \"items\": [";
+  std::string closing = is_yaml ? "" : "\n  ]\n}\n";
+  return [=, head = std::move(head), next = std::move(next_item)]() mutable {
+    Json item = next();
+    if (item.is_null()) return std::exchange(closing, "");
+    Json document = std::exchange(head, Json());
+    const bool is_first = !document.is_null();
+    document["items"].push_back(std::move(item));
+    std::string text = document_text(document, format);
+    text.resize(text.size() - closing.size());
+    if (!is_first) text.replace(0, opening.size(), is_yaml ? "" : ",");
+    return text;
+  };
 }
 
 Json amount_json(std::string_view resource, std::int64_t amount) {

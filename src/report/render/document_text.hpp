@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <functional>
 #include <nlohmann/json.hpp>
 #include <string>
 #include <string_view>
@@ -28,6 +29,10 @@ inline Json text_or_null(std::string_view text) { return text.empty() ? Json() :
 // As indented JSON or as YAML (kJson, kYaml), ended by a newline. Integers are exact, and control
 // characters are escaped.
 std::string document_text(const Json& document, OutputFormat format);
+// The same text in pieces, and then "", for a document with the further member `items`. Only one
+// item is in memory at a time. REQUIRES: `next_item` returns at least one before null.
+std::function<std::string()> document_pieces(Json head, std::function<Json()> next_item,
+                                             OutputFormat format);
 
 // An amount of a resource (milli-CPU for cpu) as {"value": 500, "quantity": "500m"}.
 Json amount_json(std::string_view resource, std::int64_t amount);

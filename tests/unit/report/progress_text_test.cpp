@@ -7,12 +7,12 @@ namespace tightfit {
 namespace {
 
 TEST(ProgressText, TellsTheShareAndTheTimeLeft) {
-  EXPECT_EQ(progress_text("replaying", false, 0, 1000, 1), "replaying: 0 %");
-  EXPECT_EQ(progress_text("replaying", false, 9, 1000, 1), "replaying: 0 %");
+  EXPECT_EQ(progress_text("replaying", false, 0, 1000, 1), "replaying: 0 %, 1 s so far");
+  EXPECT_EQ(progress_text("replaying", false, 9, 1000, 1), "replaying: 0 %, 1 s so far");
   EXPECT_EQ(progress_text("replaying", false, 10, 1000, 1), "replaying: 1 %, about 100 s left");
   EXPECT_EQ(progress_text("replaying", false, 400, 1000, 8), "replaying: 40 %, about 13 s left");
   EXPECT_EQ(progress_text("replaying", false, 999, 1000, 8), "replaying: 99 %, about 1 s left");
-  EXPECT_EQ(progress_text("replaying", false, 1000, 1000, 8), "replaying: 100 %");
+  EXPECT_EQ(progress_text("replaying", false, 1000, 1000, 8), "replaying: 8 s so far");
 }
 
 TEST(ProgressText, BeyondAnHourGuessesNothing) {
@@ -28,7 +28,7 @@ TEST(ProgressText, NeverGoesBeyondTheTotal) {
 
 TEST(ProgressText, TellsAmountsWhereTheTotalIsUnknown) {
   EXPECT_EQ(progress_text("reading", true, 812'345'678, 0, 8), "reading: 812 MB");
-  EXPECT_EQ(progress_text("replaying", false, 812, 0, 8), "replaying: 812");
+  EXPECT_EQ(progress_text("replaying", false, 812, 0, 8), "replaying: 812 done, 8 s so far");
 }
 
 }  // namespace
