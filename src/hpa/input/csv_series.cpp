@@ -177,10 +177,16 @@ class CsvReader {
   void check_names() {
     std::set<std::string> seen;
     for (TableCell& cell : header_) {
-      // These names are fixed, so their case does not matter. Those of other metrics are users'
-      // own.
       for (const std::string_view fixed : {"time", "pod", "container", "cpu", "memory"}) {
         if (equals_but_for_case(cell.text, fixed)) cell.text = fixed;
+      }
+      const auto is_meant = [&](const std::string& metric) {
+        return equals_but_for_case(cell.text, metric) &&
+               std::ranges::count(header_, metric, &TableCell::text) == 0;
+      };
+      if (!options_.metrics.contains(cell.text) &&
+          std::ranges::count_if(options_.metrics, is_meant) == 1) {
+        cell.text = *std::ranges::find_if(options_.metrics, is_meant);
       }
       if (!seen.insert(cell.text).second) report(cell, cell.text, "must not name two columns");
       // pandas and R write their row numbers first, without a name.

@@ -9,10 +9,11 @@
 namespace tightfit {
 
 std::string_view template_advice(std::string_view text) {
-  std::string code;  // without lines of comments
+  std::string code;  // without comments
   for (; !text.empty(); text.remove_prefix(std::min(text.size() - 1, text.find('\n')) + 1)) {
     const std::string_view line = text.substr(0, text.find('\n'));
-    if (!trimmed(line).starts_with('#')) code.append("\n").append(line);
+    if (trimmed(line).starts_with('#')) continue;
+    code.append("\n").append(line.substr(0, std::min(line.find(" #"), line.find("\t#"))));
   }
   const auto has = [&](std::string_view part) { return code.find(part) != std::string::npos; };
   if (has("\nresource \"") || has("\nlocals {") || has("\nmodule \"") || has("\nvariable \"") ||
