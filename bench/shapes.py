@@ -2,8 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Measures how CPU time grows with ten times the input, for shapes in which each pod looks at all nodes.
 
-Also measures the refusal of a dump with a million and one pods. Each answer is checked first. Exits
-with 1 when a gate of gates.json is missed.
+Also measures the refusal of a dump with a million and one pods, and three pairs of answers of which one should cost
+little more than the other. Each answer is checked first. Exits with 1 when a gate of gates.json is missed.
 """
 import argparse
 import collections
@@ -234,17 +234,73 @@ def refuse_million(program: str, folder: pathlib.Path, gates: Object) -> bool:
     return met
 
 
+def plain_pod(name: str, kind: str, owner: str, cpu: str, on: str = "") -> Object:
+    reference = {"apiVersion": "batch/v1" if kind == "Job" else "apps/v1", "kind": kind, "name": owner}
+    metadata = {"namespace": "shop", "labels": {"app": owner}, "ownerReferences": [reference | {"controller": True}]}
+    spec = {"nodeName": on, "containers": [{"name": "main", "resources": {"requests": {"cpu": cpu}}}]}
+    return api_object("v1", "Pod", name, metadata, spec=spec, status={"phase": "Running" if on else "Pending"})
+
+
+def json_memory(program: str, folder: pathlib.Path, _rounds: int) -> tuple[float, float]:
+    """the peak MB of score on 1,000 nodes, as JSON and as a table"""
+    cluster = folder / "cluster.json"
+    with cluster.open("w") as out:
+        subprocess.run([sys.executable, HERE / "make_cluster.py", "1000", "30000"], stdout=out, check=True)
+    table = run(program, "score", "-f", str(cluster))
+    document = run(program, "score", "-f", str(cluster), "-o", "json")
+    if sum(len(each["nodes"]) for each in json.loads(document.output)["items"]) < 10_000:
+        raise SystemExit("score lists too few nodes")
+    return document.megabytes, table.megabytes
+
+
+def job_queue(program: str, folder: pathlib.Path, rounds: int) -> tuple[float, float]:
+    """the seconds of drain on 40 nodes, with 500 and with 125 equal Pending Jobs"""
+    def seconds(jobs: int) -> float:
+        items = [node(f"n{i}") for i in range(40)]
+        items += [plain_pod(f"web-{i}", "ReplicaSet", f"web{i // 4}", "8", f"n{i % 40}") for i in range(160)]
+        items += [plain_pod(f"run-{i}", "Job", f"run{i}", "48") for i in range(jobs)]
+        words = ["drain", "-f", write_list(folder / "cluster.json", items), "--assume-complete"]
+        return least_seconds(program, Job(words, lambda answer: len(answer["pendingAnyway"]) == jobs), rounds)
+
+    return seconds(500), seconds(125)
+
+
+def worst_node(program: str, folder: pathlib.Path, rounds: int) -> tuple[float, float]:
+    """the seconds of a gate on 400 nodes, for worst-node and for one named node"""
+    items = [node(f"n{i}") for i in range(400)]
+    items += [plain_pod(f"web-{i}", "ReplicaSet", f"web{i // 6}", "1200m", f"n{i % 400}") for i in range(12000)]
+    gate = ["simulate", "-f", write_list(folder / "cluster.json", items), "--assume-complete", "--runs", "1",
+            "--fail-on", "workloadsDown > 0", "--remove-nodes"]
+    worst, named = (
+        least_seconds(program, Job([*gate, lost], lambda answer: bool(answer["then"]["podsPlaced"] == 30)), rounds)
+        for lost in ("worst-node", "n0")
+    )
+    return worst, named
+
+
+# Memory comes first, because a child inherits the peak of this process.
+PAIRS = {"json_memory": json_memory, "job_queue": job_queue, "worst_node": worst_node}
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("tightfit", help="an optimized build")
     parser.add_argument("--size", type=int, default=100, help="the smaller number of nodes")
     parser.add_argument("--rounds", type=int, default=3)
-    parser.add_argument("--only", nargs="+", choices=[*SHAPES, "refusal"], default=[*SHAPES, "refusal"])
+    everything = [*SHAPES, *PAIRS, "refusal"]
+    parser.add_argument("--only", nargs="+", choices=everything, default=everything)
     options = parser.parse_args()
     gates = read_gates("shapes")
     with tempfile.TemporaryDirectory() as name:
         folder = pathlib.Path(name)
         met = "refusal" not in options.only or refuse_million(options.tightfit, folder, gates)
+        for pair, measure in PAIRS.items():
+            if pair in options.only:
+                more, less = measure(options.tightfit, folder, options.rounds)
+                passes = more / less <= gates[pair]
+                met = met and passes
+                print(f"{measure.__doc__}: {more:.2f} and {less:.2f}, {more / less:.1f} times"
+                      + ("" if passes else "  MISSED"), flush=True)
         for shape, make in SHAPES.items():
             if shape not in options.only:
                 continue

@@ -9,6 +9,7 @@
 #include "cli/scheduler_choice.hpp"
 #include "cli/study_options.hpp"
 #include "lint/lint.hpp"
+#include "simulate/suggest/candidates.hpp"
 
 namespace tightfit::cli {
 namespace {
@@ -104,7 +105,7 @@ class CompareCommand final : public Command {
     const auto answer = [&]() -> Outcome {
       std::vector<Configuration> configurations;
       for (const std::string& file : files_) {
-        ASSIGN_OR_RETURN(loaded, load_configuration(file, profile_, invocation.semantics));
+        ASSIGN_OR_RETURN(loaded, load(file, scene->snapshot(), invocation.semantics));
         configurations.push_back(std::move(loaded));
         configurations.back().name = visible_text(short_name(file));
       }
@@ -129,6 +130,15 @@ class CompareCommand final : public Command {
   }
 
  private:
+  // Some configurations of `suggest` depend on the cluster, so they are not built in.
+  Result<Configuration, Failure> load(const std::string& name, const Snapshot& snapshot,
+                                      Semantics semantics) const {
+    if (is_unknown_name(name)) {
+      if (auto made = find_candidate(snapshot, name, semantics)) return made->configuration;
+    }
+    return load_configuration(name, profile_, semantics);
+  }
+
   // Stored parts may be from the release in which a policy's name meant another file. Returns
   // whether there is such a name.
   bool name_former_policies(std::string_view suffix) {

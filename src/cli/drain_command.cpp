@@ -122,6 +122,7 @@ class DrainCommand final : public Command {
     rules.autoscaling = &autoscaling;
     const OutputFormat format = listing.style.format;
     if (nodes.empty() && format != OutputFormat::kCsv && format != OutputFormat::kName) {
+      const ProgressLine line("forecasting the node autoscaler", false);
       listing.scale_down = forecast_scale_down(scene, configuration, autoscaling, prices);
     }
     warn_of_unpriced(scene, listing.prices, invocation);

@@ -36,12 +36,15 @@ bool is_built_in_config(const std::string& name) {
   return !names_file(name) && !built_in_config(name).empty();
 }
 
+bool is_unknown_name(const std::string& name) {
+  return name != "-" && name.find_first_of("./") == name.npos && !names_file(name) &&
+         built_in_config(name).empty();
+}
+
 Result<std::string> read_named_config(const std::string& name) {
   if (is_built_in_config(name)) return std::string(built_in_config(name));
   Result<std::string> read = read_text_file(name);
-  if (read.ok() || names_file(name) || name == "-" || name.find_first_of("./") != name.npos) {
-    return read;
-  }
+  if (read.ok() || !is_unknown_name(name)) return read;
   Status status = read.status();
   status.message += "; nor is it a built-in name such as default, MostAllocated or pack-nodes";
   return status;

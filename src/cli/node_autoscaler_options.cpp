@@ -48,9 +48,10 @@ Result<NodeAutoscaling, Failure> NodeAutoscalerOptions::find(
       return refuse("nodes must be MIN:MAX:GROUP with 0 <= MIN <= MAX");
     }
   }
-  for (const SnapshotNode& node : snapshot.nodes) {
-    own.min_sizes.erase(std::string(node_group(node)));
-  }
+  const ClusterAutoscalerFlags of_pod = find_node_autoscaling(snapshot, semantics, {}, {}).flags;
+  std::erase_if(own.min_sizes, [&](const auto& each) {
+    return of_pod.min_sizes.contains(each.first) || !find_named_group(snapshot, each.first).empty();
+  });
   for (const std::string& group : groups) own.min_sizes.erase(group);
   if (!own.min_sizes.empty() && !groups.empty()) {
     return refuse(fmt::format("there is no node group {}; the groups are: {}",
@@ -65,7 +66,7 @@ Result<NodeAutoscaling, Failure> NodeAutoscalerOptions::find(
   if (!name_.empty()) {
     chosen = karpenter ? &kKarpenterKind : &kClusterAutoscalerKind;
   }
-  return find_node_autoscaling(snapshot, semantics, chosen, flags_);
+  return find_node_autoscaling(snapshot, semantics, chosen, flags_, groups);
 }
 
 }  // namespace tightfit::cli

@@ -3,6 +3,8 @@
 
 #include "cli/cluster_input.hpp"
 #include "cli/command.hpp"
+#include "cli/log.hpp"
+#include "cli/text_meanings.hpp"
 #include "cluster/provider.hpp"
 #include "kube/source/object_reader.hpp"
 
@@ -53,7 +55,9 @@ class SnapshotCommand final : public Command {
         provider != Provider::kSelfManaged && (redact_ || !record.provider.empty());
     record.provider = stores_provider ? provider_rules(provider).name : "";
     invocation.input.version.clear();  // a snapshot follows the rules of no release
-    return Answer{.file = snapshot_text(std::move(parts), record, redact_)};
+    const ProgressLine line("writing the snapshot", false);
+    return Answer{
+        .file = snapshot_text(std::move(parts), record, redact_ ? meaning_for_rules : nullptr)};
   }
 
  private:

@@ -14,6 +14,8 @@
 #include "kube/source/byte_source.hpp"
 #include "report/forecast/autoscaler_words.hpp"
 #include "report/forecast/forecast_report.hpp"
+#include "simulate/forecast/loss_screening.hpp"
+#include "simulate/forecast/usual_harm.hpp"
 
 namespace tightfit::cli {
 namespace {
@@ -107,21 +109,31 @@ class StudyAnswer {
     const ScenarioKey key = scenario_key(forecaster);
     RETURN_IF_FAILED(prepare(forecaster.measures(), forecaster.default_runs(), key));
 
+    if (judges_own_harm_ && flags_.shard.empty()) {
+      scenario.usual_harm = with_progress("forecasting without the change", [&] {
+        return std::make_shared<UsualHarm>(find_usual_harm(forecaster, configurations_, options_));
+      });
+    }
+    return answer_for({measurer_, cluster, groups, scenario}, key);
+  }
+
+  Outcome answer_for(const Forecaster& forecaster, const ScenarioKey& key) {
+    const Scenario& scenario = forecaster.scenario();
     const Forecast made = with_progress(
         "forecasting", [&] { return make_forecast(forecaster, configurations_, options_); });
     if (!flags_.shard.empty()) return write_shard(made.comparison, key);
 
+    ProgressLine line("checking", false);
     const ForecastView view{forecaster, made, listing_};
     if (!style_.is_text() && !style_.is_document() && style_.format != OutputFormat::kHtml) {
       // These have no place for it.
-      for (const auto& line : forecast_warnings(view)) log_note(line);
+      for (const auto& warning : forecast_warnings(view)) log_note(warning);
     }
     Answer answer = forecast_report(view);
     qualify(answer, forecast_caveats(forecaster, configurations_));
     add_caveats(answer.caveats, omitted_autoscaler(forecaster, configurations_, made));
-    const auto losses = single_losses(scenario.loss, scene_);
-    const bool judges_each = !conditions_.empty() && !losses.empty();
-    if (judges_each) RETURN_IF_FAILED(check_losses(forecaster, made, losses, answer));
+    const bool judges_each = !conditions_.empty() && scenario.loss.kind > NodeLoss::Kind::kChosen;
+    if (judges_each) RETURN_IF_FAILED(check_losses(forecaster, made, line.counter(), answer));
     // The worst loss can also be that of added nodes, which have no name in the input.
     const bool adds = scenario.finds_additions || !scenario.additions.empty();
     if (!judges_each || (adds && answer.status == ExitCode::kFine)) {
@@ -132,13 +144,15 @@ class StudyAnswer {
 
   // No loss is the worst one by all measures, so each is judged as if the user had named it.
   std::optional<Failure> check_losses(const Forecaster& worst, const Forecast& made,
-                                      const std::map<std::string, NodeLoss>& losses,
-                                      Answer& answer) const {
+                                      Progress* progress, Answer& answer) const {
     constexpr std::size_t kMostNamed = 4;
     const std::string kind =
         worst.scenario().loss.kind == NodeLoss::Kind::kWorstZone ? "zone " : "node ";
     std::vector<std::string> failing;
     std::optional<Failure> undecided;
+    const auto losses = losses_to_judge(worst, configurations_, made, conditions_,
+                                        {options_.orders, options_.seed, 0, progress});
+    if (progress != nullptr) progress->total += losses.size();
     for (const auto& [name, loss] : losses) {
       Scenario scenario = worst.scenario();
       scenario.loss = loss;
@@ -148,6 +162,7 @@ class StudyAnswer {
       if (auto failure = check(one, then, fmt::format(" without {}{}", kind, name), answer)) {
         undecided = std::move(failure);
       }
+      if (progress != nullptr) ++progress->done;
       if (answer.status != ExitCode::kFine) failing.push_back(name);
       if (failing.size() == kMostNamed) break;
     }
@@ -219,6 +234,7 @@ class StudyAnswer {
       const Measure& measure = measures[read.value().measure];
       if (measure.unit == MeasureUnit::kMoney) judged_ |= kMayCostMore;
       if (is_harm(measure) || measure.id == MeasureId::kPodsPlaced) judged_ |= kMayBeWorse;
+      judges_own_harm_ |= has_own_value(measure.id);
       judges_waiting_ |= measure.id == MeasureId::kPodsWaiting ||
                          measure.id == MeasureId::kPodsPlaced ||
                          measure.id == MeasureId::kRolloutsStalled;
@@ -250,7 +266,21 @@ class StudyAnswer {
                        {file_place(file, {status.line, status.column}) + status.message}};
       }
     }
+    if (judges_own_harm_) forget_runs_with_harm(measures);
     return std::nullopt;
+  }
+
+  // A stored run does not tell whose pods are Pending, so it is made again.
+  void forget_runs_with_harm(const std::vector<Measure>& measures) {
+    for (auto& runs : options_.known) {
+      for (std::vector<std::int64_t>& run : runs) {
+        const auto has_harm = [&](const Condition& each) {
+          return each.other != Condition::Other::kConfiguration &&
+                 has_own_value(measures[each.measure].id) && run[each.measure] > 0;
+        };
+        if (!run.empty() && std::ranges::any_of(conditions_, has_harm)) run.clear();
+      }
+    }
   }
 
   template <typename Work>
@@ -292,7 +322,15 @@ class StudyAnswer {
             breach.runs, options_.orders, with, shell_word(fmt::format("{}{}", text, kInAnyRun))));
       }
     }
+    if (code == ExitCode::kFine && where.empty()) note_usual_harm(comparison, bounds);
     return code;
+  }
+
+  // The tables show all pods, so they may seem to contradict a gate that passes.
+  void note_usual_harm(Comparison comparison, Bounds bounds) const {
+    for (ComparedConfiguration& each : comparison.configurations) each.own.clear();
+    if (std::ranges::none_of(judge(conditions_, comparison, bounds), &Breach::fails)) return;
+    log_note("--fail-on leaves out what is Pending or stalled without the change");
   }
 
   const StudyOptions& flags_;
@@ -304,8 +342,9 @@ class StudyAnswer {
   StudyListing listing_;
   ComparisonOptions options_;
   std::vector<Condition> conditions_;
-  Effects judged_ = 0;           // what could make one of them true
-  bool judges_waiting_ = false;  // one of them counts waiting pods or stalls
+  Effects judged_ = 0;            // what could make one of them true
+  bool judges_waiting_ = false;   // one of them counts waiting pods or stalls
+  bool judges_own_harm_ = false;  // one of them has_own_value()
 };
 
 }  // namespace

@@ -33,6 +33,7 @@ void describe_period(SuggestView& view) {
   const std::optional<Period>& period = view.suggestion.forecaster->scenario().period;
   view.job_assumptions = job_assumptions(*view.cluster().snapshot, *period);
   view.history = history_json(period);
+  if (period->has_fixed_nodes) return;
   view.autoscaler_assumptions = autoscaler_assumptions(*period);
 }
 
@@ -46,12 +47,11 @@ class SuggestCommand final : public Command {
         .leads_group = true,
         .summary = "Find what the cluster can save, and write the files that do it",
         .description =
-            "Finds what the cluster can save, and writes the files to apply. It forecasts a\n"
-            "week with each option that your provider allows: a higher scale-down threshold for\n"
-            "the node autoscaler, a scheduler configuration that packs pods, or both. It\n"
-            "recommends the option with the least effort that is not clearly worse than the\n"
-            "best one. If the input has PodMetrics, it also shows requests that pods do not\n"
-            "use.\n"
+            "Finds what the cluster can save, and writes the files to apply. It forecasts each\n"
+            "option that your provider allows: other settings of the node autoscaler, a scheduler\n"
+            "configuration that packs pods, and a taint on nodes with GPUs. It recommends the\n"
+            "option with the least effort whose lasting gain is not clearly below the best one.\n"
+            "If the input has PodMetrics, it also shows requests that pods do not use.\n"
             "\n"
             "The files go into the folder tightfit-suggestion. Its steps.md says how to apply\n"
             "them and how to undo that. Nothing changes in the cluster.\n"
@@ -83,9 +83,9 @@ class SuggestCommand final : public Command {
                 ->type_name("N")
                 ->group("Forecast"),
             1, 10'000);
-    filled(app.add_option(
-                  "--rollout-interval", rollout_interval_,
-                  "Assume that each workload rolls out this often. 0 means never. Default: 2d.")
+    filled(app.add_option("--rollout-interval", rollout_interval_,
+                          "Assume that each workload rolls out this often. 0 means never. Default: "
+                          "by the ages of the ReplicaSets, or else 2d.")
                ->type_name("DURATION")
                ->group("Forecast"));
     filled(app.add_option("--pod-stop", pod_stop_, kPodStopHelp)
@@ -113,10 +113,8 @@ class SuggestCommand final : public Command {
     search_.trace.define(app);
     search_.autoscaler.define(app);
     app.add_flag("--fixed-nodes", search_.has_fixed_nodes,
-                 "Assume that no node autoscaler can run. The saving is then the nodes that "
-                 "rolling restarts leave empty.")
-        ->excludes("--rollout-interval")
-        ->excludes("--trace")
+                 "Assume that no node autoscaler can run. The gain is then Pending pods that "
+                 "start, usable GPUs and free nodes.")
         ->excludes("--autoscaler")
         ->excludes("--autoscaler-flag")
         ->group("Node autoscaler");
@@ -144,6 +142,10 @@ class SuggestCommand final : public Command {
   Outcome run(Invocation& invocation) override {
     RETURN_IF_FAILED(cluster_.check(search_.today == "-"));
     if (!rollout_interval_.empty()) {
+      if (search_.has_fixed_nodes && app_->count("--trace") == 0) {
+        return Failure{ExitCode::kUsage,
+                       {"--rollout-interval excludes --fixed-nodes, unless there is a --trace"}};
+      }
       RETURN_IF_FAILED(
           read_rollout_interval(rollout_interval_, search_.rollout_interval.emplace()));
     }

@@ -79,7 +79,7 @@ Result<const SuggestionRun*, Failure> SuggestOptions::search(const Snapshot& sna
     run.options.trace = std::move(matched);
   }
   run.options.routes = choose_routes(*this, run.options.situation, snapshot);
-  ProgressLine line("simulating", false);
+  ProgressLine line("simulating runs", false);
   run.options.progress = line.counter();
   auto made = make_suggestion(*run.input, run.options);
   run.options.progress = nullptr;

@@ -24,9 +24,12 @@ std::vector<std::size_t> arrival_order(std::size_t pods, std::uint64_t seed) {
 std::optional<std::size_t> profile_of(const Configuration& configuration,
                                       const schedule::Pod& pod) {
   if (configuration.unserved.contains(pod.scheduler_name)) return std::nullopt;
-  if (configuration.takes_all) return 0;
-  if (configuration.others.contains(pod.scheduler_name)) return configuration.profiles.size() - 1;
-  for (std::size_t i = 0; i < configuration.profiles.size(); ++i) {
+  const auto& lacks_toleration = configuration.lacks_toleration;
+  const std::size_t count = configuration.profiles.size() / (lacks_toleration ? 2 : 1);
+  const std::size_t first = lacks_toleration && lacks_toleration(pod) ? count : 0;
+  if (configuration.takes_all) return first;
+  if (configuration.others.contains(pod.scheduler_name)) return first + count - 1;
+  for (std::size_t i = first; i < first + count; ++i) {
     if (configuration.profiles[i].scheduler_name == pod.scheduler_name) return i;
   }
   return std::nullopt;

@@ -33,6 +33,10 @@ struct Configuration {
   // By schedulerName: the resources that its profile is assumed to ignore, see
   // cluster/unlisted_resources.hpp.
   std::map<std::string, std::set<std::string>, std::less<>> unlisted{};
+  // If it is set, a taint keeps some pods off some nodes. The second half of `profiles` then
+  // repeats the first with an affinity that excludes those nodes, and serves the pods that this
+  // returns true for. Thread-safe.
+  std::function<bool(const schedule::Pod&)> lacks_toleration{};
 };
 
 // The index of the profile that places the pod; nothing if no scheduler does.

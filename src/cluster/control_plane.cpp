@@ -10,7 +10,7 @@ namespace tightfit {
 ControlPlane::ControlPlane(const Scene& scene) {
   std::set<std::string_view> has_etcd_pod;
   for (const SnapshotPod& pod : scene.snapshot().pods) {
-    if (is_static(pod) && pod.name.starts_with("etcd-")) has_etcd_pod.insert(pod.node_name);
+    if (is_static(pod) && is_etcd_name(pod.name)) has_etcd_pod.insert(pod.node_name);
   }
   for (schedule::NodeId id = 0; id < scene.node_count(); ++id) {
     const SnapshotNode& node = scene.node(id);

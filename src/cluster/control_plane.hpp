@@ -4,11 +4,15 @@
 
 #include <cstdint>
 #include <optional>
+#include <string_view>
 #include <vector>
 
 #include "cluster/scene.hpp"
 
 namespace tightfit {
+
+// Whether a static pod with this name is a member of etcd.
+constexpr bool is_etcd_name(std::string_view pod) { return pod.starts_with("etcd-"); }
 
 // Without it the API server takes no write, so no pod is created, bound or deleted.
 struct ControlPlaneFailure {

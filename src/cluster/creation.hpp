@@ -37,6 +37,13 @@ class PodCreation {
   PodCreation(const PodCreation& other)
       : snapshot_(other.snapshot_), semantics_(other.semantics_), allowances_(other.allowances_) {}
   PodCreation(PodCreation&&) = default;
+  // REQUIRES: both are of one snapshot.
+  PodCreation& operator=(const PodCreation& other) {
+    if (this == &other) return *this;
+    demands_.clear();
+    allowances_ = other.allowances_;
+    return *this;
+  }
 
   // Creates one more pod like this one, or says why that fails.
   std::optional<CreationRefusal> create(const SnapshotPod& pod);

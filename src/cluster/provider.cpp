@@ -84,6 +84,18 @@ std::string sign_on(const SnapshotNode& node, const ProviderSign& sign) {
   return sign.provider == Provider::kK3s && node.has_k3s_id ? "a providerID of k3s" : "";
 }
 
+// The labels of add-ons. An empty value stands for any.
+constexpr std::pair<std::string_view, std::string_view> kAddOnLabels[] = {
+    {"kubernetes.azure.com/managedby", "aks"},
+    {"addonmanager.kubernetes.io/mode", "Reconcile"},
+    {"configmanagement.gke.io/system", "true"},
+    {"eks.amazonaws.com/component", ""}};
+
+// Released charts route the pods of the last two, so ProviderRules does not list them.
+bool has_only_add_ons(std::string_view name) {
+  return is_provider_namespace(name) || name == "gke-system" || name == "resource-group-system";
+}
+
 }  // namespace
 
 const ProviderRules& provider_rules(Provider provider) {
@@ -110,19 +122,24 @@ bool is_provider_namespace(std::string_view name) {
   });
 }
 
+bool may_mark_add_on(std::string_view text) {
+  return has_only_add_ons(text) || std::ranges::any_of(kAddOnLabels, [&](const auto& label) {
+           return text == label.first || text == label.second;
+         });
+}
+
 bool is_add_on(const SnapshotPod& pod, const Snapshot& snapshot) {
   const auto has_mark = [](const schedule::Labels& labels) {
-    return value_at(labels, "kubernetes.azure.com/managedby") == "aks" ||
-           value_at(labels, "addonmanager.kubernetes.io/mode") == "Reconcile" ||
-           value_at(labels, "configmanagement.gke.io/system") == "true" ||
-           !value_at(labels, "eks.amazonaws.com/component").empty();
+    return std::ranges::any_of(kAddOnLabels, [&](const auto& label) {
+      const std::string_view value = value_at(labels, label.first);
+      return label.second.empty() ? !value.empty() : value == label.second;
+    });
   };
   const std::string& name = pod.namespace_name;
   const auto& spaces = snapshot.surroundings.namespaces;
   const auto space = std::ranges::find(spaces, name, &schedule::Namespace::name);
-  // Released charts route the pods of these two, so ProviderRules does not list them.
-  return is_provider_namespace(name) || name == "gke-system" || name == "resource-group-system" ||
-         has_mark(pod.labels) || (space != spaces.end() && has_mark(space->labels));
+  return has_only_add_ons(name) || has_mark(pod.labels) ||
+         (space != spaces.end() && has_mark(space->labels));
 }
 
 DetectedProvider detect_provider(const Snapshot& snapshot) {

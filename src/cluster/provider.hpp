@@ -61,6 +61,8 @@ bool is_provider_namespace(std::string_view name);
 // Whether a provider manages the pod's workload: by its namespace, or by a label of the pod or of
 // that namespace.
 bool is_add_on(const SnapshotPod& pod, const Snapshot& snapshot);
+// Whether is_add_on() knows the text as a namespace, or as the key or value of a label.
+bool may_mark_add_on(std::string_view text);
 
 struct DetectedProvider {
   Provider provider = Provider::kSelfManaged;

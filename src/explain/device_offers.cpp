@@ -7,7 +7,6 @@
 #include "cluster/predicates.hpp"
 
 namespace tightfit {
-namespace {
 
 // These are the names of NVIDIA's device plugin.
 std::optional<DeviceOffer::Kind> form_of_gpu(std::string_view resource) {
@@ -16,8 +15,6 @@ std::optional<DeviceOffer::Kind> form_of_gpu(std::string_view resource) {
   if (resource.ends_with("/gpu")) return DeviceOffer::Kind::kWhole;
   return std::nullopt;
 }
-
-}  // namespace
 
 std::vector<DeviceOffer> find_device_offers(const Snapshot& snapshot, const std::string& resource) {
   std::vector<DeviceOffer> offers;

@@ -3,7 +3,9 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "kube/objects/snapshot.hpp"
@@ -18,6 +20,9 @@ struct DeviceOffer {
   std::int64_t allocatable = 0;
   std::int64_t capacity = 0;  // of kUnhealthy
 };
+
+// Returns in which form a resource of this name offers GPUs, if it does.
+std::optional<DeviceOffer::Kind> form_of_gpu(std::string_view resource);
 
 // Returns one offer for each resource that nodes have in place of this one, and one for a node with
 // fewer allocatable devices than installed ones. Thread-safe.

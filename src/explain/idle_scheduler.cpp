@@ -24,11 +24,10 @@ bool runs_scheduler(const SnapshotPod& pod, const std::string& name) {
            value_at(pod.labels, "component") == "kube-scheduler";
   }
   if (release_of(pod) == name) return true;
-  const auto tells = [](std::string_view text) { return text.find("scheduler") != text.npos; };
   const std::string_view workload = workload_name(pod).name;
   // Volcano and YuniKorn leave the word out of their schedulerName.
   return (workload == name || workload == name + "-scheduler") &&
-         (tells(workload) || std::ranges::any_of(pod.images, tells));
+         (tells_of_scheduler(workload) || std::ranges::any_of(pod.images, tells_of_scheduler));
 }
 
 // The number that follows `mark`; 0 if there is none.

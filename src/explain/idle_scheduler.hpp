@@ -20,6 +20,11 @@ struct IdleScheduler {
   std::string kubelet_release{};
 };
 
+// Whether the name of a workload or of an image is taken for that of a scheduler.
+constexpr bool tells_of_scheduler(std::string_view name) {
+  return name.find("scheduler") != name.npos;
+}
+
 // Returns nothing if a scheduler has tried the pod, or nothing suggests that none will. The
 // scheduler's own pod is known only by its name and image, because its configuration is not in the
 // input. `is_served`: something else shows a scheduler for that schedulerName. Thread-safe.

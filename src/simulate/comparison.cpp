@@ -4,11 +4,32 @@
 #include <algorithm>
 #include <utility>
 
+#include "cluster/creation.hpp"
 #include "disruption/drain/drain.hpp"
 #include "simulate/paired_runs.hpp"
 #include "threads/for_each_index.hpp"
 
 namespace tightfit {
+namespace {
+
+// A placement has a change if it has new pods, or compares configurations.
+OwnValues own_waiting(const Measurer& measurer, const SimulationRun& run, bool compares,
+                      std::int64_t waiting, std::int64_t now) {
+  bool has_change = compares;
+  std::int64_t added = 0;
+  for (std::size_t i = 0; i < run.nodes.size(); ++i) {
+    const ScenePod& pod = measurer.scene().pods()[i];
+    const bool runs = pod.before != schedule::kNoNode;
+    const bool is_new = !runs && is_to_be_created(*pod.source);
+    has_change = has_change || is_new;
+    if ((runs || is_new) && run.nodes[i] == schedule::kNoNode) ++added;
+  }
+  if (!has_change) return {};
+  // Here `now` counts the new pods too, so a comparison with it stays as it is.
+  return {{measurer.place(MeasureId::kPodsWaiting), waiting - now, added > 0 ? waiting : 0}};
+}
+
+}  // namespace
 
 std::vector<std::int64_t> ComparedConfiguration::column(std::size_t measure) const {
   std::vector<std::int64_t> values;
@@ -78,16 +99,24 @@ Comparison compare(const Measurer& measurer, const std::vector<Configuration>& c
                    const ComparisonOptions& options) {
   const Scene& scene = measurer.scene();
   std::vector<SimulationRun> first(configurations.size());
+  std::vector own(first.size(), std::vector<OwnValues>(options.orders));
+  const std::vector<std::int64_t> baseline = measurer.measure(nodes_now(scene));
+  const std::size_t waiting = measurer.place(MeasureId::kPodsWaiting);
   const auto run = [&](std::size_t place, std::size_t number) {
     SimulationRun result =
         run_simulation(scene, configurations[place], options.seed + number, options.progress);
     std::vector<std::int64_t> values = measurer.measure(result.nodes);
+    own[place][number] =
+        own_waiting(measurer, result, first.size() > 1, values[waiting], baseline[waiting]);
     if (number == 0) first[place] = std::move(result);
     return values;
   };
-  Comparison made{measurer.measure_now(), measurer.measure(nodes_now(scene)),
+  Comparison made{measurer.measure_now(), baseline,
                   run_study(configurations, options, scene.asked_count(), run)};
-  for (std::size_t i = 0; i < first.size(); ++i) made.configurations[i].first = std::move(first[i]);
+  for (std::size_t i = 0; i < first.size(); ++i) {
+    made.configurations[i].first = std::move(first[i]);
+    made.configurations[i].own = std::move(own[i]);
+  }
   return made;
 }
 

@@ -15,12 +15,23 @@ namespace tightfit {
 
 // The same pods on the same nodes under several configurations.
 
+// What an upper bound on a harm is checked against, in place of the run's value. It leaves out what
+// is Pending or stalled without the change.
+struct OwnValue {
+  std::size_t measure = 0;
+  std::int64_t above_now = 0;
+  // A number may allow for today's Pending pods, so they count once the change adds to them.
+  std::int64_t for_number = 0;
+};
+using OwnValues = std::vector<OwnValue>;
+
 struct ComparedConfiguration {
   std::string name;
   // By order of arrival, beginning with the order of the scene, then by measure.
   std::vector<std::vector<std::int64_t>> runs;
-  SimulationRun first;          // where the pods went in the first run
-  bool drain_suffices = false;  // see check_drains()
+  SimulationRun first;           // where the pods went in the first run
+  bool drain_suffices = false;   // see check_drains()
+  std::vector<OwnValues> own{};  // by run; may be empty
 
   std::vector<std::int64_t> column(std::size_t measure) const;  // by run
   // Whether no run has kUnknownValue. Otherwise the next three return that value.

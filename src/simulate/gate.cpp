@@ -50,6 +50,24 @@ bool holds(std::int64_t value, std::string_view op, std::int64_t than) {
   return op.find(value < than ? '<' : value > than ? '>' : '=') != op.npos;
 }
 
+// Returns by run the value that the condition compares.
+std::vector<std::int64_t> judged_values(const Condition& condition,
+                                        const ComparedConfiguration& compared, std::int64_t bound) {
+  std::vector<std::int64_t> values = compared.column(condition.measure);
+  const bool is_number = condition.other == Condition::Other::kNumber;
+  const bool is_upper_bound =
+      condition.op == ">" ||
+      (is_number && (condition.op == ">=" || (condition.op == "!=" && bound == 0)));
+  if (!is_upper_bound || condition.other == Condition::Other::kConfiguration) return values;
+  for (std::size_t run = 0; run < std::min(values.size(), compared.own.size()); ++run) {
+    for (const OwnValue& own : compared.own[run]) {
+      if (own.measure != condition.measure) continue;
+      values[run] = is_number ? own.for_number : bound + own.above_now;
+    }
+  }
+  return values;
+}
+
 }  // namespace
 
 Result<Condition> parse_condition(std::string_view text, const std::vector<Measure>& measures,
@@ -118,14 +136,16 @@ std::vector<Breach> judge(const std::vector<Condition>& conditions, const Compar
     std::optional<std::int64_t> first_too;
     for (const ComparedConfiguration& compared : all) {
       Breach breach{&condition, compared.name, false, 0, 0, first_too};
-      for (std::size_t run = 0; run < compared.runs.size(); ++run) {
-        const std::int64_t value = compared.runs[run][measure];
+      std::vector<std::int64_t> values = judged_values(condition, compared, bound);
+      for (std::size_t run = 0; run < values.size(); ++run) {
+        const std::int64_t value = values[run];
         if (!holds(value, condition.op, is_paired ? other.runs[run][measure] : bound)) continue;
         if (++breach.runs == 1) breach.value = value;
       }
       breach.fails = breach.runs > 0;
       if (!condition.in_any_run && (is_paired || bounds == Bounds::kMedian)) {
-        breach.value = compared.median(measure);
+        std::ranges::sort(values);
+        breach.value = values[(values.size() - 1) / 2];
         breach.fails = holds(breach.value, condition.op, bound);
       }
       // A gate must not pass on a value that nobody has measured.

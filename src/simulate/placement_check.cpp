@@ -132,7 +132,7 @@ void PlacementCheck::find_gains(const Placements& before, const Placements& afte
 }
 
 PlacementVerdict PlacementCheck::judge(const Placements& before, const Placements& after,
-                                       bool nodes_grow) const {
+                                       const Growth& growth) const {
   PlacementVerdict verdict{.is_checked = true, .device = device_};
   find_gains(before, after, verdict);
   const AddedRisks added = find_added_risks(measurer_.measures(), before.measured, after.measured);
@@ -159,8 +159,9 @@ PlacementVerdict PlacementCheck::judge(const Placements& before, const Placement
       }
     }
   }
-  verdict.is_too_full = nodes_grow && device_.empty() && !verdict.crowding &&
+  verdict.is_too_full = growth && device_.empty() && !verdict.crowding &&
                         before.measured.median(measurer_.place(MeasureId::kPodsLost)) > 0;
+  verdict.is_too_full |= growth && verdict.loss.exists() && growth(verdict.victims);
   if (verdict.is_too_full) verdict.loses_pods = false;
   return verdict;
 }

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -44,7 +45,7 @@ struct PlacementVerdict {
   std::optional<Crowding> crowding{};
 
   bool frees_capacity = false;
-  // Both configurations would need more nodes, and get them. So only crowding is a loss.
+  // The pods without room get new nodes, so they are no loss.
   bool is_too_full = false;
   // Means of the orders. Set only for a significant gain, where pods are Pending or nodes have
   // devices.
@@ -77,8 +78,11 @@ class PlacementCheck {
   std::size_t orders() const;
 
   std::vector<Placements> place(const std::vector<Configuration>& configurations) const;
-  // `nodes_grow`: a node autoscaler adds nodes for Pending pods.
-  PlacementVerdict judge(const Placements& before, const Placements& after, bool nodes_grow) const;
+  // Whether the node autoscaler is known to add nodes for all these pods.
+  using Growth = std::function<bool(const std::vector<const SnapshotPod*>&)>;
+  // `growth` is null with fixed nodes.
+  PlacementVerdict judge(const Placements& before, const Placements& after,
+                         const Growth& growth) const;
 
  private:
   std::int64_t allocated_devices(const std::vector<schedule::NodeId>& nodes) const;

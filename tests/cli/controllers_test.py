@@ -184,7 +184,7 @@ class ControlPlane(unittest.TestCase):
         for etcd, cause in ("pods", "QuorumLost"), ("labels", "QuorumLost"), ("", "QuorumAssumedLost"):
             self.assertEqual(self.failure(self.cluster(etcd=etcd), ZONE + "=a"), cause)
             self.assertIsNone(self.failure(self.cluster("abc", etcd), "worst-zone"))
-        self.assertEqual(self.failure(saved(self.cluster(), "--redact"), "worst-zone"), "QuorumAssumedLost")
+        self.assertEqual(self.failure(saved(self.cluster(), "--redact"), "worst-zone"), "QuorumLost")
         self.assertEqual(self.failure(self.cluster("aabb"), ZONE + "=b"), "QuorumLost")
         self.assertEqual(self.failure(self.cluster("abc", not_ready="cp1"), "cp0"), "QuorumLost")
         self.assertIsNone(self.failure(self.cluster("abc", not_ready="cp1"), "cp1"))

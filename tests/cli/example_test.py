@@ -45,8 +45,6 @@ class Example(unittest.TestCase):
                 self.assertEqual(done.returncode, 0, done.stderr)
                 self.assertIn(words, " ".join(done.stdout.split()))
                 said = (done.stdout + done.stderr).lower().replace(PENDING, "")
-                # With prices, our plugin and the stock configuration are that close.
-                said = " ".join(said.split()).replace('"pack-gpus + threshold", which saves 11%, is marginal', "")
                 self.assertNotRegex(said, "not sure|warning:|note:|marginal|probably")
 
     def test_pack_gpus_keeps_room_for_the_gpu_pods_and_most_allocated_does_not(self):

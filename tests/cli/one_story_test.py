@@ -8,8 +8,8 @@ import tempfile
 import unittest
 
 from launcher import launch
-from seeded_clusters import GPU, KUBECTL, ZONE, seeded_cluster
-from small_cluster import listing, workload
+from seeded_clusters import GPU, KUBECTL, ZONE, deployment, seeded_cluster
+from small_cluster import listing, meta, workload
 
 # These rules keep a node whatever happens to the other nodes.
 LASTING = {"NotAutoscaled", "NotInitialized", "NotEnoughPdb", "NodeGroupMinSizeReached"}
@@ -21,9 +21,9 @@ class OneStory(unittest.TestCase):
         (self.folder / "kubectl").write_text(KUBECTL)
         (self.folder / "kubectl").chmod(0o755)
 
-    def on_all(self, check):
+    def on_all(self, check, step=1):
         # In cluster 107 a group at its minimum grows, and then loses a node.
-        for seed in sorted({*range(int(os.environ.get("TIGHTFIT_CLUSTERS", "36"))), 107}):
+        for seed in sorted({*range(0, int(os.environ.get("TIGHTFIT_CLUSTERS", "36")), step), 107}):
             self.items = seeded_cluster(seed)
             self.nodes = {each["metadata"]["name"]: each for each in self.items if each["kind"] == "Node"}
             (self.folder / "cluster").write_text(listing(self.items))
@@ -113,7 +113,7 @@ class OneStory(unittest.TestCase):
                 self.assertNotIn("NodeGroupMinSizeReached", self.call("explain node/" + name).stdout)
             if any(each["metadata"]["name"] == "train" for each in self.items):
                 self.assertIn("Insufficient " + GPU, self.ask("explain")["message"])
-                self.assertFalse([name for name in drained if GPU in self.nodes[name]["status"]["allocatable"]])
+                self.assertEqual(plan["pendingAnyway"], ["team/train-5c8d7-0"])
             if drained:
                 self.assertEqual(
                     self.ask("simulate --runs 5 --remove-nodes " + ",".join(drained))["outcome"]["median"]["podsLost"],
@@ -131,3 +131,73 @@ class OneStory(unittest.TestCase):
                 }
                 self.assertEqual(fails.pop("worst-zone"), any(fails.values()), (condition, fails))
         self.on_all(check)
+
+    def test_the_check_of_the_worst_node_names_the_nodes_whose_own_check_fails(self):
+        def check(_):
+            for condition in ("workloadsDown>0", "podsWaiting>now"):
+                gate = f"simulate --runs 3 --fail-on {condition} --remove-nodes "
+                failing = [name for name in sorted(self.nodes) if self.call(gate + name).returncode]
+                self.assertEqual(self.ask(gate + "worst-node").get("failingLosses", []), failing[:4], condition)
+        self.on_all(check, 5)
+
+    def test_an_unrelated_pending_pod_changes_no_gate(self):
+        statuses = set()
+
+        def check(seed):
+            stuck = deployment("stuck", [""], nodeSelector={"pool": "none"})
+            (self.folder / "more").write_text(listing(self.items + stuck))
+            (self.folder / "release").write_text(json.dumps(workload("w1", 2, cpu="9" if seed % 2 else "100m")))
+            for change in ("--manifests release", "--manifests release --duration 3d", "--remove-nodes n2",
+                           "--manifests release --rollouts 1", "--remove-nodes worst-zone"):
+                for bound in ("rolloutsStalled>0", "podsWaiting>now", "podsWaiting>0"):
+                    line = f"simulate --runs 3 {change} --fail-on {bound}"
+                    status = self.call(line).returncode
+                    self.assertEqual(self.call(line, source=("-f", "more")).returncode, status, line)
+                    statuses.add(status)
+        self.on_all(check, 5)
+        self.assertEqual(statuses, {0, 1})
+
+    def test_a_redacted_snapshot_gives_the_same_verdicts(self):
+        taints = ["startup-taint.cluster-autoscaler.kubernetes.io/warm", "efs.csi.aws.com/agent-not-ready",
+                  "node-role.kubernetes.io/infra", "example.com/own"]
+
+        def verdicts(file):
+            drain, suggestion, *forecasts = (self.ask(line, source=("-f", file)) for line in (
+                "drain", "suggest --fixed-nodes --no-files --runs 3", "simulate --duration 2h --runs 2",
+                "simulate --add-nodes auto --remove-nodes worst-zone --runs 2"))
+            return ([[hold["reason"] for hold in each["holds"]] for each in drain["nodes"]],
+                    [suggestion[key] for key in ("outcome", "configuration", "saving")],
+                    len(suggestion["notRestarted"]),
+                    [(each["then"], len(each.get("caveatDetails", ()))) for each in forecasts])
+
+        def check(seed):
+            self.nodes["n3"]["spec"]["taints"] = [{"key": taints[seed % 4], "effect": "NoSchedule"}]
+            add_on = [meta(each, namespace="openshift-dns") for each in deployment("dns", ["n2", "n0"], cpu="10m")]
+            text = listing(self.items + add_on).replace(":9:cpu", ":9:eksctl-prod-nodegroup-cpu-NodeGroup-1X2Y")
+            (self.folder / "cluster").write_text(text)
+            (self.folder / "redacted").write_text(self.call("snapshot --redact").stdout)
+            self.assertNotRegex((self.folder / "redacted").read_text(), r"\b(warm|efs|prod|example|dns)\b")
+            self.assertEqual(verdicts("redacted"), verdicts("cluster"))
+        self.on_all(check, 5)
+
+    def test_suggest_agrees_with_compare_and_drain_or_says_why_not(self):
+        def check(seed):
+            # With the chart, today's configuration has no name that compare takes.
+            if seed % 2:
+                return
+            answer = self.ask("suggest --fixed-nodes --no-files")
+            drained = self.call("drain -o name").stdout.replace("node/", "").split()
+            self.assertEqual(answer["drainableNodes"], drained)
+            changes_nothing = answer["outcome"] == "ChangeNothing"
+            if changes_nothing and drained:
+                self.assertRegex(answer["verdict"], f"drain` can free {len(drained)} of .*{drained[0]}")
+            for option in answer["options"]:
+                if not option["configuration"]:
+                    continue
+                compared = self.call("compare default --rollouts 3 -o json", option["configuration"]).stdout
+                chooses = json.loads(compared)["forecast"]["summary"][0].startswith("Choose " + option["name"])
+                if chooses and changes_nothing:
+                    self.assertIn("compare` moves all workloads", answer["verdict"])
+                if option["recommended"] and not chooses and not answer["notRestarted"]:
+                    self.assertRegex(answer["verdict"], "Pending pods go|usable .* go")
+        self.on_all(check, 2)

@@ -211,8 +211,9 @@ def controllers(load: Workload, pods: int, ready: int) -> list[Object]:
     deployment = controller(load.kind, load.name, labels, {**status, "updatedReplicas": pods}, {}, replicas=pods,
                             strategy={"type": "RollingUpdate", "rollingUpdate": bounds})
     revision = suffix(load.name, 9)
+    last_rollout = {"creationTimestamp": stamp(7 * 1440)}
     return [deployment, controller("ReplicaSet", f"{load.name}-{revision}", {**labels, "pod-template-hash": revision},
-                                   status, owned_by(deployment), replicas=pods)]
+                                   status, owned_by(deployment) | last_rollout, replicas=pods)]
 
 
 CLAIM: Object = {"accessModes": ["ReadWriteOnce"], "storageClassName": "ssd",

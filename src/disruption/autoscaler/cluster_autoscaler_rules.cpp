@@ -303,10 +303,15 @@ class Rules final : public AutoscalerRules {
       const SnapshotNode* example = nullptr;
     };
     const bool halts = is_cluster_unhealthy(facts);
-    std::map<std::string_view, Health> groups;
-    for (const SnapshotNode& node : facts.snapshot.nodes) {
-      if (!halts && node_group(node).empty()) continue;
-      Health& group = groups[halts ? "" : node_group(node)];
+    if (facts.unready_nodes() == 0) return {};
+    std::vector<const SnapshotNode*> nodes;
+    for (const SnapshotNode& node : facts.snapshot.nodes) nodes.push_back(&node);
+    const std::vector<std::string> names = name_groups(facts.snapshot, nodes);
+    std::map<std::string, Health> groups;
+    for (std::size_t i = 0; i < nodes.size(); ++i) {
+      const SnapshotNode& node = *nodes[i];
+      if (!halts && (names[i].empty() || !facts.autoscaling.of(node).has_threshold)) continue;
+      Health& group = groups[halts ? "" : names[i]];
       ++group.nodes;
       if (counts_as_unready(facts, node) && ++group.unready == 1) group.example = &node;
     }
@@ -410,6 +415,9 @@ std::vector<Blocker> Rules::check_node(const ScaleDownFacts& facts, const Snapsh
   if (is_control_plane(node)) {
     return {{&keep::kNotAutoscaled, nullptr, "it is in the control plane", ""}};
   }
+  if (facts.autoscaling.is_unnamed(node)) {
+    return {{&keep::kNotAutoscaled, nullptr, "it is in no node group that --nodes names", ""}};
+  }
   const ClusterAutoscalerFlags& flags = facts.autoscaling.flags;
   std::vector<Blocker> blockers;
   if (!flags.scale_down_enabled) {
@@ -435,7 +443,7 @@ RuleFindings Rules::check(const ScaleDownFacts& facts, const SnapshotNode& node,
   RuleFindings found;
   found.being_deleted = node.terminating || has_taint(node, kToBeDeletedTaint);
   found.blockers = check_node(facts, node, false);
-  if (is_control_plane(node)) return found;
+  if (is_control_plane(node) || facts.autoscaling.is_unnamed(node)) return found;
   if (is_cluster_unhealthy(facts)) {
     found.blockers.push_back(
         {&keep::kClusterUnhealthy, nullptr,

@@ -75,7 +75,10 @@ Consolidation Consolidator::judge(schedule::Cluster& cluster, const Candidate& c
   for (bool is_first = true;; is_first = false) {
     Round round(offers, cluster, limits, terms);
     const auto choose = [&](const schedule::Pod& pod, PodFitter& /*fitter*/) {
-      auto replicas = round.prepare(pod, configuration.profiles[*profile_of(configuration, pod)]);
+      const std::size_t place = *profile_of(configuration, pod);
+      auto replicas = round.prepare(pod, configuration.profiles[place]);
+      replicas.schedulers = schedulers;
+      replicas.place = place;
       const bool had_claim = !round.claims().empty();
       const schedule::NodeId to = round.choose(replicas, existing);
       if (wants_details && !had_claim && (to == schedule::kNoNode || !round.claims().empty())) {

@@ -46,6 +46,7 @@ struct Consolidator {
   const KarpenterFlags& flags;
   const ExistingNodes& existing;  // must not return the candidate
   bool wants_details = false;     // otherwise it stops as soon as the node is known to stay
+  schedule::Schedulers* schedulers = nullptr;  // as in RemovalPolicy
 
   // The cluster may keep moves and a new node, whatever the verdict. So it REQUIRES an open Trial.
   // `limits` must count the nodes that exist. Not thread-safe.

@@ -430,14 +430,16 @@ RuleFindings Rules::check(const ScaleDownFacts& facts, const SnapshotNode& node,
   return found;
 }
 
+bool has_preferences(const schedule::Pod& pod) {
+  return !pod.pod_affinity.preferred.empty() || !pod.pod_anti_affinity.preferred.empty() ||
+         !pod.node_affinity.preferred.empty() ||
+         !std::ranges::all_of(pod.spread_constraints,
+                              [](auto& each) { return each.do_not_schedule; });
+}
+
 std::vector<schedule::Pod> demands_of(const schedule::Pod& pod, bool respects_preferences) {
   const std::size_t terms = pod.node_affinity.required ? pod.node_affinity.required->size() : 0;
-  const bool prefers =
-      respects_preferences &&
-      (!pod.pod_affinity.preferred.empty() || !pod.pod_anti_affinity.preferred.empty() ||
-       !pod.node_affinity.preferred.empty() ||
-       !std::ranges::all_of(pod.spread_constraints,
-                            [](auto& each) { return each.do_not_schedule; }));
+  const bool prefers = respects_preferences && has_preferences(pod);
   if (terms < 2 && !prefers) return {};
   std::vector<schedule::Pod> steps;
   schedule::Pod rest = pod;

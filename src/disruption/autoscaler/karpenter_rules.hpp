@@ -48,6 +48,8 @@ bool is_being_deleted(const ScaleDownFacts& facts, const SnapshotNode& node);
 // It begins with the first term of a required node affinity, and with preferences as requirements.
 // Returns none if the pod has neither several terms nor preferences.
 std::vector<schedule::Pod> demands_of(const schedule::Pod& pod, bool respects_preferences);
+// Whether its flag preference-policy matters to the pod.
+bool has_preferences(const schedule::Pod& pod);
 // Returns a PreferNoSchedule taint for which Karpenter does not move the pod there, or null.
 const schedule::Taint* soft_taint(const Snapshot& snapshot, const SnapshotNode& node,
                                   const schedule::Pod& pod);

@@ -293,7 +293,9 @@ NodeId Round::choose(Replicas& replicas, const ExistingNodes& existing) {
         with_unused_zones(replicas.demands.empty() ? *replicas.pod : replicas.demands[step], copy);
     std::vector<bool>& admitting = replicas.admitting[step];
     {
-      PodFitter fitter(cluster_, *replicas.profile, pod);
+      PodFitter fitter = replicas.schedulers != nullptr
+                             ? PodFitter(*replicas.schedulers, replicas.place, pod)
+                             : PodFitter(cluster_, *replicas.profile, pod);
       if (const NodeId node = existing(pod, fitter); node != kNoNode) return node;
       if (admitting.empty()) admitting = offers_.admitting(pod);
       if (const NodeId node = join_claim(replicas, pod, fitter, admitting); node != kNoNode) {

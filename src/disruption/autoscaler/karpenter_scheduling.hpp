@@ -101,6 +101,9 @@ class Round {
     std::vector<schedule::Pod> demands{};        // see demands_of(); none: the pod itself
     std::vector<std::vector<bool>> admitting{};  // by demand, once it is needed
     std::size_t first_claim = 0;                 // earlier ones have no room for the pod
+    // If they are set, their caches make the filters faster. `place` is that of the profile there.
+    schedule::Schedulers* schedulers = nullptr;
+    std::size_t place = 0;
   };
 
   // `limits` must count the nodes that exist.

@@ -54,14 +54,6 @@ void set_label(schedule::Labels& labels, std::string_view key, std::string_view 
   labels.insert(std::ranges::lower_bound(labels, label.key, {}, &schedule::Label::key), label);
 }
 
-// The cloud sets these labels by the instance, and a NodePool can only choose among their values.
-bool is_set_by_cloud(std::string_view key) {
-  const std::string_view domain = key.substr(0, key.find('/'));
-  return domain.size() < key.size() &&
-         (domain.starts_with("karpenter.") || domain.ends_with("kubernetes.io") ||
-          domain.ends_with("k8s.aws") || domain == "eks.amazonaws.com");
-}
-
 bool allows_value(const NodePool& pool, const std::string& key, const std::string& value) {
   if (key == kNodePoolLabel) return value == pool.name;
   if (has_label(pool.labels, key)) return value_at(pool.labels, key) == value;
@@ -334,6 +326,18 @@ class ShapeFinder {
 };
 
 }  // namespace
+
+bool is_set_by_cloud(std::string_view key) {
+  const std::string_view domain = key.substr(0, key.find('/'));
+  return domain.size() < key.size() &&
+         (domain.starts_with("karpenter.") || domain.ends_with("kubernetes.io") ||
+          domain.ends_with("k8s.aws") || domain == "eks.amazonaws.com");
+}
+
+std::int64_t cores_by_name(std::string_view type) {
+  const auto read = family_and_cores(type);
+  return read ? read->second : 0;
+}
 
 bool is_spot(const SnapshotNode& node) {
   return value_at(node.labels, kCapacityTypeLabel) == kSpot ||

@@ -14,6 +14,12 @@ namespace tightfit::karpenter {
 
 bool is_spot(const SnapshotNode& node);
 
+// Whether the cloud sets the label by the instance. A NodePool can only choose among its values.
+bool is_set_by_cloud(std::string_view key);
+
+// Returns the cores of an instance type whose name tells them; otherwise 0.
+std::int64_t cores_by_name(std::string_view type);
+
 // Returns a shape for each NodePool, each known type that it allows, and each zone that it allows.
 // The group is the NodePool's name. With `has_all_nodes`, the nodes of no NodePool form the group
 // "". Where the input lacks a NodePool's requirements, it allows what its nodes have.

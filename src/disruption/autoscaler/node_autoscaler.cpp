@@ -14,6 +14,7 @@
 #include "disruption/autoscaler/cluster_autoscaler_rules.hpp"
 #include "disruption/autoscaler/karpenter_rules.hpp"
 #include "document/scalar_parsers.hpp"
+#include "explain/phrases.hpp"
 #include "kube/objects/autoscaler_names.hpp"
 
 namespace tightfit {
@@ -90,6 +91,10 @@ std::string_view read_autoscaler_flag(std::string_view name, std::string_view te
   }
   if (name.ends_with("-total")) {
     flags.has_min_total = flags.has_min_total || !text.starts_with("0:");
+    return "";
+  }
+  if (name == "node-group-auto-discovery") {
+    flags.discovers_groups = true;
     return "";
   }
   if (name == "nodes") return read_group_size(text, flags);
@@ -189,6 +194,49 @@ void read_pod_flags(const SnapshotPod& pod, bool overridden, NodeAutoscaling& fo
   }
 }
 
+void doubt_match(NodeAutoscaling& found, std::string sentence) {
+  doubt(found, kMayFitOtherwise, std::move(sentence));
+  found.unmatched.push_back(found.caveats.back());
+}
+
+// Gives the sizes the names that the nodes have. A cloud may have one group for each zone.
+void name_groups_by_nodes(const Snapshot& snapshot, ClusterAutoscalerFlags& flags) {
+  for (auto* sizes : {&flags.min_sizes, &flags.max_sizes}) {
+    for (const auto& [name, size] : std::exchange(*sizes, {})) {
+      const std::string_view group = find_named_group(snapshot, name);
+      std::int64_t& sum = (*sizes)[group.empty() ? name : std::string(group)];
+      sum = saturated(Int128{sum} + size);
+    }
+  }
+}
+
+// `given` has the user's sizes, which take the place of the pod's.
+void match_groups(const Snapshot& snapshot, const std::vector<std::string>& groups,
+                  ClusterAutoscalerFlags given, NodeAutoscaling& found) {
+  ClusterAutoscalerFlags& flags = found.flags;
+  found.names_all_groups =
+      !flags.min_sizes.empty() && found.pod->shows_autoscaler_flags && !flags.discovers_groups;
+  name_groups_by_nodes(snapshot, flags);
+  name_groups_by_nodes(snapshot, given);
+  for (const auto& [group, least] : given.min_sizes) {
+    flags.min_sizes[group] = least;
+    flags.max_sizes[group] = given.max_sizes.at(group);
+  }
+  std::vector<std::string> unknown;
+  for (const auto& [name, least] : flags.min_sizes) {
+    if (flags.max_sizes.at(name) == 0 || !find_named_group(snapshot, name).empty()) continue;
+    const bool is_known = std::ranges::count(groups, name) > 0;
+    // Then the group has nodes, and no label tells which.
+    if (is_known || least > 0) found.names_all_groups = false;
+    if (!is_known) unknown.push_back(name);
+  }
+  if (unknown.empty() || !found.has(kClusterAutoscalerKind)) return;
+  doubt_match(found,
+              fmt::format("cluster-autoscaler's --nodes has a group that matches no node: {}; "
+                          "--autoscaler-flag nodes=0:0:GROUP leaves a group out",
+                          listed_names(unknown, 3)));
+}
+
 }  // namespace
 
 const NodeAutoscaler kClusterAutoscalerKind{
@@ -252,7 +300,8 @@ const NodeAutoscaler& NodeAutoscaling::of(const SnapshotNode& node) const {
 
 NodeAutoscaling find_node_autoscaling(const Snapshot& snapshot, Semantics semantics,
                                       const NodeAutoscaler* chosen,
-                                      const std::vector<std::string>& flags) {
+                                      const std::vector<std::string>& flags,
+                                      const std::vector<std::string>& groups) {
   NodeAutoscaling found;
   found.chosen = chosen;
   found.now = latest_time(snapshot);
@@ -287,8 +336,14 @@ NodeAutoscaling find_node_autoscaling(const Snapshot& snapshot, Semantics semant
     doubt(found, kMayFitOtherwise,
           "cluster-autoscaler's pod is not in the input; assuming its defaults");
   }
+  ClusterAutoscalerFlags sizes;
   for (const std::string& flag : flags) {
-    KarpenterFlags::has(flag) ? found.karpenter.set(flag) : found.flags.set(flag);
+    ClusterAutoscalerFlags& own = flag_name(flag) == "nodes" ? sizes : found.flags;
+    KarpenterFlags::has(flag) ? found.karpenter.set(flag) : own.set(flag);
+  }
+  match_groups(snapshot, groups, std::move(sizes), found);
+  if (found.karpenter.is_given && !found.has(kKarpenterKind)) {
+    doubt_match(found, "--autoscaler-flag has a flag of Karpenter, but no node is Karpenter's");
   }
   // Without its pod the version is the cluster's, about which every answer has a note.
   if (found.minor_version < kOldestAutoscaler && found.pod != nullptr) {
@@ -297,16 +352,6 @@ NodeAutoscaling find_node_autoscaling(const Snapshot& snapshot, Semantics semant
                       found.minor_version));
   }
   return found;
-}
-
-std::string_view node_group(const SnapshotNode& node) {
-  for (const std::string_view key :
-       {"eks.amazonaws.com/nodegroup", "alpha.eksctl.io/nodegroup-name",
-        "cloud.google.com/gke-nodepool", "kubernetes.azure.com/agentpool", "agentpool",
-        "kops.k8s.io/instancegroup"}) {
-    if (const std::string_view group = value_at(node.labels, key); !group.empty()) return group;
-  }
-  return {};
 }
 
 }  // namespace tightfit

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "core/semantics.hpp"
+#include "disruption/autoscaler/group_names.hpp"
 #include "explain/caveat.hpp"
 #include "kube/objects/snapshot.hpp"
 
@@ -52,7 +53,8 @@ struct ClusterAutoscalerFlags {
   std::map<std::string, std::int64_t, std::less<>> max_sizes;  // the same
   std::int64_t ok_unready_count = 3;
   double max_unready_percent = 45;
-  bool has_min_total = false;  // --cores-total or --memory-total has a minimum
+  bool has_min_total = false;     // --cores-total or --memory-total has a minimum
+  bool discovers_groups = false;  // by --node-group-auto-discovery
 
   // Whether cluster-autoscaler acts as if the pod did not exist.
   bool ignores(const schedule::Pod& pod) const { return pod.priority < expendable_priority; }
@@ -91,11 +93,17 @@ struct NodeAutoscaling {
   std::optional<int> patch_version;  // absent: the latest is assumed
   // Why the real cluster-autoscaler may have other rules or flags.
   Caveats caveats;
+  Caveats unmatched;  // Those of them about a setting that matches nothing in the cluster.
+  bool names_all_groups = false;  // cluster-autoscaler has no groups but those of --nodes.
   // The latest time in the input, in seconds since 1970. A dump does not say when it was made.
   std::int64_t now = 0;
 
   // Whose rules apply to the node. A cluster may have both.
   const NodeAutoscaler& of(const SnapshotNode& node) const;
+  // Whether cluster-autoscaler leaves the node alone, because --nodes does not name its group.
+  bool is_unnamed(const SnapshotNode& node) const {
+    return names_all_groups && !flags.min_sizes.contains(node_group(node));
+  }
   bool has(const NodeAutoscaler& kind) const { return std::ranges::count(running, &kind) > 0; }
   bool has_threshold() const {
     return std::ranges::any_of(running, &NodeAutoscaler::has_threshold);
@@ -112,11 +120,10 @@ struct NodeAutoscaling {
 };
 
 // `flags` override those of cluster-autoscaler's pod; each must be one that a set() accepts.
+// `groups` are further names that --nodes may have, beside those of node_group().
 NodeAutoscaling find_node_autoscaling(const Snapshot& snapshot, Semantics semantics,
                                       const NodeAutoscaler* chosen,
-                                      const std::vector<std::string>& flags);
-
-// The node's group by the labels of EKS, GKE, AKS and kops; "" if it has none.
-std::string_view node_group(const SnapshotNode& node);
+                                      const std::vector<std::string>& flags,
+                                      const std::vector<std::string>& groups = {});
 
 }  // namespace tightfit

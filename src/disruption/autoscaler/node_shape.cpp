@@ -25,7 +25,9 @@ NodeShape shape_like(const SnapshotNode& node, const std::string& group, NodeId 
     std::ranges::sort(fresh.labels, {}, &schedule::Label::key);
   }
   fresh.images.clear();
-  fresh.annotations.clear();
+  std::erase_if(fresh.annotations, [](const schedule::Label& each) {
+    return each.key != kMachineOwnerKind && each.key != kMachineOwnerName;
+  });
   fresh.unschedulable = fresh.not_ready = fresh.terminating = false;
   return shape;
 }

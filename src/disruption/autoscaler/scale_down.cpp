@@ -90,7 +90,10 @@ NodeAnswer explain_node_removal(const SnapshotCluster& cluster, const schedule::
   answer.drifts = found.drifts;
   std::vector<Blocker>& blockers = answer.blockers;
   blockers = found.blockers;
-  if (found.rule_of_node() == &keep::kNotAutoscaled) return answer;
+  if (found.rule_of_node() == &keep::kNotAutoscaled) {
+    if (!is_control_plane(*answer.node)) answer.caveats = autoscaling.unmatched;
+    return answer;
+  }
   if (answer.autoscaler->has_threshold) {
     answer.threshold = answer.utilization.emplace(removal.utilization(node)).threshold;
   }
@@ -137,6 +140,7 @@ NodeAnswer explain_node_removal(const SnapshotCluster& cluster, const schedule::
   }
   add_caveats(answer.caveats, assumed,
               std::ranges::all_of(blockers, rests_on_flags) ? kMayBeBetter : 0);
+  add_caveats(answer.caveats, autoscaling.unmatched);
   return answer;
 }
 

@@ -18,10 +18,13 @@ inline constexpr std::string_view kDoNotDisrupt = "karpenter.sh/do-not-disrupt";
 // What Karpenter had in its place before 1.0.
 inline constexpr std::string_view kDoNotEvict = "karpenter.sh/do-not-evict";
 inline constexpr std::string_view kDoNotConsolidate = "karpenter.sh/do-not-consolidate";
+// Cluster API marks a node with the owner of its Machine, and with no label of its group.
+inline constexpr std::string_view kMachineOwnerKind = "cluster.x-k8s.io/owner-kind";
+inline constexpr std::string_view kMachineOwnerName = "cluster.x-k8s.io/owner-name";
 
-inline constexpr std::array<std::string_view, 7> kAutoscalerAnnotations = {
-    kSafeToEvict,  kSafeToEvictVolumes, kDaemonSetPod,    kScaleDownDisabled,
-    kDoNotDisrupt, kDoNotEvict,         kDoNotConsolidate};
+inline constexpr std::array<std::string_view, 9> kAutoscalerAnnotations = {
+    kSafeToEvict, kSafeToEvictVolumes, kDaemonSetPod,     kScaleDownDisabled, kDoNotDisrupt,
+    kDoNotEvict,  kDoNotConsolidate,   kMachineOwnerKind, kMachineOwnerName};
 
 // A ReplicaSet that shrinks deletes pods with a lower cost first.
 inline constexpr std::string_view kDeletionCost = "controller.kubernetes.io/pod-deletion-cost";
@@ -32,7 +35,7 @@ inline constexpr std::string_view kCapacityTypeLabel = "karpenter.sh/capacity-ty
 inline constexpr std::string_view kInstanceTypeLabel = "node.kubernetes.io/instance-type";
 
 // cluster-autoscaler's flags that decide whether a node is removed.
-inline constexpr std::array<std::string_view, 17> kAutoscalerFlags = {
+inline constexpr std::array<std::string_view, 18> kAutoscalerFlags = {
     "blocking-system-pod-distruption-timeout",  // upstream's spelling
     "cores-total",
     "expendable-pods-priority-cutoff",
@@ -41,6 +44,7 @@ inline constexpr std::array<std::string_view, 17> kAutoscalerFlags = {
     "max-total-unready-percentage",
     "memory-total",
     "min-replica-count",
+    "node-group-auto-discovery",
     "nodes",
     "ok-total-unready-count",
     "scale-down-enabled",

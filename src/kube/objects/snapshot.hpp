@@ -162,6 +162,7 @@ struct Workload {
   // Of an Argo Rollout: spec.workloadRef, which has its template, and status.selector.
   std::optional<schedule::ControllerReference> workload_ref{};
   std::string status_selector{};
+  std::int64_t creation_time = 0;  // of a ReplicaSet, in seconds since 1970; 0: none
 };
 
 // A workload that its autoscaler scales whatever the metrics are, once the manifests are applied.

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <charconv>
 #include <system_error>
+#include <vector>
 
 #include "base/text.hpp"
 #include "kube/redact/well_known.hpp"
@@ -33,14 +34,60 @@ bool is_within_word(char c) {
   return kPunctuation.find(c) == kPunctuation.npos;
 }
 
+// Returns the first letters of a made-up word that has the word's place among those that stay.
+std::string letters_at_place_of(const std::string& word, const std::set<std::string>& staying) {
+  const auto above = staying.lower_bound(word);
+  const std::string low = above == staying.begin() ? "" : *std::prev(above);
+  std::vector<std::string> choices = {"b", "j", "x", "aa"};
+  for (std::size_t size = 0; size < low.size(); ++size) {
+    if (low[size] < 'a' || low[size] >= 'z') continue;
+    choices.push_back(low.substr(0, size) + static_cast<char>(low[size] + 1));
+  }
+  const auto found = std::ranges::find_if(choices, [&](const std::string& each) {
+    return each > low && (above == staying.end() || (each < *above && !above->starts_with(each)));
+  });
+  return found != choices.end() ? *found : low + 'a';
+}
+
 }  // namespace
 
+// Blanks one letter after another, and puts back those without which the meaning is another.
+void Pseudonyms::keep_meaning(std::string_view text) {
+  constexpr std::size_t kLongestName = 400;
+  if (assigned_ || text.size() > kLongestName || !examined_.emplace(text).second) return;
+  const std::string meaning = meaning_(text);
+  if (meaning.empty()) return;
+  std::string blanked(text);
+  const auto matters = [&](std::size_t place) {
+    blanked[place] = '?';
+    if (meaning_(blanked) == meaning) return false;
+    blanked[place] = text[place];
+    return true;
+  };
+  for (std::size_t begin = 0, end = 0; begin < text.size(); begin = ++end) {
+    while (end < text.size() && is_within_word(text[end])) ++end;
+    std::size_t first = begin;
+    std::size_t last = end;
+    while (first < last && !matters(first)) ++first;
+    while (first < last && !matters(last - 1)) --last;
+    if (first == last) continue;
+    std::string& kept = kept_parts_[std::string(text.substr(begin, end - begin))];
+    if (last - first > kept.size()) kept = text.substr(first, last - first);
+  }
+}
+
 void Pseudonyms::assign_words() {
+  std::set<std::string> staying = {std::string(kDefaultWord), "kube"};
+  for (const auto& [word, part] : kept_parts_) {
+    if (part == word && word.front() >= 'a') staying.insert(word);
+  }
   std::size_t number = 0;
   for (auto& [word, made_up] : words_) {
-    // The first letter keeps the word's place among the namespaces default and kube-system.
-    const char first = word < kDefaultWord ? 'b' : word <= "kube" ? 'j' : 'x';
-    made_up = first + letter_code(number++, words_.size());
+    made_up = letters_at_place_of(word, staying) + letter_code(number++, words_.size());
+    if (const auto kept = kept_parts_.find(word); kept != kept_parts_.end()) {
+      made_up = kept->second == word ? word : made_up + kept->second;
+      continue;
+    }
     // The end of a controller's kind tells workers from replicas.
     for (const std::string_view end : {"Job", "Cluster"}) {
       if (word.ends_with(end)) made_up += end;
@@ -105,6 +152,7 @@ std::string Pseudonyms::name(std::string_view text) {
   compares_numbers_ =
       compares_numbers_ || text == "Gt" || text == "Lt" || text == "Gte" || text == "Lte";
   if (text.empty() || is_well_known(text)) return std::string(text);
+  keep_meaning(text);
 
   // A number may identify somebody, so only its rank stays, with its sign and leading zeros.
   std::int64_t integer = 0;

@@ -9,6 +9,8 @@
 #include <string_view>
 #include <utility>
 
+#include "kube/redact/text_meaning.hpp"
+
 namespace tightfit {
 
 // Made-up names that relate to each other as the real ones do. Equal names stay equal, and their
@@ -19,6 +21,8 @@ namespace tightfit {
 // thread-safe.
 class Pseudonyms {
  public:
+  explicit Pseudonyms(TextMeaning meaning) : meaning_(meaning) {}
+
   // The ordinal stays in the names of its pods, and in names that are made from those. Call it
   // before any text is passed.
   void add_stateful_set(std::string name) { stateful_sets_.insert(std::move(name)); }
@@ -28,7 +32,10 @@ class Pseudonyms {
   std::string name(std::string_view text);
   // The same result, for a text that has to remain a valid key or value of a label.
   std::string label(std::string_view text);
-  // Replaces every word but "default" and ordinals, and keeps the punctuation.
+  // Finds the parts of words on which the meaning of the text rests. They stay in all texts, so
+  // that joined names still belong together. name() calls it.
+  void keep_meaning(std::string_view text);
+  // Replaces every word but those, "default" and ordinals, and keeps the punctuation.
   std::string words(std::string_view text);
 
  private:
@@ -39,6 +46,9 @@ class Pseudonyms {
   std::string unqualified(std::string_view text);
 
   std::set<std::string, std::less<>> stateful_sets_;
+  TextMeaning meaning_;
+  std::set<std::string, std::less<>> examined_;  // by keep_meaning()
+  Table kept_parts_;                             // by word
   Table words_;
   Table labels_;  // a replacement if words() would be too long for a label, else ""
   std::map<std::uint64_t, std::size_t> ranks_ = {{0, 0}};  // of texts that are integers

@@ -176,14 +176,11 @@ class Redactor {
     return kept + (known ? std::string(name) : names_.label(name));
   }
 
-  // cluster-autoscaler is known by the end of the name of its container or image, a placeholder by
-  // its image, and our chart by its container.
+  // cluster-autoscaler is known by the end of the name of its container or image, and our chart by
+  // its container.
   std::string program(std::string_view name) {
     if (name == "tightfit-scheduler" || name == "kube-scheduler") return std::string(name);
-    constexpr std::string_view kPause = "/pause";
-    if (name.ends_with(kPause)) {
-      return names_.words(name.substr(0, name.size() - kPause.size())).append(kPause);
-    }
+    names_.keep_meaning(name);
     if (!name.ends_with(kClusterAutoscaler)) return names_.words(name);
     name.remove_suffix(kClusterAutoscaler.size());
     return names_.words(name).append(kClusterAutoscaler);
@@ -285,8 +282,8 @@ void add_stateful_sets(const std::string& object, Pseudonyms& names) {
 
 }  // namespace
 
-void redact(const std::vector<std::string*>& objects) {
-  Pseudonyms names;
+void redact(const std::vector<std::string*>& objects, TextMeaning meaning) {
+  Pseudonyms names(meaning);
   for (const std::string* object : objects) add_stateful_sets(*object, names);
   // Parsed twice, because the trees of a whole cluster take far more memory than its text.
   const auto redacted = [&](const std::string& object) {

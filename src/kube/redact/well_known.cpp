@@ -94,7 +94,7 @@ bool is_well_known(std::string_view text) {
     alpha.eksctl.io/nodegroup-name cloud.google.com/gke-nodepool cloud.google.com/gke-accelerator
     kubernetes.azure.com/agentpool kubernetes.azure.com/accelerator agentpool
     kops.k8s.io/instancegroup k8s.amazonaws.com/accelerator Balanced Consolidatable Initialized
-    Gte Lte spot on-demand
+    Gte Lte spot on-demand MachineSet eks.amazonaws.com/compute-type auto
 
     ContainerCreating PodInitializing ErrImagePull ImagePullBackOff InvalidImageName Evicted
     CrashLoopBackOff CreateContainerConfigError CreateContainerError OutOfcpu OutOfmemory OutOfpods

@@ -4,8 +4,8 @@
 #include <string_view>
 
 // The exact lists of texts that are the same in everybody's cluster, and that `snapshot --redact`
-// therefore keeps. A text that code compares an object's field with must be in one of them. These
-// functions are thread-safe.
+// therefore keeps. A text that code compares an object's field with must be in one of them, or have
+// a meaning in cli/text_meanings.cpp. These functions are thread-safe.
 
 namespace tightfit {
 

@@ -274,6 +274,7 @@ class ObjectSchema {
       pod.creation_time = disruption_.seconds(creation);
     }
     if (object.kind != ObjectKind::kReplicaSet) return;
+    object.workload.creation_time = disruption_.seconds(creation);
     constexpr std::string_view kRevision = "deployment.kubernetes.io/revision";
     const auto [revision] = fields_.template members<1>(annotations, notes, {kRevision});
     const std::string_view digits = fields_.text(revision, notes.key(kRevision));

@@ -182,13 +182,14 @@ bool PartsReader::read_other(const TextObject& object) {
   return true;
 }
 
-std::string snapshot_text(ObjectParts parts, const InputRecord& record, bool redacted) {
+std::string snapshot_text(ObjectParts parts, const InputRecord& record, TextMeaning meaning) {
+  const bool redacted = meaning != nullptr;
   std::erase(parts.items, "");
   if (redacted) {
     std::vector<std::string*> objects;
     for (std::string& item : parts.items) objects.push_back(&item);
     for (std::string& manifest : parts.manifests) objects.push_back(&manifest);
-    redact(objects);
+    redact(objects, meaning);
   }
   std::string text = R"({"apiVersion":"v1","kind":"List",)" +
                      stored_record_member(record, redacted) + "\"items\":[\n";

@@ -262,7 +262,7 @@ bool ObjectReader::read_exactly(Document document, std::string_view text,
     }
     const std::size_t line = text.substr(0, document.error_offset).rfind('\n') + 1;
     const bool is_template =
-        text.find("{{", line) < text.find('\n', line) && !text.starts_with("{\"");
+        text.find("{{", line) < text.find_first_of("#\n", line) && !text.starts_with("{\"");
     fail(position,
          *document.error +
              (is_template ? "; if {{ begins a template, render it first, as with helm template"
@@ -301,6 +301,11 @@ bool ObjectReader::read_value(const TextObject& object, bool listed) {
     return true;
   }
   if (listed && value.kind == ValueKind::kNull) return true;  // as jq leaves it behind
+  // With sorted keys, the kind of a list comes after its items, which have none of their own.
+  if (listed && kind.empty() && value.find("kind") == nullptr && value.find("window") != nullptr &&
+      value.find("containers") != nullptr) {
+    return read_value({document, value, path, "PodMetrics", item, text, places}, listed);
+  }
   if (!check_list(object, listed)) return false;
   if (skips_hook(object, listed)) return true;
   std::vector<Finding> errors;

@@ -16,6 +16,7 @@
 #include "document/document.hpp"
 #include "kube/objects/admission.hpp"
 #include "kube/objects/snapshot.hpp"
+#include "kube/redact/text_meaning.hpp"
 #include "kube/schema/manifest_check.hpp"
 #include "kube/schema/object_document.hpp"
 #include "kube/schema/object_kinds.hpp"
@@ -315,8 +316,9 @@ struct ObjectParts {
   std::vector<std::string> manifests;  // pods and claims that the API server has not seen
 };
 
-// The text of a List with the record and all items, followed by the manifests.
-std::string snapshot_text(ObjectParts parts, const InputRecord& record, bool redacted);
+// The text of a List with the record and all items, followed by the manifests. They are redacted
+// unless `meaning` is null.
+std::string snapshot_text(ObjectParts parts, const InputRecord& record, TextMeaning meaning);
 
 // Reads objects and keeps the text of the fields that it reads. Reading that text gives the same
 // snapshot.

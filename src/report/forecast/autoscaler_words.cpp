@@ -30,7 +30,8 @@ void add_cluster_autoscaler(const Forecaster& forecaster, std::vector<std::strin
   }
   if (limits.size() < groups.size()) {
     limits.emplace_back(limits.empty() ? "all may shrink to 0 and grow without limit"
-                                       : "the others have no limits");
+                        : period.autoscaling.names_all_groups ? "the others are not autoscaled"
+                                                              : "the others have no limits");
   }
   all.push_back(fmt::format(
       "cluster-autoscaler removes nodes up to a utilization of {} "
@@ -83,6 +84,9 @@ Caveats autoscaler_caveats(const Forecaster& forecaster) {
            snapshot, period ? period->autoscaling
                             : find_node_autoscaling(snapshot, snapshot.semantics, {}, {}))) {
     doubt(kMayDiffer, std::move(trouble));
+  }
+  for (const Caveat& each : period ? period->autoscaling.unmatched : Caveats()) {
+    doubt(kMayDiffer, each.subject);
   }
   std::string workload;
   const NodePool* const open = period || forecaster.scenario().finds_additions

@@ -97,7 +97,8 @@ void doubt_scenario(const Forecaster& forecaster, Caveats& caveats) {
            fmt::format("only the {} likeliest of {} nodes were tried as the worst one", tried,
                        scene.node_count()));
   }
-  if (!scenario.period && !scenario.finds_additions && scenario.additions.empty()) return;
+  const bool autoscales = scenario.period && !scenario.period->has_fixed_nodes;
+  if (!autoscales && !scenario.finds_additions && scenario.additions.empty()) return;
   if (std::ranges::any_of(snapshot.pods, [](const SnapshotPod& pod) { return pod.devices != 0; })) {
     assume(caveats, kMayBeBetter,
            "new nodes have no ResourceSlices, so pods that claim devices get none");

@@ -95,10 +95,13 @@ std::vector<OptionRow> option_rows(const SuggestView& view) {
     row.name = option_name(option.changes);
     row.json_name = is_only_pair(view.suggestion, option.changes) ? "both" : row.name;
     describe_changes(option.changes, row);
-    row.saving = shown_saving(view, option.verdict.saving.share, view.suggestion.baseline_monthly);
+    row.first = shown_saving(view, option.first_saving, view.suggestion.baseline_monthly);
+    row.saving = option.is_lasting ? shown_saving(view, option.verdict.saving.share,
+                                                  *view.suggestion.lasting_monthly)
+                                   : row.first;
     row.nodes =
         option.nodes < kNodesWithoutTenths ? tenths_of(option.nodes) : std::round(option.nodes);
-    if (view.period()) row.evictions = std::llround(option.evictions);
+    if (view.suggestion.autoscales()) row.evictions = std::llround(option.evictions);
   }
   return rows;
 }

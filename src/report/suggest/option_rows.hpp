@@ -37,7 +37,8 @@ struct OptionRow {
   std::string json_name;  // the name, or "both" where released versions wrote that
   std::string action;     // what to do, as an imperative: "raise the autoscaler's threshold to 0.7"
   std::string to_change;  // in a few words: "one flag"; "" for the baseline
-  ShownSaving saving;     // of the baseline's cost
+  ShownSaving saving;     // of the baseline's cost; the lasting one if it is known
+  ShownSaving first;      // the same in the first days
   double nodes = 0;       // in tenths, and from 100 on in whole nodes
   std::optional<std::int64_t> evictions;  // absent with fixed nodes
 

@@ -72,7 +72,7 @@ bool repeats_flag(const ToolCall& call, std::string_view flag) {
   const bool is_of_suggest = is_one_of({"--target", "--fixed-nodes", "--keep-threshold"});
   switch (call.tool) {
     case Tool::kSuggest:
-      return flag != "--fixed-nodes" || !passes("--trace");
+      return true;
     case Tool::kCompare:
       // Any of these would turn restarts into a period.
       if (passes("--rollouts") &&

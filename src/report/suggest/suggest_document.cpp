@@ -44,7 +44,9 @@ Json idle_json(const IdleWorkload& workload) {
 void add_settings(const SuggestView& view, const OptionChanges& changes, Json& json) {
   const Candidate* const candidate =
       changes.candidate() == 0 ? nullptr : &view.suggestion.tried[changes.candidate()].candidate;
-  json["configuration"] = candidate != nullptr ? Json(candidate->name()) : Json();
+  const bool is_taint = candidate != nullptr && candidate->route == Route::kTaint;
+  if (is_taint) json["taintedNodes"] = candidate->taint.nodes;
+  json["configuration"] = candidate != nullptr && !is_taint ? Json(candidate->name()) : Json();
   json["needsPlugin"] = candidate != nullptr && candidate->needs_plugin;
   json["threshold"] = nullptr;
   json["consolidationPolicy"] = nullptr;
@@ -67,16 +69,21 @@ std::string_view standing_of(const SuggestView& view, std::size_t place) {
 Json option_json(const SuggestView& view, const SuggestWords& words, std::size_t place) {
   const Option& option = view.option(place);
   const OptionRow& row = words.rows[place];
-  Json json = {{"name", row.json_name},
-               {"recommended", view.advice.recommends() && place == view.suggestion.choice.chosen},
-               {"standing", standing_of(view, place)},
-               {"saving", saving_json(row.saving)},
-               {"nodes", row.nodes},
-               {"evictions", evictions_json(row)},
-               {"runs", option.costs.size()},
-               {"youChange", row.to_change},
-               {"action", row.action},
-               {"removesNodes", option.changes.has(ChangeRole::kRemoval)}};
+  Json json = {
+      {"name", row.json_name},
+      {"recommended", view.advice.recommends() && place == view.suggestion.choice.chosen},
+      {"standing", standing_of(view, place)},
+      {"saving", saving_json(row.first)},
+      {"lastingSaving", option.is_lasting ? saving_json(row.saving) : Json()},
+      {"pendingPods", std::round(option.pending * 10) / 10},
+      {"usableDevices",
+       option.usable_devices ? Json(std::round(*option.usable_devices * 10) / 10) : Json()},
+      {"nodes", row.nodes},
+      {"evictions", evictions_json(row)},
+      {"runs", option.costs.size()},
+      {"youChange", row.to_change},
+      {"action", row.action},
+      {"removesNodes", option.changes.has(ChangeRole::kRemoval)}};
   json["meanJobWaitSeconds"] = option.job_wait ? Json(option.job_wait->mean) : Json();
   json["p95JobWaitSeconds"] = option.job_wait ? Json(option.job_wait->p95) : Json();
   add_settings(view, option.changes, json);
@@ -152,7 +159,8 @@ class StepList {
     const bool runs = suggestion_.baseline != Baseline::kTodaysNodes;
     const Option* const alone = suggestion_.find(0);
     // Nobody is surprised that restarts alone empty no node.
-    if (!view_.period() && std::llround(suggestion_.with_todays_settings.mean * 100) == 0) {
+    if (!suggestion_.autoscales() &&
+        std::llround(suggestion_.with_todays_settings.mean * 100) == 0) {
       return nullptr;
     }
     const std::string name = !view_.period() ? "remove empty nodes"
@@ -170,10 +178,13 @@ class StepList {
 
   Json scheduler_step(const OptionChanges& tunings) const {
     if (suggestion_.leads.empty()) return nullptr;
-    const std::size_t lead = suggestion_.lead != 0 ? suggestion_.lead : suggestion_.leads.front();
+    const std::size_t lead = suggestion_.best != 0   ? suggestion_.best
+                             : suggestion_.lead != 0 ? suggestion_.lead
+                                                     : suggestion_.leads.front();
     const Option* const after = suggestion_.find(lead, tunings);
-    Json json = step("Scheduler", suggestion_.tried[lead].candidate.name(),
-                     advice(suggestion_.best != 0), after);
+    Json json =
+        step(suggestion_.tried[lead].candidate.route == Route::kTaint ? "Taint" : "Scheduler",
+             suggestion_.tried[lead].candidate.name(), advice(suggestion_.best != 0), after);
     json["saving"] = added_saving(suggestion_.find(0, tunings), after);
     if (after == nullptr) json["detail"] = why_no_option(view_, lead);
     return json;
@@ -205,7 +216,13 @@ void add_options(const SuggestView& view, const SuggestWords& words, Json& json)
   const Suggestion& suggestion = view.suggestion;
   const std::size_t chosen = suggestion.choice.chosen;
   json["runs"] = suggestion.chosen().costs.size();
-  json["saving"] = saving_json(words.rows[chosen].saving);
+  json["saving"] = saving_json(words.rows[chosen].first);
+  if (suggestion.chosen().is_lasting) {
+    json["lastingSaving"] = saving_json(words.rows[chosen].saving);
+  }
+  if (suggestion.period) {
+    json["rolloutIntervalSeconds"] = suggestion.period->rollout_interval / 1000;
+  }
   json["baseline"] = {{"kind", kBaselineNames[static_cast<int>(suggestion.baseline)]},
                       {"monthlyPrice", text_or_null(words.baseline_cost.money)},
                       {"detail", words.baseline}};
@@ -253,6 +270,9 @@ Json suggestion_json(const SuggestView& view, const SuggestWords& words) {
   json["runs"] = 0;
   json["currency"] = text_or_null(view.prices.currency);
   json["saving"] = saving_json({});
+  json["lastingSaving"] = nullptr;
+  json["rolloutIntervalSeconds"] = nullptr;
+  json["drainableNodes"] = view.suggestion.drainable ? Json(*view.suggestion.drainable) : Json();
   json["baseline"] = nullptr;
   json["history"] = view.history;
   for (const char* list : {"options", "steps", "risks", "blockingWorkloads", "idleRequests"}) {

@@ -12,7 +12,7 @@ namespace tightfit {
 
 std::vector<std::string> node_pool_sentences(const SuggestView& view) {
   const NodeAutoscaling& autoscaling = view.cluster().autoscaling;
-  if (!view.period() || !autoscaling.has(kKarpenterKind)) return {};
+  if (!view.suggestion.autoscales() || !autoscaling.has(kKarpenterKind)) return {};
   const Snapshot& snapshot = *view.cluster().snapshot;
   const ScaleDownFacts facts(snapshot, autoscaling);
   std::vector<std::string> sentences;

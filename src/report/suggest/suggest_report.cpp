@@ -45,37 +45,57 @@ Table options_table(const SuggestView& view, const SuggestWords& words,
   std::size_t unnamed = 0;
   const std::string& currency = view.prices.currency;
   const bool has_waits = view.has_options() && view.option(0).job_wait;
+  const Suggestion& found = view.suggestion;
+  const bool has_lasting = std::ranges::any_of(found.options, &Option::is_lasting);
+  const bool has_savings = found.period ? found.autoscales() : !found.needs_history;
+  const bool has_pending = !found.autoscales() && view.has_options() && view.option(0).pending > 0;
+  const bool has_devices = std::ranges::any_of(found.options, [&](const Option& each) {
+    return each.usable_devices != view.option(0).usable_devices;
+  });
   std::vector<std::vector<Cell>> rows;
   for (std::size_t option = 0; option < words.rows.size(); ++option) {
     const OptionRow& row = words.rows[option];
+    const OptionChanges& changes = view.option(option).changes;
+    if (!has_savings && option != 0 && changes.without(ChangeRole::kRemoval).list.empty()) continue;
     if (std::ranges::count(named, option) == 0 && ++unnamed > others) continue;
     const bool is_harmful = view.option(option).verdict.is_harmful();
     const CellStyle style = is_recommended(view, option) ? CellStyle::kGood
                             : is_harmful                 ? CellStyle::kBad
                                                          : CellStyle::kPlain;
-    const bool saves = option != 0;
+    const Option& own = view.option(option);
+    const bool saves = option != 0 && has_savings && (own.is_lasting || !has_lasting);
     const std::optional<JobWait>& wait = view.option(option).job_wait;
     rows.push_back({{row.name, style},
-                    {saves ? row.saving.percent_text() : "-", style},
+                    {saves         ? row.saving.percent_text()
+                     : has_savings ? "-"
+                                   : "",
+                     style},
                     {saves ? row.saving.range_text() : ""},
                     {saves ? row.saving.money : ""},
-                    {row.nodes_text()},
+                    {has_lasting && option != 0 ? row.first.percent_text() : ""},
+                    {has_savings ? row.nodes_text() : ""},
+                    {has_pending ? mean_text(own.pending) : ""},
+                    {has_devices ? mean_text(own.usable_devices.value_or(0)) : ""},
                     {row.evictions ? std::to_string(*row.evictions) : ""},
                     {wait ? fmt::format("{}s", wait->mean) : ""},
                     {wait ? fmt::format("{}s", wait->p95) : ""},
                     {is_harmful ? "(does harm)" : row.to_change}});
   }
   // A terminal of 80 columns has room for the range, for money or for the waits.
-  return table_of_filled_columns({{"OPTION"},
-                                  {"SAVES", true},
-                                  {"RANGE", true, has_waits || !view.prices.empty()},
-                                  {currency.empty() ? "A MONTH" : currency + "/MONTH", true},
-                                  {"NODES", true},
-                                  {"EVICTIONS", true},
-                                  {"MEAN WAIT", true},
-                                  {"P95 WAIT", true},
-                                  {"YOU CHANGE"}},
-                                 std::move(rows));
+  return table_of_filled_columns(
+      {{"OPTION"},
+       {"SAVES", true},
+       {"RANGE", true, has_waits || has_lasting || has_pending || !view.prices.empty()},
+       {currency.empty() ? "A MONTH" : currency + "/MONTH", true},
+       {"AT FIRST", true},
+       {"NODES", true},
+       {"PENDING", true},
+       {"USABLE GPUS", true},
+       {"EVICTIONS", true},
+       {"MEAN WAIT", true},
+       {"P95 WAIT", true},
+       {"YOU CHANGE"}},
+      std::move(rows));
 }
 
 // Each bar is what the cluster costs with that option.
@@ -85,7 +105,9 @@ Figure options_figure(const SuggestView& view, const SuggestWords& words) {
     const OptionRow& row = words.rows[option];
     // The rounded cost and the rounded saving add up to 100.
     std::string value = fmt::format("costs {}%", 100 - std::llround(row.saving.percent));
-    const ShownSaving& money = option == 0 ? words.baseline_cost : row.saving;
+    const double baseline =
+        view.suggestion.lasting_monthly.value_or(view.suggestion.baseline_monthly);
+    const ShownSaving money = option == 0 ? shown_saving(view, {1, 1, 1}, baseline) : row.saving;
     if (!money.money.empty()) value += (option == 0 ? ", " : ", saves ") + money.monthly_text();
     Bar bar{row.name, value, 0, 1 - row.saving.percent / 100};
     if (is_recommended(view, option)) {

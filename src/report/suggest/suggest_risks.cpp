@@ -43,7 +43,7 @@ std::string trouble_sentence(const SuggestView& view, const Risk& risk, std::siz
                          : fmt::format("`{} compare` shows the cause.", view.question.program));
 }
 
-void add_packing_risks(const PackingRisks& risks, std::vector<std::string>& all) {
+void add_packing_risks(const OptionRisks& risks, std::vector<std::string>& all) {
   for (const CrowdedGroup& group : risks.crowded) {
     all.push_back(fmt::format(
         "{} can run only on {}, and packing puts {} there. During a restart, other pods can take "
@@ -154,17 +154,23 @@ std::vector<std::string> risk_sentences(const SuggestView& view, const Option& o
                     counted(static_cast<std::int64_t>(single.size()), "workload"),
                     listed_names(single, kNamedAtRisk)));
   }
-  add_packing_risks(risks.packing, all);
   const bool has_autoscaler = option.changes.has(ChangeRole::kRemoval) ||
                               view.suggestion.baseline != Baseline::kTodaysNodes;
   // Placeholders wait for new nodes in place of other pods.
   if (has_autoscaler && risks.waits_for_nodes && view.idle.placeholders.empty() &&
       !option.job_wait) {
-    all.push_back(fmt::format(
-        "With less room to spare, a new pod may wait {} for a node to boot. Placeholder pods of "
-        "a low priority keep room free.",
-        spelled_period(view.period()->boot)));
+    const std::int64_t searched = view.period()->searched_interval;
+    all.push_back(
+        fmt::format("With less room to spare, new pods find no node at first: {1} instead of {2} "
+                    "in {3}{4}. They wait until old pods stop, or {0} for a node to boot. "
+                    "Placeholder pods of a low priority keep room free.",
+                    spelled_period(view.period()->boot), mean_text(risks.waits_for_nodes->after),
+                    mean_text(risks.waits_for_nodes->before), rough_period(view.period()->duration),
+                    searched == view.period()->rollout_interval
+                        ? ""
+                        : " with a rollout every " + spelled_period(searched)));
   }
+  add_packing_risks(risks, all);
   return all;
 }
 

@@ -56,6 +56,12 @@ std::string minimum_sentence(const SuggestView& view) {
       listed_names(groups));
 }
 
+void add_gain_qualifiers(const SuggestView& view, SuggestWords& words) {
+  for (std::string& each : gain_qualifiers(view, words.rows)) {
+    if (!each.empty()) words.qualifiers.push_back(std::move(each));
+  }
+}
+
 void withhold_saving(const SuggestView& view, SuggestWords& words) {
   if (view.suggestion.withheld == Withheld::kLacksPods) {
     words.headline = "No saving can be given, because the input lacks most of the cluster's pods.";
@@ -67,6 +73,7 @@ void withhold_saving(const SuggestView& view, SuggestWords& words) {
     words.headline = "No saving can be given without a history of the jobs.";
     words.qualifiers = {
         "Packing usually pays in such a cluster, because nodes then run empty as their jobs end."};
+    add_gain_qualifiers(view, words);
     return;
   }
   words.headline = fmt::format(
@@ -101,6 +108,7 @@ class OptionWriter {
     words_.rows = option_rows(view_);
     words_.baseline_cost = shown_saving(view_, {1, 1, 1}, suggestion_.baseline_monthly);
     write_headline();
+    add_gain_qualifiers(view_, words_);
     if (view_.advice.release) words_.qualifiers.push_back(release_sentences(view_));
     write_job_wait();
     for (const ExceededLimit& limit : suggestion_.limits) {
@@ -109,7 +117,7 @@ class OptionWriter {
     write_left_out();
     write_margins();
     if (choice_.chosen != 0) write_alternative();
-    write_baseline();
+    words_.baseline = baseline_sentences(view_, row(0));
     for (std::size_t option = 0; option < words_.rows.size(); ++option) {
       words_.row_details.push_back(option == 0 ? "" : row_detail(option));
       const bool is_offered =
@@ -137,14 +145,7 @@ class OptionWriter {
   bool only_evicts_fewer(std::size_t option) const {
     return view_.option(option).verdict.reason == Recommendation::Reason::kEvictsFewer;
   }
-  std::string gain(std::size_t option) const {
-    if (only_evicts_fewer(option)) {
-      return fewer_evictions_text(*row(0).evictions, *row(option).evictions,
-                                  view_.period()->duration);
-    }
-    return only_places_more(option) ? gain_text(view_.tried(view_.option(option)).placement)
-                                    : "this saves about " + row(option).saving.with_money();
-  }
+  std::string gain(std::size_t option) const { return option_gain(view_, words_.rows, option); }
 
   std::string unjudged_scheduler() const;
   void write_headline();
@@ -152,7 +153,6 @@ class OptionWriter {
   void write_left_out();
   void write_margins();
   void write_alternative();
-  void write_baseline();
   std::string row_detail(std::size_t option) const;
   std::string candidate_detail(std::size_t option) const;
   void write_details();
@@ -187,13 +187,16 @@ std::string OptionWriter::unjudged_scheduler() const {
 void OptionWriter::write_headline() {
   const std::size_t chosen = choice_.chosen;
   const std::string nothing_pays =
-      fmt::format("no option clearly saves {} or more{}", percent_text(kWorthwhile),
+      fmt::format("no option clearly {}{}",
+                  view_.period() && !suggestion_.autoscales()
+                      ? "shortens the waits"
+                      : fmt::format("saves {} or more", percent_text(kWorthwhile)),
                   std::ranges::any_of(suggestion_.options,
                                       [](const Option& each) { return each.verdict.is_harmful(); })
                       ? " without doing harm"
                       : "");
   const std::string unjudged = unjudged_scheduler();
-  if (!is_certain(view_.advice.caveats)) {
+  if (!is_certain(view_.advice.caveats) && !view_.advice.recommends()) {
     const bool is_one = std::ranges::count_if(view_.advice.caveats, &Caveat::decides) == 1;
     words_.headline =
         fmt::format("{}, because the {} above could reverse the result.",
@@ -238,7 +241,9 @@ void OptionWriter::write_left_out() {
       fmt::format("{} that cannot be restarted safely: {}", counted_size(titles.size(), "workload"),
                   listed_names(titles, 2));
   if (!view_.period()) {
-    words_.qualifiers.push_back(fmt::format("No option moves {}.", workloads));
+    words_.qualifiers.push_back(
+        fmt::format("No option moves {}. `{} compare` moves all workloads, so it may promise more.",
+                    workloads, view_.question.program));
   } else if (suggestion_.without_left_out) {
     words_.qualifiers.push_back(fmt::format("The saving falls to {} without rollouts of {}.",
                                             percent_text(suggestion_.without_left_out->mean),
@@ -291,40 +296,6 @@ void OptionWriter::write_alternative() {
   words_.qualifiers.push_back(std::move(text));
 }
 
-void OptionWriter::write_baseline() {
-  const Estimate& drift = suggestion_.with_todays_settings;
-  if (suggestion_.baseline == Baseline::kTodaysNodes || std::abs(drift.mean) < kWorthwhile) return;
-  if (view_.period()->has_trace) {
-    words_.baseline = fmt::format(
-        "If you change nothing, the cluster has {} nodes on average during the trace. Today it has "
-        "{}. All savings are measured from that average.",
-        row(0).nodes_text(), view_.suggestion.nodes);
-    return;
-  }
-  const bool grows = drift.mean < 0;
-  const std::int64_t pending = suggestion_.pending;
-  const std::string does = !grows        ? view_.cluster().autoscaling.consolidates()
-                                               ? "should still remove or replace nodes"
-                                               : "should still remove nodes"
-                           : pending > 0 ? "adds nodes for " + counted(pending, "Pending pod")
-                                         : "adds nodes for rollouts";
-  const double share = std::abs(drift.mean);
-  words_.baseline = fmt::format(
-      "Even if you change nothing, {} {}. The cluster then has {} nodes on average instead of "
-      "today's {}, and costs {} {} than today. All savings are measured from there.",
-      node_autoscaler_name(view_), does, row(0).nodes_text(), view_.suggestion.nodes,
-      shown_saving(view_, {share, share, share}, static_cast<double>(suggestion_.monthly))
-          .with_money(),
-      grows ? "more" : "less");
-  if (grows) return;
-  if (suggestion_.blocked.all.removable.empty() && suggestion_.blocked.all.replaced.empty() &&
-      !view_.period()->has_history) {
-    words_.baseline += " No node can go before rollouts move pods.";
-  }
-  words_.baseline +=
-      fmt::format(" If the nodes stay, `{} explain node/NAME` says why.", view_.question.program);
-}
-
 // What the user has to know about the scheduler configuration of an option that is offered.
 std::string OptionWriter::candidate_detail(std::size_t option) const {
   const TriedCandidate& tried = view_.tried(view_.option(option));
@@ -334,7 +305,8 @@ std::string OptionWriter::candidate_detail(std::size_t option) const {
   if (candidate.needs_plugin) {
     sentences.push_back(fmt::format("{} needs our plugin, which tightfit-scheduler has.", policy));
   }
-  if (tried.placement.places_more() && !(option == choice_.chosen && only_places_more(option))) {
+  if (tried.placement.places_more() && !view_.option(option).room.exists() &&
+      !(option == choice_.chosen && only_places_more(option))) {
     sentences.push_back(
         fmt::format("{} also places more pods: {}.", policy, gain_text(tried.placement)));
   }
@@ -395,6 +367,13 @@ std::string OptionWriter::row_detail(std::size_t option) const {
 void OptionWriter::write_details() {
   std::vector<std::string>& details = words_.details;
   // The short answer shows the first ones.
+  const auto add_non_options = [&](bool loses_pods) {
+    for (const std::size_t lead : suggestion_.leads) {
+      if (suggestion_.tried[lead].placement.loses_pods != loses_pods) continue;
+      details.push_back(why_no_option(view_, lead));
+    }
+  };
+  add_non_options(true);
   for (const bool harms : {true, false}) {
     for (std::size_t option = 0; option < words_.rows.size(); ++option) {
       if (view_.option(option).verdict.is_harmful() != harms) continue;
@@ -432,7 +411,7 @@ void OptionWriter::write_details() {
         suggestion_.baseline == Baseline::kTodaysNodes ? ", so you have to start one to save"
                                                        : ""));
   }
-  for (const std::size_t lead : suggestion_.leads) details.push_back(why_no_option(view_, lead));
+  add_non_options(false);
   std::erase(details, "");
 }
 
@@ -507,9 +486,18 @@ void OptionWriter::write_assumptions() {
     (period->has_history ? words_.details : all).push_back(each);
   }
   all.insert(all.end(), view_.autoscaler_assumptions.begin(), view_.autoscaler_assumptions.end());
-  if (!view_.prices.empty()) {
-    all.push_back(fmt::format("A month is 730 hours at the mean rate of the first {}.", span()));
+  if (std::ranges::any_of(suggestion_.options, &Option::is_lasting)) {
+    all.push_back(fmt::format(
+        "The lasting saving is that of the second half of {}, in fewer runs. It is not forecast "
+        "for an option that does harm or saves nothing. All other figures are of the first {}.",
+        rough_period(period->long_duration), span()));
   }
+  if (period->searched_interval != period->rollout_interval) {
+    all.push_back(fmt::format(
+        "Harm and risks are judged with a rollout every {}, so that each workload has some.",
+        spelled_period(period->searched_interval)));
+  }
+  if (!view_.prices.empty()) all.emplace_back("A month is 730 hours.");
 }
 
 void describe_idle_requests(const IdleRequests& idle, SuggestWords& words) {
@@ -557,7 +545,10 @@ std::string why_no_option(const SuggestView& view, std::size_t candidate) {
       : placement.device.empty()
           ? "frees no node, not even if all pods are placed again"
           : fmt::format("frees no node and allocates no more {} to today's pods", placement.device);
-  return fmt::format("{} is no option, because it {}.", tried.candidate.short_name(), reason);
+  return fmt::format("{} is no option, because it {}.",
+                     tried.candidate.route == Route::kTaint ? "A taint on the GPU nodes"
+                                                            : tried.candidate.short_name(),
+                     reason);
 }
 
 SuggestWords::SuggestWords(const SuggestView& view) {

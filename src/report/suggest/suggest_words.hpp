@@ -53,6 +53,18 @@ std::string why_no_option(const SuggestView& view, std::size_t candidate);
 // suggest_node_pools.cpp.
 std::vector<std::string> node_pool_sentences(const SuggestView& view);
 
+// These are in suggest_gains.cpp.
+// "3", or "2.4" for a small mean that is not whole.
+std::string mean_text(double mean);
+// What the option gains, as a clause.
+std::string option_gain(const SuggestView& view, const std::vector<OptionRow>& rows,
+                        std::size_t place);
+// How the saving changes with time and with rollouts, and what `drain` can free. Some may be "".
+std::vector<std::string> gain_qualifiers(const SuggestView& view,
+                                         const std::vector<OptionRow>& rows);
+// How "change nothing" differs from today; may be "".
+std::string baseline_sentences(const SuggestView& view, const OptionRow& baseline);
+
 // Each risk with its remedy. In suggest_risks.cpp.
 std::vector<std::string> risk_sentences(const SuggestView& view, const Option& option);
 

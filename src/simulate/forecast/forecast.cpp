@@ -14,6 +14,7 @@
 #include "simulate/forecast/hidden_changes.hpp"
 #include "simulate/forecast/node_addition.hpp"
 #include "simulate/forecast/scenario_run.hpp"
+#include "simulate/forecast/usual_harm.hpp"
 #include "threads/for_each_index.hpp"
 
 namespace tightfit {
@@ -137,7 +138,9 @@ Forecaster::Forecaster(const Measurer& measurer, const loop::LoadedCluster& clus
       scenario_(std::move(scenario)),
       measures_(measurer.measures()) {
   const std::optional<Period>& period = scenario_.period;
-  changes_ = find_changes(cluster, period && period->trace ? &*period->trace : nullptr);
+  if (scenario_.applies_manifests) {
+    changes_ = find_changes(cluster, period && period->trace ? &*period->trace : nullptr);
+  }
   for (std::size_t i = 0; scenario_.hidden_changes && i < changes_.size(); ++i) {
     ChangeKind& kind = changes_[i].kind;
     if (scenario_.hidden_changes->contains(i)) {
@@ -253,13 +256,15 @@ Forecast make_forecast(const Forecaster& forecaster,
                                ? find_additions(forecaster, configurations[i], seeds)
                                : scenario.additions;
   });
+  std::vector own(results.size(), std::vector<OwnValues>(options.orders));
   const auto make = [&](std::size_t i, std::size_t number) {
     ScenarioRun run(forecaster, configurations[i], results[i].additions, seeds[number]);
     const bool for_details = number == 0 && options.shard.count == 1;
-    run.run(for_details);
+    RunProgress progress(options.progress);
+    run.run(for_details, std::ref(progress));
     std::vector<std::int64_t> values = run.values();
+    own[i][number] = own_values(forecaster, run, values);
     if (for_details) results[i].details = run.details();
-    if (options.progress != nullptr) ++options.progress->done;
     return values;
   };
   std::function<bool(const std::vector<ComparedConfiguration>&)> suffice;
@@ -267,7 +272,8 @@ Forecast make_forecast(const Forecaster& forecaster,
     suffice = [&](const auto& so_far) { return runs_suffice(forecaster, so_far); };
   }
   Comparison made{values_now(forecaster, true), values_now(forecaster, scenario.pays_empty_nodes()),
-                  run_study(configurations, options, 1, make, suffice)};
+                  run_study(configurations, options, RunProgress::kSteps, make, suffice)};
+  for (std::size_t i = 0; i < own.size(); ++i) made.configurations[i].own = std::move(own[i]);
   for_each_index(options.shard.count == 1 ? results.size() : 0, 1, options.threads,
                  [&](std::size_t i) {
                    ConfigurationRuns(forecaster, configurations[i], options, made.configurations[i],

@@ -126,7 +126,7 @@ struct Forecast {
   std::vector<PlacementVerdict> placements{};         // see check_placements(); none for a shard
 };
 
-// The result does not depend on the number of threads. Progress counts runs. With `added`, the
+// The result does not depend on the number of threads. With `added`, the
 // nodes that this earlier forecast has found are added, and no others are looked for.
 Forecast make_forecast(const Forecaster& forecaster,
                        const std::vector<Configuration>& configurations,

@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <map>
-#include <memory>
 #include <optional>
 #include <set>
 #include <tuple>
@@ -53,6 +52,7 @@ struct SoleHosts {
 
 // A pod that is Pending in the input gets a node at once if it fits, but serves nobody yet.
 std::int64_t serving_pods(const loop::ClusterState& state, const loop::LiveWorkload& workload) {
+  if (!workload.facts->has_pending && state.unattached().empty()) return workload.running;
   return std::ranges::count_if(workload.pods, [&](loop::PodIndex index) {
     const loop::LivePod& pod = state.pod(index);
     return pod.is_running() && (!pod.in_input || pod.source->state == PodState::kBound);
@@ -69,6 +69,7 @@ LossResult delete_nodes(loop::EventLoop& events, const ControlPlane& control_pla
     ++result.down;
   }
   std::vector<HitWorkload> all;
+  all.reserve(state.workloads().size());
   for (const loop::LiveWorkload& workload : state.workloads()) {
     all.push_back({.title = "", .before = serving_pods(state, workload)});
   }
@@ -100,36 +101,6 @@ LossResult delete_nodes(loop::EventLoop& events, const ControlPlane& control_pla
   });
   return result;
 }
-
-// The loss of nodes in a copy of the cluster.
-class LossTrial {
- public:
-  LossTrial(const loop::EventLoop& events, const ControlPlane& control_plane,
-            const std::vector<NodeId>& nodes)
-      : events_(events) {
-    events_.state().on_preemption = [this](const loop::LivePod& victim, const loop::LivePod& by) {
-      preemptions_.emplace_back(victim, by);
-    };
-    result_ = delete_nodes(events_, control_plane, nodes);
-  }
-  LossTrial(const LossTrial&) = delete;
-  LossTrial& operator=(const LossTrial&) = delete;
-
-  const LossResult& result() const { return result_; }
-  // Lets it happen to the original, which has not changed meanwhile. Call it once.
-  LossResult carry_out(loop::EventLoop& events) {
-    events.continue_from(events_);
-    if (const auto& tell = events.state().on_preemption) {
-      for (const auto& [victim, by] : preemptions_) tell(victim, by);
-    }
-    return std::move(result_);
-  }
-
- private:
-  loop::EventLoop events_;
-  std::vector<std::pair<loop::LivePod, loop::LivePod>> preemptions_;
-  LossResult result_;
-};
 
 // Only a toleration with the effect NoExecute can have tolerationSeconds. One that has the effect
 // is taken for the API server's default, which ends after five minutes.
@@ -243,19 +214,30 @@ std::size_t most_nodes_tried(std::size_t pods) {
   return std::max<std::size_t>(10, 3'000'000 / std::max<std::size_t>(1, pods));
 }
 
-LossResult lose_nodes(loop::EventLoop& events, const NodeLoss& loss, bool finds_delays) {
+void try_losses(loop::EventLoop& events, const std::vector<std::vector<NodeId>>& losses,
+                const std::function<void(std::size_t, const LossResult&)>& look) {
+  const ControlPlane control_plane(events.state().scene());
+  const auto on_preemption = std::exchange(events.state().on_preemption, nullptr);
+  loop::EventLoop::Checkpoint before(events);
+  for (std::size_t i = 0; i < losses.size(); ++i) {
+    look(i, delete_nodes(events, control_plane, losses[i]));
+    before.roll_back();
+  }
+  events.state().on_preemption = on_preemption;
+}
+
+LossResult lose_nodes(loop::EventLoop& events, const NodeLoss& loss, bool finds_delays,
+                      const RunObserver& observer) {
   const loop::ClusterState& state = events.state();
   const ControlPlane control_plane(state.scene());
   const std::vector<std::vector<NodeId>> candidates = loss_candidates(state, control_plane, loss);
   if (candidates.empty()) return {};
   using Harm = std::tuple<bool, std::int64_t, std::int64_t, std::int64_t>;
   std::vector<Harm> harms(candidates.size());
-  std::unique_ptr<LossTrial> worst_trial;
   std::size_t most_down = 0;
   std::vector<std::string> down_there;
-  for (std::size_t i = 0, worst = 0; i < candidates.size() && candidates.size() > 1; ++i) {
-    auto trial = std::make_unique<LossTrial>(events, control_plane, candidates[i]);
-    const LossResult& tried = trial->result();
+  const auto note = [&](std::size_t i, const LossResult& tried) {
+    if (observer) observer(static_cast<double>(i) / static_cast<double>(candidates.size()));
     harms[i] = {tried.control_plane.has_value(), tried.missing, tried.down, tried.displaced};
     if (!tried.control_plane && tried.down > std::ssize(down_there)) {
       most_down = i;
@@ -264,10 +246,8 @@ LossResult lose_nodes(loop::EventLoop& events, const NodeLoss& loss, bool finds_
         if (hit.survivors == 0) down_there.push_back(hit.title);
       }
     }
-    if (i > 0 && harms[i] <= harms[worst]) continue;
-    worst = i;
-    worst_trial = std::move(trial);
-  }
+  };
+  if (candidates.size() > 1) try_losses(events, candidates, note);
   const bool by_zone = loss.kind == NodeLoss::Kind::kWorstZone;
   const auto nodes_of = [&](auto harm) -> const auto& { return candidates[harm - harms.begin()]; };
   const auto name_of = [&](const std::vector<NodeId>& nodes) {
@@ -284,8 +264,7 @@ LossResult lose_nodes(loop::EventLoop& events, const NodeLoss& loss, bool finds_
 
   std::optional<loop::EventLoop> outage;
   if (finds_delays && !control_plane.without(worst)) fail_nodes(outage.emplace(events), worst);
-  LossResult result = worst_trial != nullptr ? worst_trial->carry_out(events)
-                                             : delete_nodes(events, control_plane, worst);
+  LossResult result = delete_nodes(events, control_plane, worst);
   result.zone = std::move(zone);
   result.next_worst = std::move(next_worst);
   if (std::ssize(down_there) > result.down) {

@@ -58,14 +58,20 @@ Result<NodeLoss, std::string> find_loss(const std::vector<std::string>& words, c
 // Returns none for other kinds. Thread-safe.
 std::map<std::string, NodeLoss> single_losses(const NodeLoss& worst, const Scene& scene);
 
-// Each try copies the cluster, so in a large one only so many nodes are tried for kWorstNode: those
+// In a large cluster only so many nodes are tried for kWorstNode: those
 // with the most workloads that have no other node, then those with the most pods.
 std::size_t most_nodes_tried(std::size_t pods);
 
 // Deletes the nodes and lets the cluster come to rest. The worst node or zone is one that stops
 // the control plane, then leaves most pods missing, then takes most workloads down, then has most
 // pods. `finds_delays`: fill in LossResult::delayed, which takes as long again. Not thread-safe.
-LossResult lose_nodes(loop::EventLoop& events, const NodeLoss& loss, bool finds_delays);
+LossResult lose_nodes(loop::EventLoop& events, const NodeLoss& loss, bool finds_delays,
+                      const RunObserver& observer);
+
+// Deletes each set of nodes in turn, calls `look` with its place when the cluster is at rest, and
+// rolls the cluster back. Not thread-safe.
+void try_losses(loop::EventLoop& events, const std::vector<std::vector<schedule::NodeId>>& losses,
+                const std::function<void(std::size_t, const LossResult&)>& look);
 
 // Whether a new node of that shape would be among the lost ones.
 bool is_lost(const NodeShape& shape, const NodeLoss& loss, const LossResult& result);

@@ -3,21 +3,20 @@
 
 #include <algorithm>
 #include <cmath>
+#include <deque>
 #include <tuple>
 
 #include "base/require.hpp"
+#include "kube/objects/autoscaler_names.hpp"
 #include "simulate/forecast/forecast.hpp"
 
 namespace tightfit {
-namespace {
 
-// Karpenter packs by evicting pods, so a scheduler that packs spares evictions instead of nodes. A
-// change has to spare at least ten, and one a day for every hundred pods.
 bool spares_evictions(const Forecaster& forecaster, const ComparedConfiguration& before,
                       const ComparedConfiguration& after) {
   constexpr double kLeastSpared = 10;
   const std::optional<Period>& period = forecaster.scenario().period;
-  if (!period || !period->autoscaling.consolidates()) return false;
+  if (!period || period->has_fixed_nodes || !period->autoscaling.consolidates()) return false;
   const std::size_t place = *forecaster.find(MeasureId::kEvictions);
   const double days = static_cast<double>(period->duration) / (24.0 * loop::kHour);
   const auto pods = static_cast<double>(forecaster.cluster().state.pods().size());
@@ -25,8 +24,6 @@ bool spares_evictions(const Forecaster& forecaster, const ComparedConfiguration&
          mean_of(before.column(place)) - mean_of(after.column(place)) >=
              std::max(kLeastSpared, days * pods / 100);
 }
-
-}  // namespace
 
 bool has_clearly_less(const std::vector<std::int64_t>& own,
                       const std::vector<std::int64_t>& other) {
@@ -118,6 +115,37 @@ Recommendation recommend(const Forecaster& forecaster, const ComparedConfigurati
   return made;
 }
 
+PlacementCheck::Growth growth_of(const Forecaster& forecaster, const Configuration& configuration) {
+  const std::optional<Period>& period = forecaster.scenario().period;
+  if (!period || period->has_fixed_nodes) return nullptr;
+  return [&](const std::vector<const SnapshotPod*>& pods) {
+    const NodeAutoscaling& autoscaling = period->autoscaling;
+    if (autoscaling.is_assumed() || pods.empty()) return false;
+    loop::ClusterState state = forecaster.cluster().state;
+    const GroupLimits limits = loop::limits_of(state, forecaster.groups(), autoscaling.flags, {});
+    std::vector<loop::Expansion> offers;
+    for (const NodeShape& shape : forecaster.groups().shapes()) {
+      // Nodes without the label of a group may well be machines of their own.
+      const bool grows =
+          autoscaling.of(shape.node).consolidates
+              ? !value_at(shape.node.labels, kNodePoolLabel).empty()
+              : !node_group(shape.node).empty() && !autoscaling.is_unnamed(shape.node);
+      const std::int64_t room = std::min<std::int64_t>(limits.room_for(shape), std::ssize(pods));
+      if (grows && room > 0) offers.push_back({&shape, room});
+    }
+    std::deque<schedule::Pod> specs;
+    std::vector<loop::Demand> demand;
+    for (const SnapshotPod* pod : pods) {
+      const auto profile = profile_of(configuration, *pod);
+      if (!profile || pod->devices != 0 || autoscaling.flags.ignores(*pod)) return false;
+      demand.push_back(
+          {&specs.emplace_back(moved_pod(*pod)), &configuration.profiles[*profile], 1});
+    }
+    loop::estimate_expansions(state, demand, offers);
+    return demand.empty();
+  };
+}
+
 std::vector<PlacementVerdict> check_placements(const Forecaster& forecaster,
                                                const std::vector<Configuration>& configurations) {
   std::vector<PlacementVerdict> verdicts(configurations.size());
@@ -125,7 +153,7 @@ std::vector<PlacementVerdict> check_placements(const Forecaster& forecaster,
   const PlacementCheck check(forecaster.measurer().scene().snapshot());
   const std::vector<Placements> placed = check.place(configurations);
   for (std::size_t i = 1; i < placed.size(); ++i) {
-    verdicts[i] = check.judge(placed[0], placed[i], forecaster.scenario().period.has_value());
+    verdicts[i] = check.judge(placed[0], placed[i], growth_of(forecaster, configurations[i]));
   }
   return verdicts;
 }

@@ -33,9 +33,17 @@ std::optional<std::size_t> cost_place(const Forecaster& forecaster);
 // less.
 bool has_clearly_less(const std::vector<std::int64_t>& own, const std::vector<std::int64_t>& other);
 
+// Karpenter packs by evicting pods, so a scheduler that packs spares evictions instead of nodes. A
+// change has to spare at least ten, and one a day for every hundred pods.
+bool spares_evictions(const Forecaster& forecaster, const ComparedConfiguration& before,
+                      const ComparedConfiguration& after);
+
 // Judges the change from `before` to `after`, by the runs that both have.
 Recommendation recommend(const Forecaster& forecaster, const ComparedConfiguration& before,
                          const ComparedConfiguration& after, const PlacementVerdict& placement);
+
+// Returns what PlacementCheck::judge() takes. It refers to both arguments.
+PlacementCheck::Growth growth_of(const Forecaster& forecaster, const Configuration& configuration);
 
 // Returns for each configuration how its placement compares with that of the first. They are not
 // checked unless the scenario moves all pods.

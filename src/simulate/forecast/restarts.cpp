@@ -56,7 +56,8 @@ std::vector<WorkloadIndex> restartable_workloads(const loop::ClusterState& state
 }
 
 std::vector<Sample> restart_all(loop::EventLoop& events, const Restarts& restarts,
-                                const std::set<WorkloadIndex>& exempt) {
+                                const std::set<WorkloadIndex>& exempt,
+                                const RunObserver& observer) {
   loop::ClusterState& state = events.state();
   std::vector<WorkloadIndex> workloads = restartable_workloads(state, events.configuration());
   std::erase_if(workloads, [&](WorkloadIndex each) { return exempt.contains(each); });
@@ -67,6 +68,7 @@ std::vector<Sample> restart_all(loop::EventLoop& events, const Restarts& restart
     while (std::ssize(samples) <= percent) {
       Money price = 0;
       for (const loop::LiveNode& node : state.nodes()) price += node.tenants > 0 ? node.price : 0;
+      if (observer) observer(static_cast<double>(samples.size()) / 100);
       samples.push_back({state.counts().nodes_used, price, state.counts().waiting});
     }
   };
@@ -96,13 +98,14 @@ std::vector<Sample> restart_all(loop::EventLoop& events, const Restarts& restart
 }
 
 PeriodResult run_period(loop::EventLoop& events, const loop::NodeGroups& groups,
-                        const Period& period, const std::set<WorkloadIndex>& exempt) {
+                        const Period& period, const std::set<WorkloadIndex>& exempt,
+                        const RunObserver& observer) {
   loop::ClusterState& state = events.state();
   if (events.is_halted()) return idle_period(state, period.duration);
   JobStarts jobs(state, period);
   loop::NodeAutoscalers autoscaler(state, events.configuration(), groups, period.autoscaling,
                                    period.boot);
-  events.set_periodic(&autoscaler);
+  if (!period.has_fixed_nodes) events.set_periodic(&autoscaler);
   const Millis begin = state.now();
 
   using Rollout = std::pair<Millis, WorkloadIndex>;
@@ -128,6 +131,7 @@ PeriodResult run_period(loop::EventLoop& events, const loop::NodeGroups& groups,
       result.bill = autoscaler.bill(state.now());
       result.samples.push_back(
           {result.bill.nodes, result.bill.price, state.counts().waiting, capacity_of_nodes(state)});
+      if (observer) observer(static_cast<double>(part) / kPeriodSamples);
       ++part;
     }
     jobs.start_until(time);
@@ -146,7 +150,7 @@ PeriodResult run_period(loop::EventLoop& events, const loop::NodeGroups& groups,
   // Pods that are Pending only because their node is still booting are no finding.
   autoscaler.stop_scale_down();
   const Millis latest = state.now() + 6 * loop::kHour;
-  for (int calm = 0; calm < 2 && state.now() < latest;) {
+  for (int calm = 0; calm < 2 && !period.has_fixed_nodes && state.now() < latest;) {
     // With two autoscalers, the second one may be due now.
     events.run_until(std::max(autoscaler.next_scan(), state.now() + 1));
     calm = autoscaler.is_busy() || state.next_timer() ? 0 : calm + 1;

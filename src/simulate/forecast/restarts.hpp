@@ -27,7 +27,8 @@ std::vector<loop::WorkloadIndex> restartable_workloads(const loop::ClusterState&
 // As `kubectl rollout restart` and `rollout status` for each of them but the `exempt` ones, until
 // the cluster is at rest. Returns a sample for each percent of the rollouts, from 0 to 100.
 std::vector<Sample> restart_all(loop::EventLoop& events, const Restarts& restarts,
-                                const std::set<loop::WorkloadIndex>& exempt);
+                                const std::set<loop::WorkloadIndex>& exempt,
+                                const RunObserver& observer);
 
 inline constexpr std::int64_t kPeriodSamples = 168;
 
@@ -39,6 +40,7 @@ struct PeriodResult {
 // Lets the period pass, and then what is under way come to an end, which is not billed. Each
 // workload but the `exempt` ones is restarted at its own time of the rollout interval.
 PeriodResult run_period(loop::EventLoop& events, const loop::NodeGroups& groups,
-                        const Period& period, const std::set<loop::WorkloadIndex>& exempt);
+                        const Period& period, const std::set<loop::WorkloadIndex>& exempt,
+                        const RunObserver& observer);
 
 }  // namespace tightfit

@@ -4,6 +4,8 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -44,6 +46,7 @@ struct Period {
   loop::Millis boot = 3 * loop::kMinute;             // of a node
   NodeAutoscaling autoscaling;
   std::optional<ClusterTrace> trace;  // it begins with the period
+  bool has_fixed_nodes = false;       // Then no autoscaler acts.
 
   // Returns null without a trace of jobs.
   const JobHistory* history() const {
@@ -51,12 +54,18 @@ struct Period {
   }
 };
 
+// Is called now and then in a long step of a run, with the share of the step that is done.
+using RunObserver = std::function<void(double)>;
+
+struct UsualHarm;
+
 struct Scenario {
   // Means: see loop::Timing.
   loop::Millis pod_start = 10 * loop::kSecond;
   loop::Millis pod_stop = 10 * loop::kSecond;
   NodeAdditions additions;
   bool finds_additions = false;  // further ones, so that all pods have a node
+  bool applies_manifests = true;
   // Of the manifests whose pods look as before, those that roll out, by their place in the input.
   // If not set: all, unless some manifest shows a change.
   std::optional<std::set<std::size_t>> hidden_changes;
@@ -65,6 +74,7 @@ struct Scenario {
   std::set<loop::WorkloadIndex> spared;
   NodeLoss loss;
   std::optional<Period> period;
+  std::shared_ptr<const UsualHarm> usual_harm;  // If it is set, each run has its OwnValues.
 
   const JobHistory* history() const { return period ? period->history() : nullptr; }
   // Whether monthlyPrice counts all nodes. After restarts alone, the question is which could go.

@@ -39,10 +39,12 @@ bool has_waiting_pod(const loop::ClusterState& state, loop::WorkloadIndex index)
 
 class ValueSetter {
  public:
-  ValueSetter(const Forecaster& forecaster, const loop::ClusterState& state, bool pays_empty_nodes)
-      : forecaster_(forecaster), values_(loop::LiveMeasurer(forecaster.measurer()).measure(state)) {
+  ValueSetter(const Forecaster& forecaster, loop::LiveMeasurer& live,
+              const loop::ClusterState& state, bool pays_empty_nodes)
+      : forecaster_(forecaster), values_(live.measure(state)) {
     values_.resize(forecaster.measures().size());
-    const Exposure exposure = exposure_of(state);
+    const Exposure exposure =
+        forecaster.find(MeasureId::kDownIfNodeFails) ? exposure_of(state) : Exposure();
     set(MeasureId::kNodes, state.cluster().node_count());
     set(MeasureId::kDownIfNodeFails, exposure.node);
     set(MeasureId::kDownIfZoneFails, exposure.zone);
@@ -128,6 +130,7 @@ ScenarioRun::ScenarioRun(const Forecaster& forecaster, const Configuration& conf
                          const NodeAdditions& additions, std::uint64_t seed)
     : forecaster_(forecaster),
       events_(forecaster.cluster().state, configuration, seed),
+      live_(forecaster.measurer()),
       additions_(additions),
       update_values_(forecaster.updates().size() * kUpdateValues) {
   loop::ClusterState& state = events_.state();
@@ -227,22 +230,35 @@ void ScenarioRun::judge_update(std::size_t update) {
   details_.stalls[update] = explain_hook(events_, *first_hook_);
 }
 
-void ScenarioRun::run(bool for_details) {
+void ScenarioRun::run_up_to_loss(const RunObserver& observer) {
   const Scenario& scenario = forecaster_.scenario();
   if (!begins_with_loss(forecaster_)) apply_manifests();
-  std::set<loop::WorkloadIndex> exempt = scenario.spared;
-  for (std::size_t update = 0; update < before_.size(); ++update) {
-    judge_update(update);
-    exempt.insert(forecaster_.updates()[update].manifest.workload);
-  }
+  for (std::size_t update = 0; update < before_.size(); ++update) judge_update(update);
   if (scenario.restarts.rounds > 0) {
-    details_.samples = restart_all(events_, scenario.restarts, scenario.spared);
+    details_.samples = restart_all(events_, scenario.restarts, scenario.spared, observer);
   }
+}
+
+void ScenarioRun::run_each(const std::vector<std::vector<schedule::NodeId>>& losses,
+                           const std::function<void(std::size_t)>& look) {
+  run_up_to_loss(nullptr);
+  try_losses(events_, losses, [&](std::size_t place, const LossResult& result) {
+    details_.loss = result;
+    look(place);
+  });
+}
+
+void ScenarioRun::run(bool for_details, const RunObserver& observer) {
+  const Scenario& scenario = forecaster_.scenario();
+  run_up_to_loss(observer);
   if (scenario.loss.kind != NodeLoss::Kind::kNone) {
-    details_.loss = lose_nodes(events_, scenario.loss, for_details);
+    details_.loss = lose_nodes(events_, scenario.loss, for_details, observer);
   }
   if (!scenario.period) return;
-  PeriodResult period = run_period(events_, forecaster_.groups(), *scenario.period, exempt);
+  std::set<loop::WorkloadIndex> exempt = scenario.spared;
+  for (const Change& update : forecaster_.updates()) exempt.insert(update.manifest.workload);
+  PeriodResult period =
+      run_period(events_, forecaster_.groups(), *scenario.period, exempt, observer);
   bill_ = period.bill;
   details_.samples = std::move(period.samples);
   // New nodes may have let them finish.
@@ -268,7 +284,8 @@ std::vector<std::int64_t> ScenarioRun::values() {
     // the others.
     counts.add_wait(events_.state().now() - pod.created, /*is_recorded=*/false);
   }
-  ValueSetter setter(forecaster_, events_.state(), forecaster_.scenario().pays_empty_nodes());
+  ValueSetter setter(forecaster_, live_, events_.state(),
+                     forecaster_.scenario().pays_empty_nodes());
   setter.set(MeasureId::kPodsPlaced, counts.placed);
   setter.set(MeasureId::kPodsPreempted, counts.preempted);
   setter.set(MeasureId::kRolloutsStalled, stalled_rollouts());
@@ -344,7 +361,8 @@ RunDetails ScenarioRun::details() {
 
 std::vector<std::int64_t> values_now(const Forecaster& forecaster, bool pays_empty_nodes) {
   const loop::ClusterState& state = forecaster.cluster().state;
-  ValueSetter setter(forecaster, state, pays_empty_nodes);
+  loop::LiveMeasurer live(forecaster.measurer());
+  ValueSetter setter(forecaster, live, state, pays_empty_nodes);
   if (const std::optional<Period>& period = forecaster.scenario().period) {
     setter.set_bill({0, 0, Int128{period->duration} * std::ssize(state.nodes()),
                      hourly_price(state) * period->duration});

@@ -6,8 +6,32 @@
 #include <vector>
 
 #include "simulate/forecast/forecast.hpp"
+#include "simulate/loop/live_measures.hpp"
 
 namespace tightfit {
+
+// Counts one run as kSteps of a Progress, which may be null.
+class RunProgress {
+ public:
+  static constexpr std::uint64_t kSteps = 100;
+
+  explicit RunProgress(Progress* progress) : progress_(progress) {}
+  RunProgress(const RunProgress&) = delete;
+  RunProgress& operator=(const RunProgress&) = delete;
+  ~RunProgress() { (*this)(1); }
+
+  // It is a RunObserver.
+  void operator()(double share) {
+    const auto steps = static_cast<std::uint64_t>(share * kSteps);
+    if (progress_ == nullptr || steps <= counted_) return;
+    progress_->done += steps - counted_;
+    counted_ = steps;
+  }
+
+ private:
+  Progress* progress_;
+  std::uint64_t counted_ = 0;
+};
 
 // One run of a scenario. Not thread-safe. The first two arguments must outlive it.
 class ScenarioRun {
@@ -21,12 +45,18 @@ class ScenarioRun {
   // The first step alone. `other`: if not null, a manifest in place of that of its workload.
   void apply_manifests(const Change* other = nullptr);
   // All steps. `for_details`: also what only details() needs.
-  void run(bool for_details = false);
+  void run(bool for_details = false, const RunObserver& observer = nullptr);
+  // In place of run(): the steps up to the loss, and then each of these losses from there. During
+  // `look`, the run is as if it had had that loss. REQUIRES: the scenario has no period.
+  void run_each(const std::vector<std::vector<schedule::NodeId>>& losses,
+                const std::function<void(std::size_t)>& look);
 
   loop::EventLoop& events() { return events_; }
+  const std::vector<Sample>& samples() const { return details_.samples; }
   const LossResult& loss() const { return details_.loss; }
   // Whether the workload's update has not finished, or a hook has kept it from beginning.
   bool is_stalled(loop::WorkloadIndex updated) const;
+  bool waits_for_hook() const;
   // Counts updates, restarts, and the first rollouts of new workloads.
   std::int64_t stalled_rollouts() const;
   std::vector<std::int64_t> values();
@@ -37,13 +67,14 @@ class ScenarioRun {
  private:
   // Runs those of the hooks to their end, one by one. Returns the first that cannot start.
   std::optional<loop::WorkloadIndex> run_hooks(bool Change::*runs);
-  bool waits_for_hook() const;
   // Whether the workload is new, and still lacks pods that it did not get when it was applied.
   bool is_stalled_install(loop::WorkloadIndex index) const;
   void judge_update(std::size_t update);
+  void run_up_to_loss(const RunObserver& observer);
 
   const Forecaster& forecaster_;
   loop::EventLoop events_;
+  loop::LiveMeasurer live_;
   NodeAdditions additions_;
   std::vector<Footprint> before_;                  // by update
   std::vector<std::int64_t> update_values_;        // by update and UpdateValue

@@ -101,9 +101,12 @@ void ClusterAutoscaler::check_health(const ClusterState& state) {
 // A small cluster rests for hours between two rollouts. The scans and searches that remain keep
 // their times, so the result is the same as with all of them.
 void ClusterAutoscaler::skip_idle_scans(const ClusterState& state, Millis until) {
-  if (until < next_scan_ + 2 * kSearchInterval || is_busy() || !unneeded_.empty() ||
-      !state.pending().empty()) {
-    return;
+  if (until < next_scan_ + 2 * kSearchInterval || is_busy() || !unneeded_.empty()) return;
+  for (const Demand& each : find_demand(state, configuration_, state.now())) {
+    if (autoscaling_.flags.ignores(*each.pod)) continue;
+    const auto known = considered_.find(each.pod);
+    if (known == considered_.end() || each.count > known->second.second) return;
+    until = std::min(until, known->second.first);
   }
   const auto scan_from = [&](Millis time) {
     return next_scan_ + (std::max(time, next_scan_) - next_scan_ + kScanInterval - 1) /
@@ -153,7 +156,12 @@ void ClusterAutoscaler::scale_up(ClusterState& state) {
           demand, [&](const Demand& each) { return is_considered(each.pod, each.count); })) {
     return;
   }
-  std::erase_if(demand, [&](const Demand& each) { return autoscaling_.flags.ignores(*each.pod); });
+  std::erase_if(demand, [&](const Demand& each) {
+    if (autoscaling_.flags.ignores(*each.pod)) return true;
+    if (!passes_on_some_node(state, each)) return false;
+    considered_[each.pod] = {now + kHour, INT64_MAX};
+    return true;
+  });
 
   std::vector<const NodeShape*> booting;
   booting.reserve(booting_.size());
@@ -162,6 +170,8 @@ void ClusterAutoscaler::scale_up(ClusterState& state) {
   std::vector<Expansion> offers;
   for (const NodeShape& shape : groups_.shapes()) {
     if (!shape.is_usual || !is_own(shape.node) || unhealthy_groups_.contains(shape.group)) continue;
+    // A group that matches no node may be this one.
+    if (autoscaling_.is_unnamed(shape.node) && autoscaling_.unmatched.empty()) continue;
     const std::int64_t most =
         std::min({kMostNodesAtOnce, kMostNodesInAll - bill_.nodes, limits.room_for(shape)});
     if (most > 0) offers.push_back({&shape, most});

@@ -69,6 +69,7 @@ class ClusterAutoscaler final : public AutoscalerModel {
     Millis recheck = 0;  // of an ineligible node: some rules depend on the time
     std::optional<Millis> unneeded_since;
     Millis next_trial = 0;
+    std::int64_t failed_trials = 0;  // since it was last unneeded
     const KeepRule* kept_by = &keep::kNotUnneededOtherReason;
     // The pod that fitted nowhere in the last trial, and until when it may stand for a trial.
     const schedule::Pod* stuck = nullptr;

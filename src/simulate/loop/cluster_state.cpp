@@ -21,12 +21,11 @@ std::int64_t lost_pods(const LiveWorkload& workload) {
 }
 
 ClusterState::ClusterState(const Scene& scene, const Prices& prices, Semantics semantics)
-    : scene_(&scene),
+    : StateRecords(scene.snapshot(), semantics),
+      scene_(&scene),
       semantics_(semantics),
-      cluster_(scene.cluster()),
-      creation_(scene.snapshot(), semantics),
-      deletion_costs_(scene.snapshot()),
-      indexes_(cluster_.pods().size(), kNoIndex) {
+      cluster_(scene.cluster()) {
+  indexes_.assign(cluster_.pods().size(), kNoIndex);
   for (NodeId id = 0; id < scene.node_count(); ++id) {
     const SnapshotNode& node = scene.node(id);
     // The control plane always counts as used.
@@ -90,8 +89,8 @@ void ClusterState::adopt(LivePod pod, std::optional<schedule::PodId> id, std::in
   if (id) indexes_[*id] = index;
   count(index, 1);
   if (id) return;
-  pending_[pod.spec].emplace(pod.created, pods_[index].uid, index);
-  changes_.arrived.push_back(pod.spec);
+  pending_[pod.queued_as].emplace(pod.created, pods_[index].uid, index);
+  changes_.arrived.push_back(pod.queued_as);
   cluster_.nominate(*pod.spec);
 }
 
@@ -151,7 +150,7 @@ void ClusterState::set_phase(PodIndex index, Phase phase) {
   LivePod& pod = pods_[index];
   const bool waited = pod.is_waiting();
   if (pod.phase == Phase::kPending) {
-    const auto queue = pending_.find(pod.spec);
+    const auto queue = pending_.find(pod.queued_as);
     queue->second.erase({pod.created, pod.uid, index});
     if (queue->second.empty()) pending_.erase(queue);
     cluster_.end_nomination(*pod.spec);
@@ -167,6 +166,7 @@ void ClusterState::set_phase(PodIndex index, Phase phase) {
   pod.phase = phase;
   count(index, 1);
   if (phase == Phase::kPending) {
+    pod.queued_as = pod.spec;
     pending_[pod.spec].emplace(pod.created, pod.uid, index);
     if (changes_.arrived.empty() || changes_.arrived.back() != pod.spec) {
       changes_.arrived.push_back(pod.spec);
@@ -261,6 +261,13 @@ void ClusterState::retry_refused(WorkloadIndex workload) {
   }
 }
 
+void ClusterState::note_wait(const LivePod& pod, Millis wait) {
+  LiveWorkload& workload = workloads_[pod.workload];
+  counts_.add_wait(wait, workload.is_recorded);
+  workload.waited += wait;
+  workload.longest_wait = std::max(workload.longest_wait, wait);
+}
+
 void ClusterState::bind(PodIndex index, NodeId node, const schedule::Profile* profile,
                         std::uint32_t ties) {
   LivePod& pod = pods_[index];
@@ -275,7 +282,8 @@ void ClusterState::bind(PodIndex index, NodeId node, const schedule::Profile* pr
   indexes_[pod.id] = index;
   const Millis wait = now_ - std::max<Millis>(0, pod.created);
   ++counts_.bound;
-  counts_.add_wait(wait, workloads_[pod.workload].is_recorded);
+  note_wait(pod, wait);
+  if (!pod.in_input && wait > 0) ++counts_.waited_for_nodes;
   set_phase(index, Phase::kStarting);
   if (pod.run_time > 0) set_run_time(index, pod.run_time);
   changes_.moved.push_back(pod.spec);
@@ -406,6 +414,7 @@ void ClusterState::delete_pod(PodIndex index) {
 
 void ClusterState::evict(PodIndex pod) {
   ++counts_.evicted;
+  workloads_[pods_[pod].workload].was_evicted = true;
   delete_pod(pod);
 }
 
@@ -475,7 +484,7 @@ void ClusterState::erase(PodIndex index) {
   const bool existed = pod.phase != Phase::kRefused;
   changes_.dropped |= pod.phase == Phase::kPending;
   if (pod.phase == Phase::kPending && !pod.in_input) {  // it has waited in vain
-    counts_.add_wait(now_ - pod.created, workloads_[pod.workload].is_recorded);
+    note_wait(pod, now_ - pod.created);
   }
   // Its successor begins the work anew.
   if (pod.run_time > 0) workloads_[pod.workload].run_times.push_back(pod.run_time);

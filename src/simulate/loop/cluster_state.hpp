@@ -60,6 +60,7 @@ struct Counts {
   // Of pods that got a node in the end.
   Millis waited = 0;
   Millis longest_wait = 0;
+  std::int64_t waited_for_nodes = 0;  // new pods that found no node at first
   // The pods of a history, by their wait in whole seconds.
   std::map<std::int64_t, std::int64_t> job_waits{};
 
@@ -70,14 +71,62 @@ struct Counts {
   }
 };
 
-// Not thread-safe. A copy is independent, and can be used on another thread. The scene must keep
-// all running pods on their nodes, and outlive this.
-class ClusterState {
+// All that changes in a ClusterState besides the scheduler's cluster, which has its own rollback.
+class StateRecords {
  public:
-  // Pending pods by their spec, in the order of the queue.
+  // Pending pods by their LivePod::queued_as, in the order of the queue.
   using Queue = std::set<std::tuple<Millis, std::uint64_t, PodIndex>>;
   using Pending = std::unordered_map<const schedule::Pod*, Queue>;
 
+ private:
+  friend class ClusterState;
+
+  struct Timer {
+    Millis time = 0;
+    std::uint64_t serial = 0;
+    PodIndex pod = 0;
+    Phase from = Phase::kGone;  // kGone: the pod completes, whatever its phase is then
+    auto operator<=>(const Timer&) const = default;
+  };
+
+  StateRecords(const Snapshot& snapshot, Semantics semantics)
+      : creation_(snapshot, semantics), deletion_costs_(snapshot) {}
+
+  PodCreation creation_;
+  DeletionCosts deletion_costs_;
+  Timing timing_;
+  std::mt19937_64 random_;
+  Millis now_ = 0;
+  std::uint64_t serials_ = 0;
+
+  std::vector<LivePod> pods_;
+  std::vector<PodIndex> unused_;
+  std::vector<PodIndex> indexes_;          // by PodId
+  std::vector<schedule::NodeId> origins_;  // by LivePod::origin
+  std::vector<LiveWorkload> workloads_;
+  std::vector<LiveNode> nodes_;
+  std::map<std::string, std::set<std::uint32_t>> numbers_;  // of new nodes, by group
+  // By workload, then by revision and the ordinal or the node's name.
+  std::vector<
+      std::map<std::pair<std::uint32_t, std::int64_t>, std::shared_ptr<const schedule::Pod>>>
+      specs_;
+  // Pods that have just got a node. Their new volumes exist once the scheduler is idle.
+  std::vector<std::pair<const schedule::Pod*, schedule::NodeId>> provisioning_;
+  std::string doubted_claim_;
+  std::unordered_map<PodIndex, CreationRefusal> refusals_;
+  std::set<WorkloadIndex> refusing_;
+  std::set<PodIndex> unattached_;  // starting pods that have an awaited_claim(), and no timer
+  Pending pending_;
+  std::priority_queue<Timer, std::vector<Timer>, std::greater<>> timers_;
+  std::vector<WorkloadIndex> dirty_;
+  Changes changes_;
+  Counts counts_;
+};
+
+// Not thread-safe. A copy is independent, and can be used on another thread. The scene must keep
+// all running pods on their nodes, and outlive this.
+class ClusterState : public StateRecords {
+ public:
   // It has the nodes and no workloads yet: see load_workloads().
   ClusterState(const Scene& scene, const Prices& prices, Semantics semantics);
   // These are compiled once, for the reason in base/special_members.hpp.
@@ -167,16 +216,9 @@ class ClusterState {
   std::function<void(const LivePod& victim, const LivePod& by)> on_preemption;
 
  private:
-  struct Timer {
-    Millis time = 0;
-    std::uint64_t serial = 0;
-    PodIndex pod = 0;
-    Phase from = Phase::kGone;  // kGone: the pod completes, whatever its phase is then
-    auto operator<=>(const Timer&) const = default;
-  };
-
   PodIndex insert(LivePod pod);
   void admit(PodIndex index);
+  void note_wait(const LivePod& pod, Millis wait);
   void set_phase(PodIndex index, Phase phase);
   void count(PodIndex index, int sign);
   void note_node(LivePod& pod, schedule::NodeId node);
@@ -193,36 +235,7 @@ class ClusterState {
   const Scene* scene_;
   Semantics semantics_;
   schedule::Cluster cluster_;
-  PodCreation creation_;
-  DeletionCosts deletion_costs_;
-  Timing timing_;
-  std::mt19937_64 random_;
-  Millis now_ = 0;
-  std::uint64_t serials_ = 0;
-  std::uint64_t versions_ = 0;
-
-  std::vector<LivePod> pods_;
-  std::vector<PodIndex> unused_;
-  std::vector<PodIndex> indexes_;          // by PodId
-  std::vector<schedule::NodeId> origins_;  // by LivePod::origin
-  std::vector<LiveWorkload> workloads_;
-  std::vector<LiveNode> nodes_;
-  std::map<std::string, std::set<std::uint32_t>> numbers_;  // of new nodes, by group
-  // By workload, then by revision and the ordinal or the node's name.
-  std::vector<
-      std::map<std::pair<std::uint32_t, std::int64_t>, std::shared_ptr<const schedule::Pod>>>
-      specs_;
-  // Pods that have just got a node. Their new volumes exist once the scheduler is idle.
-  std::vector<std::pair<const schedule::Pod*, schedule::NodeId>> provisioning_;
-  std::string doubted_claim_;
-  std::unordered_map<PodIndex, CreationRefusal> refusals_;
-  std::set<WorkloadIndex> refusing_;
-  std::set<PodIndex> unattached_;  // starting pods that have an awaited_claim(), and no timer
-  Pending pending_;
-  std::priority_queue<Timer, std::vector<Timer>, std::greater<>> timers_;
-  std::vector<WorkloadIndex> dirty_;
-  Changes changes_;
-  Counts counts_;
+  std::uint64_t versions_ = 0;  // It is not rolled back, so that no version has two meanings.
 };
 
 // How many fewer pods of the workload run than in the input, as far as it still wants them.

@@ -12,45 +12,54 @@ EventLoop::EventLoop(ClusterState state, const Configuration& configuration, std
     : configuration_(configuration),
       state_(std::move(state)),
       seed_(seed),
-      schedulers_(std::in_place, state_->cluster(), configuration.profiles,
-                  schedule::Memory{0, seed}),
+      schedulers_(state_.cluster(), configuration.profiles, schedule::Memory{0, seed}),
       queue_(configuration) {}
 
 EventLoop::EventLoop(const EventLoop& other)
-    : EventLoop(*other.state_, other.configuration_, other.seed_) {
+    : EventLoop(other.state_, other.configuration_, other.seed_) {
   queue_ = other.queue_;
   halted_ = other.halted_;
-  state_->on_wait = nullptr;
-  state_->on_preemption = nullptr;
+  state_.on_wait = nullptr;
+  state_.on_preemption = nullptr;
 }
 
-void EventLoop::continue_from(EventLoop& future) {
-  const schedule::Memory memory = future.schedulers_->memory();
-  schedulers_.reset();
-  future.schedulers_.reset();
-  future.state_->on_wait = std::move(state_->on_wait);
-  future.state_->on_preemption = std::move(state_->on_preemption);
-  state_.emplace(std::move(*future.state_));
-  schedulers_.emplace(state_->cluster(), configuration_.profiles, memory);
-  queue_ = std::move(future.queue_);
-  halted_ = future.halted_;
+EventLoop::Checkpoint::Checkpoint(EventLoop& events)
+    : events_(events),
+      records_(static_cast<const StateRecords&>(events.state_)),
+      queue_(events.queue_),
+      memory_(events.schedulers_.memory()),
+      halted_(events.halted_) {
+  events.state_.cluster().checkpoint();
+}
+
+EventLoop::Checkpoint::~Checkpoint() {
+  if (std::uncaught_exceptions() == exceptions_) events_.state_.cluster().commit();
+}
+
+void EventLoop::Checkpoint::roll_back() {
+  events_.state_.cluster().rollback();
+  events_.state_.cluster().checkpoint();
+  static_cast<StateRecords&>(events_.state_) = records_;
+  events_.queue_ = queue_;
+  events_.schedulers_.memory() = memory_;
+  events_.halted_ = halted_;
 }
 
 void EventLoop::react() {
-  while (!halted_ && (state_->has_dirty() || !state_->changes().empty())) {
-    for (const WorkloadIndex workload : state_->take_dirty()) sync_workload(*state_, workload);
+  while (!halted_ && (state_.has_dirty() || !state_.changes().empty())) {
+    for (const WorkloadIndex workload : state_.take_dirty()) sync_workload(state_, workload);
     // The scheduler races with a controller's next step, such as deleting the pods just replaced.
-    if (!state_->has_dirty() || (state_->is_random() && state_->random() % 2 == 0)) {
-      queue_.schedule(*state_, *schedulers_);
+    if (!state_.has_dirty() || (state_.is_random() && state_.random() % 2 == 0)) {
+      queue_.schedule(state_, schedulers_);
     }
   }
 }
 
 bool EventLoop::step() {
   react();
-  const std::optional<Millis> next = state_->next_timer();
+  const std::optional<Millis> next = state_.next_timer();
   if (!next) return false;
-  state_->advance(*next);
+  state_.advance(*next);
   react();
   return true;
 }
@@ -61,25 +70,25 @@ void EventLoop::settle() {
 }
 
 void EventLoop::run_until(Millis time) {
-  for (react(); state_->now() < time; react()) {
-    const Millis change = std::min(time, state_->next_timer().value_or(time));
-    if (periodic_ != nullptr) periodic_->skip_idle_scans(*state_, change);
+  for (react(); state_.now() < time; react()) {
+    const Millis change = std::min(time, state_.next_timer().value_or(time));
+    if (periodic_ != nullptr) periodic_->skip_idle_scans(state_, change);
     const Millis scan = periodic_ != nullptr ? periodic_->next_scan() : time;
-    state_->advance(std::min(change, scan));
-    if (periodic_ == nullptr || state_->now() != scan) continue;
+    state_.advance(std::min(change, scan));
+    if (periodic_ == nullptr || state_.now() != scan) continue;
     react();
-    periodic_->scan(*state_, *schedulers_);
+    periodic_->scan(state_, schedulers_);
   }
 }
 
 std::string EventLoop::why_waiting(PodIndex index) {
-  const LivePod& pod = state_->pod(index);
-  if (pod.phase == Phase::kRefused) return state_->refusal(index).message;
+  const LivePod& pod = state_.pod(index);
+  if (pod.phase == Phase::kRefused) return state_.refusal(index).message;
   const auto profile = profile_of(configuration_, *pod.spec);
   if (!profile) return "no profile for schedulerName " + pod.spec->scheduler_name;
-  if (state_->cluster().node_count() == 0) return "no nodes available to schedule pods";
+  if (state_.cluster().node_count() == 0) return "no nodes available to schedule pods";
   if (halted_) return "no scheduler is left, because the control plane has failed";
-  return waiting_message(state_->cluster(), configuration_.profiles[*profile], *pod.spec);
+  return waiting_message(state_.cluster(), configuration_.profiles[*profile], *pod.spec);
 }
 
 }  // namespace tightfit::loop

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include <optional>
+#include <exception>
 
 #include "schedule/run/place.hpp"
 #include "simulate/loop/cluster_state.hpp"
@@ -31,12 +31,28 @@ class EventLoop {
   EventLoop(const EventLoop& other);
   EventLoop& operator=(const EventLoop&) = delete;
 
-  // Goes on from where a copy of this has come to, and leaves that unusable. The periodic
-  // controller and the callbacks stay; they are not told what has happened to the copy.
-  void continue_from(EventLoop& future);
+  // Lets several futures of one past be tried in turn. What has happened since the last rollback
+  // stays at its end. Callbacks are not told of a rollback. REQUIRES: no periodic controller.
+  class Checkpoint {
+   public:
+    explicit Checkpoint(EventLoop& events);
+    Checkpoint(const Checkpoint&) = delete;
+    Checkpoint& operator=(const Checkpoint&) = delete;
+    ~Checkpoint();
 
-  ClusterState& state() { return *state_; }
-  const ClusterState& state() const { return *state_; }
+    void roll_back();
+
+   private:
+    EventLoop& events_;
+    StateRecords records_;
+    SchedulingQueue queue_;
+    schedule::Memory memory_;
+    bool halted_;
+    int exceptions_ = std::uncaught_exceptions();
+  };
+
+  ClusterState& state() { return state_; }
+  const ClusterState& state() const { return state_; }
   const Configuration& configuration() const { return configuration_; }
   // It must outlive its use; null: none.
   void set_periodic(PeriodicController* controller) { periodic_ = controller; }
@@ -58,10 +74,9 @@ class EventLoop {
 
  private:
   const Configuration& configuration_;
-  // This and schedulers_ are optional only because they cannot be assigned.
-  std::optional<ClusterState> state_;
+  ClusterState state_;
   std::uint64_t seed_;
-  std::optional<schedule::Schedulers> schedulers_;
+  schedule::Schedulers schedulers_;
   SchedulingQueue queue_;
   PeriodicController* periodic_ = nullptr;
   bool halted_ = false;

@@ -11,6 +11,7 @@
 #include "cluster/manifest_pods.hpp"
 #include "cluster/predicates.hpp"
 #include "cluster/workloads.hpp"
+#include "simulate/loop/alike_pods.hpp"
 #include "simulate/loop/pod_specs.hpp"
 
 namespace tightfit::loop {
@@ -322,6 +323,7 @@ class Loader {
     const SnapshotPod* model = nullptr;
     for (InputPod* input : draft.pods) {
       const SnapshotPod& pod = *input->pod.source;
+      draft.facts.has_pending |= !input->id;
       if (input->id) {
         draft.facts.running += pod.terminating ? 0 : 1;
       } else if (model != nullptr && are_replicas(*model, pod) && model->labels == pod.labels &&
@@ -337,7 +339,14 @@ class Loader {
   void adopt_pods() {
     std::vector<const InputPod*> order;
     order.reserve(pods_.size());
-    for (const InputPod& input : pods_) order.push_back(&input);
+    AlikePods alike(snapshot_);
+    for (InputPod& input : pods_) {
+      order.push_back(&input);
+      if (input.id) continue;
+      LivePod& pod = input.pod;
+      const bool stands_alone = loaded_.state.workload(pod.workload).kind >= WorkloadKind::kOther;
+      pod.queued_as = stands_alone ? alike.first_like(*pod.spec) : pod.spec;
+    }
     std::stable_sort(order.begin(), order.end(), [](const InputPod* a, const InputPod* b) {
       return starts_before(*a->pod.source, *b->pod.source);
     });

@@ -89,7 +89,7 @@ void Karpenter::adopt(const ClusterState& state, NodeId id) {
   if (claim->expiry_time > 0) status.expiry = (claim->expiry_time - taken_) * kSecond;
 }
 
-void Karpenter::scan(ClusterState& state, schedule::Schedulers& /*schedulers*/) {
+void Karpenter::scan(ClusterState& state, schedule::Schedulers& schedulers) {
   const Millis now = state.now();
   autoscaling_.now = taken_ + now / kSecond;
   next_scan_ = now + kPollInterval;
@@ -100,7 +100,7 @@ void Karpenter::scan(ClusterState& state, schedule::Schedulers& /*schedulers*/) 
   // The scheduler has to place the evicted pods before Karpenter counts on the room.
   const std::int64_t evicted = state.counts().evicted;
   std::erase_if(commands_, [&](const Command& each) { return drain(state, each); });
-  if (now >= paused_until_ && state.counts().evicted == evicted) disrupt(state);
+  if (now >= paused_until_ && state.counts().evicted == evicted) disrupt(state, schedulers);
 }
 
 // The scans that remain keep their times, so the result is the same as with all of them.
@@ -149,7 +149,7 @@ void Karpenter::provision(ClusterState& state) {
     const PodIndex oldest = std::get<PodIndex>(*state.pending().at(each.pod).begin());
     Attempts& made = attempts_[each.pod];
     if (made.oldest != state.pod(oldest).serial) made = {state.pod(oldest).serial};
-    return made.launches >= kMostLaunchesInVain;
+    return made.launches >= kMostLaunchesInVain || passes_on_some_node(state, each);
   });
   if (demand.empty() || offers_.all().empty()) return;
   std::ranges::stable_sort(demand, std::greater<>(), [](const Demand& each) {

@@ -115,12 +115,12 @@ class Karpenter final : public AutoscalerModel {
   void inspect(const ClusterState& state, schedule::NodeId id);
   PoolSizes pool_sizes(const ClusterState& state) const;
   std::vector<schedule::NodeId> find_candidates(const ClusterState& state);
-  bool try_node(ClusterState& state, schedule::NodeId id, const GroupLimits& limits,
-                bool for_drift);
+  bool try_node(ClusterState& state, schedule::Schedulers& schedulers, schedule::NodeId id,
+                const GroupLimits& limits, bool for_drift);
   void begin_command(ClusterState& state, schedule::NodeId id, const karpenter::Offer* replacement);
   void extend_streak(const ClusterState& state);
   void expire(ClusterState& state);
-  void disrupt(ClusterState& state);
+  void disrupt(ClusterState& state, schedule::Schedulers& schedulers);
   bool drain(ClusterState& state, const Command& command);
 
   const Configuration& configuration_;

@@ -165,8 +165,8 @@ std::vector<NodeId> Karpenter::find_candidates(const ClusterState& state) {
 }
 
 // Returns whether the node goes.
-bool Karpenter::try_node(ClusterState& state, NodeId id, const GroupLimits& limits,
-                         bool for_drift) {
+bool Karpenter::try_node(ClusterState& state, schedule::Schedulers& schedulers, NodeId id,
+                         const GroupLimits& limits, bool for_drift) {
   const LiveNode& node = state.nodes()[id];
   NodeStatus& status = statuses_[id];
   status.tried = state.now();
@@ -207,8 +207,9 @@ bool Karpenter::try_node(ClusterState& state, NodeId id, const GroupLimits& limi
         id, node.source, node.price, as_they_run(state, pods, with_volumes), for_drift, only};
     const schedule::Trial trial(state.cluster());
     karpenter::Consolidation result =
-        karpenter::Consolidator{offers_, configuration_, autoscaling_.karpenter, existing}.judge(
-            state.cluster(), candidate, limits);
+        karpenter::Consolidator{offers_,  configuration_, autoscaling_.karpenter,
+                                existing, false,          &schedulers}
+            .judge(state.cluster(), candidate, limits);
     for (std::size_t i = 0; i < pods.size(); ++i) {
       if (candidate.leaving[i] == result.stuck) status.stuck = state.pod(pods[i]).workload;
     }
@@ -275,7 +276,7 @@ void Karpenter::expire(ClusterState& state) {
   }
 }
 
-void Karpenter::disrupt(ClusterState& state) {
+void Karpenter::disrupt(ClusterState& state, schedule::Schedulers& schedulers) {
   if (state.version() == searched_ && state.now() < next_candidate_) return;
   searched_ = state.version();
   const std::vector<NodeId> due = find_candidates(state);
@@ -316,7 +317,7 @@ void Karpenter::disrupt(ClusterState& state) {
       next_candidate_ = state.now();
     } else {
       if (!limits) limits = limits_of(state, groups_, {}, {});
-      takes_turn = !try_node(state, id, *limits, drifts);
+      takes_turn = !try_node(state, schedulers, id, *limits, drifts);
     }
   }
 }

@@ -41,6 +41,8 @@ enum class Phase : std::uint8_t {
 struct LivePod {
   const SnapshotPod* source = nullptr;  // the pod itself, or what it is a copy of
   const schedule::Pod* spec = nullptr;  // what the scheduler sees; replicas share it
+  // While it is Pending: `spec`, or that of another pod which all filters treat alike.
+  const schedule::Pod* queued_as = nullptr;
   Phase phase = Phase::kGone;
   bool in_input = false;    // it is `source` itself
   bool is_unusual = false;  // it counts in LiveNode::unusual_pods
@@ -96,6 +98,7 @@ struct WorkloadFacts {
   // The workloads with pods that may have one of its claims; also itself, if its pods share one.
   std::vector<WorkloadIndex> claim_sharers;
   std::int64_t running = 0;   // in the input
+  bool has_pending = false;   // likewise
   bool has_strategy = false;  // the input has its update strategy
   bool is_copy = false;       // its pods come on top of those of a workload with its name
 };
@@ -119,6 +122,9 @@ struct LiveWorkload {
   std::int64_t available = 0;
   std::int64_t refused = 0;
   std::int64_t admitted = 0;  // new pods so far
+  Millis waited = 0;          // as in Counts
+  Millis longest_wait = 0;
+  bool was_evicted = false;  // any pod of it
   Footprint footprint;
   // Extremes since its last rollout began.
   Footprint peak;

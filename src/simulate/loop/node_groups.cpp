@@ -8,78 +8,25 @@
 #include <set>
 #include <tuple>
 
-#include "cluster/taints.hpp"
 #include "disruption/autoscaler/karpenter_shapes.hpp"
 #include "disruption/autoscaler/node_autoscaler.hpp"
-#include "kube/objects/autoscaler_names.hpp"
 
 namespace tightfit::loop {
 namespace {
 
 using schedule::NodeId;
 
-std::string labelled_group(const SnapshotNode& node) {
-  const std::string_view pool = value_at(node.labels, kNodePoolLabel);
-  return std::string(pool.empty() ? node_group(node) : pool);
-}
-
-// What sets a node apart from others of its type.
-std::set<std::string> traits_of(const SnapshotNode& node, const std::set<std::string_view>& keys) {
-  std::set<std::string> traits;
-  const auto add = [&](const std::string& key, const std::string& value) {
-    traits.insert(key.substr(key.rfind('/') + 1) + "=" + value);
-  };
-  for (const schedule::Taint& taint : node.taints) {
-    if (!is_transient_taint(taint.key)) add(taint.key, taint.value);
-  }
-  for (const schedule::Label& label : node.labels) {
-    if (keys.contains(label.key)) add(label.key, label.value);
-  }
-  return traits;
-}
-
-// The largest kind of a type gets its name. The others add a trait that it lacks.
-std::vector<std::string> name_groups(const Scene& scene) {
-  using Traits = std::set<std::string>;
-  const std::set<std::string_view> keys = selected_keys(scene.snapshot(), false);
-  std::vector<std::string> groups(scene.node_count());
-  std::map<std::string, std::map<Traits, std::vector<NodeId>>> types;
-  for (NodeId id = 0; id < groups.size(); ++id) {
-    const SnapshotNode& node = scene.node(id);
-    if (is_control_plane(node)) continue;
-    groups[id] = labelled_group(node);
-    if (groups[id].empty()) types[type_name(node)][traits_of(node, keys)].push_back(id);
-  }
-  std::set<std::string> taken(groups.begin(), groups.end());
-  for (const auto& [type, kinds] : types) {
-    const Traits& usual = std::ranges::max_element(kinds, {}, [](const auto& kind) {
-                            return kind.second.size();
-                          })->first;
-    for (const auto& [traits, nodes] : kinds) {
-      const auto own =
-          std::ranges::find_if(traits, [&](const auto& each) { return !usual.contains(each); });
-      std::string stem = type;
-      if (own != traits.end()) {
-        const std::string value = own->substr(own->find('=') + 1);
-        stem += "-" + (value.empty() || value == "true" ? own->substr(0, own->find('=')) : value);
-      } else if (traits != usual) {
-        stem += "-other";
-      }
-      std::string name = stem;
-      for (int number = 2; !taken.insert(name).second; ++number) {
-        name = fmt::format("{}-{}", stem, number);
-      }
-      for (const NodeId node : nodes) groups[node] = name;
-    }
-  }
-  return groups;
+std::vector<std::string> groups_of(const Scene& scene) {
+  std::vector<const SnapshotNode*> nodes(scene.node_count());
+  for (NodeId id = 0; id < nodes.size(); ++id) nodes[id] = &scene.node(id);
+  return name_groups(scene.snapshot(), nodes);
 }
 
 }  // namespace
 
 NodeGroups::NodeGroups(const Scene& scene, const Prices& prices,
                        const std::deque<SnapshotNode>& manifests)
-    : groups_(name_groups(scene)) {
+    : groups_(groups_of(scene)) {
   std::map<std::pair<std::string, std::string>, NodeShape> shapes;  // by group and zone
   std::set<std::string> defined;
   for (const SnapshotNode& node : manifests) {

@@ -11,9 +11,7 @@
 
 namespace tightfit::loop {
 
-// The node groups of a cluster, and what their new nodes look like. A group is named by the label
-// of EKS, GKE, AKS, kops or Karpenter. Nodes without one are grouped by their instance type or
-// size, their taints, and the labels that pods select. The control plane is in no group.
+// The node groups of a cluster, and what their new nodes look like. See name_groups().
 // Many threads can read it.
 class NodeGroups {
  public:

@@ -273,7 +273,10 @@ bool ClusterAutoscaler::is_risky(schedule::NodeId node) const {
 
 void ClusterAutoscaler::give_up(ClusterState& state, schedule::NodeId node) {
   set_unneeded(state, node, false);
-  statuses_[node].next_trial = state.now() + kRecheckTimeout;
+  // A forecast of months would spend most of its time on nodes that never go.
+  const bool is_hopeless =
+      ++statuses_[node].failed_trials * kRecheckTimeout > kHour && state.now() > kHour * 24 * 7;
+  statuses_[node].next_trial = state.now() + (is_hopeless ? kHour : kRecheckTimeout);
 }
 
 // Every loop charges the unneeded nodes to the budgets in another order. One that comes too late
@@ -301,6 +304,7 @@ void ClusterAutoscaler::set_unneeded(ClusterState& state, schedule::NodeId node,
   if (since.has_value() == unneeded) return;
   if (unneeded) {
     since = state.now();
+    statuses_[node].failed_trials = 0;
     unneeded_.push_back(node);
     state.set_taint(node, schedule::Taint{kDeletionCandidateTaint, "",
                                           schedule::TaintEffect::kPreferNoSchedule});

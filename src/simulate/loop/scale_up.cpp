@@ -236,6 +236,12 @@ std::vector<Demand> find_demand(const ClusterState& state, const Configuration& 
   return demand;
 }
 
+bool passes_on_some_node(ClusterState& state, const Demand& demand) {
+  PodFitter fitter(state.cluster(), *demand.profile, *demand.pod);
+  return std::ranges::any_of(state.cluster().order(),
+                             [&](NodeId node) { return fitter.fits(node); });
+}
+
 std::vector<Expansion> estimate_expansions(ClusterState& state, std::vector<Demand>& demand,
                                            const std::vector<Expansion>& offers) {
   return estimate_all(state, demand, offers, /*at_random=*/false, {});

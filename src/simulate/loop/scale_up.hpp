@@ -24,6 +24,10 @@ struct Demand {
 std::vector<Demand> find_demand(const ClusterState& state, const Configuration& configuration,
                                 Millis latest);
 
+// Whether the pod passes the filters on a node that exists. It is then Pending for another reason,
+// such as an error of a plugin that scores, and no autoscaler adds a node for it.
+bool passes_on_some_node(ClusterState& state, const Demand& demand);
+
 struct Expansion {
   const NodeShape* shape = nullptr;
   std::int64_t nodes = 0;

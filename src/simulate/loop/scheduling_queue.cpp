@@ -127,7 +127,7 @@ void SchedulingQueue::schedule(ClusterState& state, schedule::Schedulers& schedu
   for (const schedule::Pod* pod : take_active(state)) enqueue(pod);
   while (!turns.empty()) {
     const PodIndex index = std::get<PodIndex>(turns.extract(turns.begin()).value().second);
-    const schedule::Pod* const pod = state.pod(index).spec;
+    const schedule::Pod* const pod = state.pod(index).queued_as;
     const auto profile = profile_of(*configuration_, *pod);
     if (profile && try_pod(state, schedulers, index, *profile)) enqueue(pod);
   }
@@ -159,8 +159,8 @@ bool SchedulingQueue::try_pod(ClusterState& state, schedule::Schedulers& schedul
       return true;
     }
   }
-  unschedulable_.push_back({&pod, &rules, is_constrained});
-  known_.insert(&pod);
+  unschedulable_.push_back({state.pod(index).queued_as, &rules, is_constrained});
+  known_.insert(unschedulable_.back().pod);
   return false;
 }
 

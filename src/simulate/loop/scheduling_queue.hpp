@@ -11,7 +11,7 @@
 
 namespace tightfit::loop {
 
-// kube-scheduler's queue. One try answers for all Pending pods with the same spec, and they are
+// kube-scheduler's queue. One try answers for all Pending pods that are queued alike, and they are
 // tried again only after a change that can help them. Not thread-safe; a copy is independent.
 class SchedulingQueue {
  public:

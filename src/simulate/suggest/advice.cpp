@@ -25,7 +25,12 @@ Unjudged find_unjudged(const Suggestion& suggestion) {
 SuggestOutcome outcome_of(const Suggestion& suggestion, const Advice& advice) {
   const bool is_sure = is_certain(advice.caveats);
   if (suggestion.choice.chosen != 0) {
-    return is_sure ? SuggestOutcome::kChange : SuggestOutcome::kNotSure;
+    const auto withholds = [&](const Caveat& each) {
+      return each.decides() &&
+             (each.kind != CaveatKind::kNoPrice || !suggestion.chosen().gives_room());
+    };
+    return std::ranges::any_of(advice.caveats, withholds) ? SuggestOutcome::kNotSure
+                                                          : SuggestOutcome::kChange;
   }
   const Recommendation& closest = suggestion.options[suggestion.choice.marginal].verdict;
   const bool may_pay = closest.reason == Recommendation::Reason::kUnclear &&
@@ -38,7 +43,7 @@ SuggestOutcome outcome_of(const Suggestion& suggestion, const Advice& advice) {
 void bound_further_savings(const Suggestion& suggestion, const IdleRequests& idle, Advice& advice) {
   const auto today = static_cast<double>(suggestion.monthly);
   const double left = (today > 0 ? suggestion.baseline_monthly / today : 1) *
-                      (1 - suggestion.chosen().verdict.saving.share.mean);
+                      (1 - suggestion.chosen().first_saving.mean);
   // One node has to stay.
   const double most = std::max(0.0, left - 1 / static_cast<double>(suggestion.nodes));
   advice.by_unblocking = std::min(most, suggestion.blocked.share);
@@ -64,6 +69,7 @@ Advice make_advice(const Suggestion& suggestion, const IdleRequests& idle, Cavea
     advice.unjudged = find_unjudged(suggestion);
     advice.outcome = outcome_of(suggestion, advice);
     advice.only_keeps_todays_pods =
+        !suggestion.chosen().room.exists() &&
         only_keeps_todays_pods(suggestion.tried_of(suggestion.chosen()).placement);
     advice.is_marginal = suggestion.choice.marginal != 0 || suggestion.choice.close_rival != 0 ||
                          advice.only_keeps_todays_pods;

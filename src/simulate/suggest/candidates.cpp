@@ -315,4 +315,27 @@ Result<std::vector<std::vector<Candidate>>, std::string> make_candidates(
   return all;
 }
 
+std::optional<Candidate> find_candidate(const Snapshot& snapshot, std::string_view name,
+                                        Semantics semantics) {
+  TodaysScheduler today;
+  today.configuration.profiles =
+      load_scheduler_config(tree_yaml(empty_configuration()), semantics).profiles;
+  const PolicySuggestion cluster = suggest_policy(snapshot);
+  SceneOptions afresh;
+  afresh.from_empty = true;
+  const std::vector<RequiredNodes> sets = find_required_nodes(Scene(snapshot, afresh));
+  for (const auto& [route, provider] : {std::pair(Route::kFileOrChart, Provider::kSelfManaged),
+                                        std::pair(Route::kPackingProfile, Provider::kGke),
+                                        std::pair(Route::kPackingProfile, Provider::kOpenShift)}) {
+    today.provider = provider;
+    const auto all = make_candidates(snapshot, cluster, sets, today, route, semantics);
+    if (!all.ok()) continue;
+    for (const std::vector<Candidate>& variants : all.value()) {
+      const auto found = std::ranges::find(variants, name, &Candidate::name);
+      if (found != variants.end()) return *found;
+    }
+  }
+  return std::nullopt;
+}
+
 }  // namespace tightfit

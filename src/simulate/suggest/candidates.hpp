@@ -7,6 +7,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -51,6 +52,7 @@ enum class Route : std::uint8_t {
   kPackingProfile,   // the switch of GKE or OpenShift
   kSecondScheduler,  // a new release of the chart
   kRelease,          // new values for the release that runs
+  kTaint,            // none: the nodes with devices get a taint instead
 };
 
 // Returns the routes that the provider allows, the one with the least effort first. There is none
@@ -61,6 +63,14 @@ std::vector<Route> allowed_routes(Provider provider, const TodaysScheduler& toda
 
 // Returns a clause on why a new release of the chart cannot run today's configuration, or "".
 std::string why_no_chart(const TodaysScheduler& today, Semantics semantics);
+
+// Refers to the snapshot.
+struct DeviceTaint {
+  schedule::Taint taint{};
+  std::set<std::string> nodes{};
+  // The pods that have to run on these nodes, and do not tolerate the taint yet.
+  std::vector<const SnapshotPod*> needy{};
+};
 
 struct Candidate {
   std::string policy;    // "pack-nodes", "default"
@@ -77,6 +87,7 @@ struct Candidate {
   // Today's file with `text` in it, if that file embeds its configuration; else "".
   std::string outer_file{};
   bool has_chart = false;  // a release of the chart can run it
+  DeviceTaint taint{};     // of Route::kTaint
 
   std::string name() const { return addition.empty() ? policy : policy + " + " + addition; }
   // The policy alone, since a table has no room for its addition.
@@ -112,5 +123,10 @@ Result<std::vector<std::vector<Candidate>>, std::string> make_candidates(
     const Snapshot& snapshot, const PolicySuggestion& suggestion,
     const std::vector<RequiredNodes>& sets, const TodaysScheduler& today, Route route,
     Semantics semantics);
+
+// Returns the candidate with that name() that `suggest` would make from kube-scheduler's defaults,
+// such as "balance-gpus"; nothing if it has none for this cluster.
+std::optional<Candidate> find_candidate(const Snapshot& snapshot, std::string_view name,
+                                        Semantics semantics);
 
 }  // namespace tightfit

@@ -75,7 +75,8 @@ using OwnedChange = std::unique_ptr<const PlannedChange>;
 // Each of these returns null if the change is not available in the suggestion's cluster.
 OwnedChange raise_threshold(const Suggestion& suggestion);
 OwnedChange consolidate_pools(const Suggestion& suggestion);
-inline constexpr std::array kTunings = {raise_threshold, consolidate_pools};
+OwnedChange ignore_preferences(const Suggestion& suggestion);
+inline constexpr std::array kTunings = {raise_threshold, consolidate_pools, ignore_preferences};
 
 // Starts cluster-autoscaler. With fixed nodes it removes those that stay empty.
 OwnedChange remove_nodes(const Suggestion& suggestion);

@@ -72,7 +72,7 @@ OwnedChange consolidate_pools(const Suggestion& suggestion) {
   for (const NodePool& pool : cluster.snapshot->node_pools) {
     if (karpenter::consolidating(pool)) names.push_back(pool.name);
   }
-  if (!suggestion.period || !cluster.autoscaling.has(kKarpenterKind) || names.empty()) {
+  if (!suggestion.autoscales() || !cluster.autoscaling.has(kKarpenterKind) || names.empty()) {
     return nullptr;
   }
   return std::make_unique<ConsolidatePools>((names.size() == 1 ? "NodePool " : "the NodePools ") +

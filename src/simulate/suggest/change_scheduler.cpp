@@ -4,6 +4,7 @@
 
 #include "explain/phrases.hpp"
 #include "simulate/forecast/forecast.hpp"
+#include "simulate/suggest/device_taint.hpp"
 #include "simulate/suggest/scheduler_steps.hpp"
 #include "simulate/suggest/suggestion.hpp"
 
@@ -11,11 +12,13 @@ namespace tightfit {
 namespace {
 
 // A scheduler that the user has to run takes more effort than a setting of the one that runs, and
-// most if its image has to be built. All of them take more than both tunings together.
+// most if its image has to be built. All of them take more than two tunings together.
 int effort_of(const Candidate& candidate) {
   constexpr int kSetting = 3;
+  constexpr int kTaintAndTolerations = 5;
   constexpr int kSecondScheduler = 6;
   constexpr int kOwnImage = 9;
+  if (candidate.route == Route::kTaint) return kTaintAndTolerations;
   if (candidate.needs_plugin) return kOwnImage;
   return candidate.route == Route::kSecondScheduler ? kSecondScheduler : kSetting;
 }
@@ -38,6 +41,11 @@ std::pair<std::string, std::string> scheduler_action(const Situation& cluster,
     case Route::kRelease:
       return {fmt::format("upgrade the release {} to {}", cluster.today.release->name, policy),
               "chart values"};
+    case Route::kTaint:
+      return {
+          fmt::format("taint the {} with {}", counted(std::ssize(candidate.taint.nodes), "node"),
+                      candidate.taint.taint.key),
+          "tolerations"};
     default:
       return {"schedule with " + policy, "scheduler"};
   }
@@ -55,7 +63,8 @@ void add_comparison(const StepContext& context, Procedure& out) {
     return;
   }
   // `compare` goes by the saving alone, and another option may be offered for its evictions.
-  if (&option != &suggestion.chosen() && !option.scheduler_pays) return;
+  if ((&option != &suggestion.chosen() || option.room.exists()) && !option.scheduler_pays) return;
+  if (suggestion.period && suggestion.period->has_fixed_nodes) return;
   // `compare` would let the file place the pods of other schedulers too.
   if (tried.candidate.configuration.takes_all != today.configuration.takes_all) return;
   ToolCall call{.tool = Tool::kCompare,
@@ -68,7 +77,14 @@ void add_comparison(const StepContext& context, Procedure& out) {
     if (!spared_workloads(tried.restarts).empty()) return;
     add("--rollouts", std::to_string(kRestartRounds));
   } else if (!suggestion.period->has_trace) {
-    add("--duration", period_text(suggestion.period->duration));
+    // Rare rollouts hardly show a scheduler in the first days.
+    const ForecastSpan& span = *suggestion.period;
+    add("--duration", period_text(2 * span.rollout_interval > span.duration ? span.long_duration
+                                                                            : span.duration));
+  }
+  if (suggestion.period && suggestion.period->is_interval_observed &&
+      suggestion.period->rollout_interval != Period().rollout_interval) {
+    add("--rollout-interval", period_text(suggestion.period->rollout_interval));
   }
   for (const PlannedChange* each : option.changes.list) {
     if (each->traits.role != ChangeRole::kTuning) continue;
@@ -111,7 +127,7 @@ UserStep restart_step(const StepContext& context, std::int64_t workloads) {
   return restarts(context,
                   fmt::format("Running pods do not move. {} {}. The forecast has {} such restarts, "
                               "in which pods stop after about {} (--pod-stop).",
-                              context.option.changes.candidate() != 0
+                              context.suggestion.changes_scheduler(context.option)
                                   ? "When the new configuration is active, restart"
                                   : "Restart",
                               listed, kRestartRounds,
@@ -135,7 +151,7 @@ class ChangeScheduler final : public PlannedChange {
     if (traits.candidate != 0) {
       add_comparison(context, out);
       // Only the former configuration spreads the pods, so this comes after its return.
-      if (workloads > 0) {
+      if (workloads > 0 && context.suggestion.changes_scheduler(context.option)) {
         out.undo.insert(
             out.undo.begin(),
             restarts(context,
@@ -176,6 +192,7 @@ OwnedChange change_scheduler(const Suggestion& suggestion, std::size_t candidate
   if (candidate != 0) {
     traits.effort = effort_of(tried.candidate);
     traits.needs_image = tried.candidate.needs_plugin;
+    if (tried.candidate.route == Route::kTaint) traits.risk = taint_risk(tried.candidate.taint);
     traits.name = tried.candidate.short_name();
     std::tie(traits.action, traits.object) =
         scheduler_action(*suggestion.situation, tried.candidate);

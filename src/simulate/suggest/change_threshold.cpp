@@ -74,7 +74,7 @@ OwnedChange raise_threshold(const Suggestion& suggestion) {
   const auto is_its_node = [&](const SnapshotNode& node) {
     return cluster.autoscaling.of(node).has_threshold;
   };
-  if (!suggestion.period || std::ranges::none_of(cluster.snapshot->nodes, is_its_node) ||
+  if (!suggestion.autoscales() || std::ranges::none_of(cluster.snapshot->nodes, is_its_node) ||
       !flags.scale_down_enabled || flags.threshold >= kHigherThreshold || cluster.keeps_threshold ||
       !provider_rules(cluster.provider).allows_threshold) {
     return nullptr;

@@ -127,7 +127,7 @@ std::vector<SuggestedFile> configuration_files(const Candidate& candidate,
                                                const TodaysScheduler& today, Semantics semantics,
                                                const Snapshot& snapshot, SuggestedFiles& made) {
   const Route route = candidate.route;
-  if (route == Route::kPackingProfile) return {};
+  if (route == Route::kPackingProfile || route == Route::kTaint) return {};
   if (route == Route::kEksSetting) return {{"eks.json", candidate.text}};
   const std::string head = fmt::format("# {}, by tightfit suggest.\n", candidate.name());
   // Today's file gets nothing but the new scoring.

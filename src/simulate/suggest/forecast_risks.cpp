@@ -2,14 +2,13 @@
 #include "simulate/suggest/forecast_risks.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <functional>
 #include <map>
 #include <utility>
 
 #include "base/require.hpp"
-#include "cluster/budgets.hpp"
 #include "cluster/placeholders.hpp"
-#include "cluster/protection.hpp"
 
 namespace tightfit {
 namespace {
@@ -76,6 +75,25 @@ Risk added_trouble(const Plan& unchanged, const Plan& plan, Risk::Kind kind,
   return risk;
 }
 
+std::vector<std::int64_t> counts_of(const Plan& plan, std::int64_t Troubles::*member) {
+  std::vector<std::int64_t> counts(plan.troubles.size());
+  std::ranges::transform(plan.troubles, counts.begin(), member);
+  return counts;
+}
+
+std::optional<DaemonSetRoom> find_daemon_set_room(const Plan& unchanged, const Plan& plan) {
+  const std::vector<std::int64_t> full = counts_of(plan, &Troubles::full_nodes);
+  DaemonSetRoom room;
+  room.full_nodes = std::llround(mean_of(full));
+  room.full_nodes_today = Troubles(plan.forecaster->cluster().state).full_nodes;
+  if (room.full_nodes <= room.full_nodes_today ||
+      !excess_of(counts_of(unchanged, &Troubles::full_nodes), full).is_added()) {
+    return std::nullopt;
+  }
+  room.daemon_sets = usually_troubled(plan, &Troubles::cramped_daemon_sets);
+  return room;
+}
+
 }  // namespace
 
 std::vector<std::string> usually_troubled(const Plan& plan,
@@ -104,20 +122,21 @@ OptionRisks find_forecast_risks(const Plan& unchanged, const Plan& plan, bool st
     if (risk.runs > 0) risks.troubles.push_back(std::move(risk));
   }
   risks.memory = find_added_risks(plan.forecaster->measures(), unchanged.made, plan.made).memory;
+  risks.daemon_sets = find_daemon_set_room(unchanged, plan);
   if (!plan.forecaster->scenario().period) return risks;
-  const auto adds = [&](MeasureId id) {
-    return excess_of(unchanged.values(id), plan.values(id)).is_added();
-  };
-  risks.waits_for_nodes = adds(MeasureId::kWaitMinutes) &&
-                          std::ranges::max(plan.values(MeasureId::kLongestWaitSeconds)) >= 60;
-  if (!starts_evicting && !adds(MeasureId::kEvictions)) return risks;
-  const Budgets budgets(state.scene().snapshot());
+
+  const auto earlier = counts_of(unchanged, &Troubles::waits_for_nodes);
+  const auto later = counts_of(plan, &Troubles::waits_for_nodes);
+  if (excess_of(earlier, later).is_added()) {
+    risks.waits_for_nodes = {mean_of(earlier), mean_of(later)};
+  }
+  const Excess evictions =
+      excess_of(unchanged.values(MeasureId::kEvictions), plan.values(MeasureId::kEvictions));
+  if (!starts_evicting && !evictions.is_added()) return risks;
+  const TroubleRuns evicted = trouble_runs(plan, &Troubles::evicted, plan.runs());
   for (const loop::WorkloadIndex index : restartable_workloads(state, *plan.configuration)) {
     const loop::LiveWorkload& workload = state.workload(index);
-    if (workload.running != 1) continue;
-    const SnapshotPod& pod = *state.pod(workload.pods.front()).source;
-    if (!is_placeholder(pod) && protecting_annotation(pod).empty() &&
-        can_evict(budgets.matching(pod))) {
+    if (workload.running == 1 && evicted.contains(index)) {
       risks.single_replicas.push_back(workload.facts->title);
     }
   }

@@ -10,7 +10,7 @@
 
 namespace tightfit {
 
-// Returns the risks that `plan` adds to `unchanged`, but those of `packing`. `starts_evicting`:
+// Returns the risks that `plan` adds to `unchanged`, but `crowded`. `starts_evicting`:
 // nothing removes nodes today. REQUIRES: both have runs.
 OptionRisks find_forecast_risks(const Plan& unchanged, const Plan& plan, bool starts_evicting);
 

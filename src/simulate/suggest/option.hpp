@@ -15,7 +15,22 @@
 
 namespace tightfit {
 
-// Trouble that workloads have at the end of more runs than if nothing is changed.
+// Means over the runs.
+struct BeforeAndAfter {
+  double before = 0;
+  double after = 0;
+};
+
+// What an option gains on fixed nodes. Each member is set only for a clear gain.
+struct RoomGain {
+  std::optional<BeforeAndAfter> pending{};
+  std::optional<BeforeAndAfter> wait_minutes{};    // of all pods of a trace together
+  std::optional<BeforeAndAfter> usable_devices{};  // see usable_devices()
+
+  bool exists() const { return pending || wait_minutes || usable_devices; }
+};
+
+// Trouble that workloads have in more runs than if nothing is changed.
 struct Risk {
   enum class Kind : std::uint8_t {
     kShortOfPods,
@@ -36,15 +51,31 @@ struct Risk {
   }
 };
 
+// Nodes without room for a pod of a DaemonSet. A PriorityClass lets such a pod preempt others.
+struct DaemonSetRoom {
+  // Titles of today's DaemonSets that cannot preempt, and have a node without room for a second
+  // pod.
+  std::vector<std::string> daemon_sets;
+  // The requests of the new DaemonSet that was tried, in milli-CPU and bytes.
+  std::int64_t milli_cpu = 250;
+  std::int64_t memory = std::int64_t{256} << 20;
+  // The nodes that lack room for its pod; the mean of the runs.
+  std::int64_t full_nodes = 0;
+  std::int64_t full_nodes_today = 0;
+};
+
 struct OptionRisks {
   std::size_t runs = 0;  // of the option's forecast
   std::vector<Risk> troubles{};
   std::vector<std::string> single_replicas{};  // workloads that an eviction takes down
-  bool may_harm = false;         // the runs have not cleared the option of its verdict's harm
-  bool waits_for_nodes = false;  // pods wait longer for new nodes
+  bool may_harm = false;  // the runs have not cleared the option of its verdict's harm
+  // The new pods that find no node at first, without the option and with it. It is set only if
+  // the option adds some.
+  std::optional<BeforeAndAfter> waits_for_nodes{};
   // Workloads that lose pods in most runs, also if they would without the option.
   std::vector<std::string> stopping{};
-  PackingRisks packing{};  // only if the scheduler changes
+  std::vector<CrowdedGroup> crowded{};  // only if the scheduler changes
+  std::optional<DaemonSetRoom> daemon_sets{};
   std::optional<Overcommitment> memory{};
 };
 
@@ -52,6 +83,9 @@ struct Option {
   OptionChanges changes{};
   // Its saving is a share of the baseline's cost. Its harm is against changing nothing.
   Recommendation verdict{};
+  bool is_lasting = false;  // The verdict's saving is that of the long forecast.
+  Estimate first_saving{};  // in Suggestion::period, or after the restarts
+  RoomGain room{};
   // Every order of its changes leads through a harmful option, such as this one; else 0.
   std::size_t harmful_part = 0;
   // The scheduler configuration pays by itself, so `compare` chooses it over today's.
@@ -65,9 +99,16 @@ struct Option {
   // Means over the runs. Evictions are those of the whole period.
   double nodes = 0;
   double evictions = 0;
-  std::optional<JobWait> job_wait{};  // only with a history
-  std::int64_t unplaced_jobs = 0;     // its pods that never get a node, in the best run
-  OptionRisks risks{};                // only if it is offered, or puts quorums at risk
+  double pending = 0;                      // at the end
+  std::optional<double> usable_devices{};  // only after restarts
+  std::optional<JobWait> job_wait{};       // only with a history
+  std::int64_t unplaced_jobs = 0;          // its pods that never get a node, in the best run
+  OptionRisks risks{};                     // only if it is offered, or puts quorums at risk
+
+  // Whether it is worth a change whatever it saves.
+  bool gives_room() const {
+    return room.exists() || verdict.reason == Recommendation::Reason::kPlacesMore;
+  }
 };
 
 // Places in a list of options, whose first one is the baseline.

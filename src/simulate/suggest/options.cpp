@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "cluster/predicates.hpp"
+#include "simulate/suggest/room_gain.hpp"
 
 namespace tightfit {
 namespace {
@@ -23,12 +24,16 @@ bool is_marginal(const Estimate& saving) {
          std::abs(saving.mean - kWorthwhile) < kWorthwhile / 2;
 }
 
-OptionJudge::OptionJudge(Plans& plans, const Baselines& baselines, Placing placing)
+OptionJudge::OptionJudge(Plans& plans, Horizons& horizons, const Baselines& baselines,
+                         Placing placing)
     : plans_(plans),
+      horizons_(horizons),
       unchanged_(baselines.unchanged),
       reference_(baselines.reference),
       removal_(baselines.removal),
       todays_cost_(baselines.todays_cost),
+      ignores_savings_(baselines.ignores_savings),
+      device_(baselines.device),
       placing_(std::move(placing)),
       options_(1),
       plans_of_{&unchanged_} {}
@@ -41,10 +46,20 @@ void OptionJudge::add(const OptionChanges& changes, Plan& plan) {
 
 void OptionJudge::extend_all(std::size_t runs) { plans_.extend(plans_of_, runs); }
 
-std::size_t OptionJudge::all_runs() const {
-  std::size_t runs = 0;
-  for (const Plan* plan : plans_of_) runs += plan->runs();
-  return runs;
+// Replaces the saving of the search by the one that the user would get.
+void OptionJudge::weigh_over_time(Option& own, Plan& plan) {
+  const Saving searched = own.verdict.saving;
+  if (Plan& first = horizons_.first(plan); &first != &plan) {
+    own.verdict.saving = todays_cost_ ? plans_.weigh(*todays_cost_, first)
+                                      : plans_.weigh(horizons_.first(reference_), first);
+  }
+  own.first_saving = own.verdict.saving.share;
+  const std::optional<Saving> lasting =
+      own.verdict.is_harmful()
+          ? std::nullopt
+          : horizons_.lasting(searched, todays_cost_ ? nullptr : &reference_, plan, true);
+  own.is_lasting = lasting.has_value();
+  if (lasting) own.verdict.saving = *lasting;
 }
 
 void OptionJudge::assess(std::size_t option) {
@@ -57,24 +72,36 @@ void OptionJudge::assess(std::size_t option) {
   own.verdict = is_baseline ? Recommendation() : plans_.judge(reference_, plan, placement);
   own.scheduler_pays =
       candidate != 0 && !own.changes.has(ChangeRole::kTuning) && own.verdict.is_chosen();
-  if (!todays_cost_) return;
-
-  if (&plan != &unchanged_ && own.verdict.reason != kCrowdsOut) {
-    own.verdict = plans_.judge(unchanged_, plan, placement);
+  bool places_more =
+      placement.places_more() && (todays_cost_ ? own.scheduler_pays : own.verdict.is_chosen());
+  if (todays_cost_) {
+    if (&plan != &unchanged_ && own.verdict.reason != kCrowdsOut) {
+      own.verdict = plans_.judge(unchanged_, plan, placement);
+    }
+    own.verdict.saving = plans_.weigh(*todays_cost_, plan);
+    own.changes = own.changes.with(removal_);
   }
-  const bool only_places_more = own.scheduler_pays && placement.places_more();
-  own.verdict.saving = plans_.weigh(*todays_cost_, plan);
-  own.changes = own.changes.with(removal_);
+  if (ignores_savings_) own.verdict.saving = {.runs = plan.runs()};
+  weigh_over_time(own, plan);
   if (own.verdict.is_harmful()) return;
-  const Saving::Verdict saving = own.verdict.saving.verdict;
-  own.verdict.reason = saving == Saving::Verdict::kSaves     ? kSaves
-                       : only_places_more                    ? kPlacesMore
-                       : saving == Saving::Verdict::kUnclear ? kUnclear
-                                                             : kNoGain;
-  if (own.verdict.reason != kPlacesMore) return;
+
+  const Plan& before = horizons_.first(unchanged_);
+  const Plan& after = horizons_.first(plan);
+  own.room = find_room_gain(before, after, device_);
+  places_more = places_more || own.room.exists();
+  const Saving& saving = own.verdict.saving;
+  const bool evicts_fewer = !todays_cost_ && saving.share.mean > -kWorthwhile &&
+                            spares_evictions(*before.forecaster, before.made, after.made);
+  own.verdict.reason = saving.verdict == Saving::Verdict::kSaves     ? kSaves
+                       : places_more                                 ? kPlacesMore
+                       : saving.verdict == Saving::Verdict::kUnclear ? kUnclear
+                       : evicts_fewer                                ? kEvictsFewer
+                                                                     : kNoGain;
+  if (own.verdict.reason != kPlacesMore || !todays_cost_) return;
   // More pods fit on today's nodes, so nobody has to remove any.
   own.changes = own.changes.without(ChangeRole::kRemoval);
   own.verdict.saving = {.runs = plan.runs()};
+  own.first_saving = {};
 }
 
 // Returns a harmful option that the cluster is in after some but not all of the changes, or 0.
@@ -110,7 +137,11 @@ void OptionJudge::order_changes(Option& option) {
 
 void OptionJudge::measure(std::size_t option) {
   Option& own = options_[option];
-  const Plan& plan = *plans_of_[option];
+  const Plan& plan = horizons_.first(*plans_of_[option]);
+  own.pending = mean_of(plan.values(MeasureId::kPodsWaiting));
+  if (const auto usable = usable_devices(plan, device_); !usable.empty()) {
+    own.usable_devices = mean_of(usable);
+  }
   if (todays_cost_ && !own.changes.has(ChangeRole::kRemoval)) {
     own.costs.assign(plan.runs(), *todays_cost_);
     own.nodes = static_cast<double>(plan.forecaster->measurer().scene().node_count());
@@ -136,6 +167,21 @@ void OptionJudge::measure(std::size_t option) {
 }
 
 bool OptionJudge::places_more(std::size_t option, std::size_t than) const {
+  // What the steps bring about counts before what a placement of all pods afresh would.
+  const auto has_more_room = [&](std::size_t one, std::size_t another) {
+    const RoomGain gain = find_room_gain(plan(another), plan(one), device_);
+    // Devices that no pod waits for are not worth a further effort once the Pending pods start.
+    return options_[one].room.exists() && (gain.pending || gain.wait_minutes ||
+                                           (gain.exists() && !options_[another].room.pending));
+  };
+  // A start that is sure is worth more effort than one that needs luck.
+  constexpr double kQuarterOfRuns = 0.25;
+  const auto& left = options_[option].room.pending;
+  const auto& left_by_other = options_[than].room.pending;
+  if (left && left_by_other && left->after == 0 && left_by_other->after >= kQuarterOfRuns)
+    return true;
+  if (has_more_room(option, than)) return true;
+  if (options_[than].room.exists()) return false;
   const std::size_t own = options_[option].changes.candidate();
   const std::size_t other = options_[than].changes.candidate();
   return own != 0 && own != other && placing_(0, own).places_more() &&
@@ -146,9 +192,13 @@ Saving OptionJudge::saving_between(std::size_t before, std::size_t after) {
   const auto keeps_nodes = [&](std::size_t option) {
     return todays_cost_ && !options_[option].changes.has(ChangeRole::kRemoval);
   };
-  if (keeps_nodes(after)) return {};
+  if (ignores_savings_ || keeps_nodes(after)) return {};
   if (keeps_nodes(before)) return options_[after].verdict.saving;
-  return plans_.weigh(*plans_of_[before], *plans_of_[after]);
+  const Saving searched = plans_.weigh(plan(before), plan(after));
+  if (const auto lasting = horizons_.lasting(searched, &plan(before), plan(after), false)) {
+    return *lasting;
+  }
+  return plans_.weigh(horizons_.first(plan(before)), horizons_.first(plan(after)));
 }
 
 // To give more pods a node counts before any saving.
@@ -212,7 +262,8 @@ void OptionJudge::compare_with_chosen(OptionChoice& choice) {
   for (std::size_t option = 1; option < options_.size(); ++option) {
     Option& own = options_[option];
     if (option == choice.chosen || !own.verdict.is_chosen() || stock_equal(option) != 0) continue;
-    own.evicts_fewer = has_less(plan(option), plan(choice.chosen), MeasureId::kEvictions);
+    own.evicts_fewer = has_less(horizons_.first(plan(option)), horizons_.first(plan(choice.chosen)),
+                                MeasureId::kEvictions);
     own.exposes_fewer = has_less(plan(option), plan(choice.chosen), MeasureId::kDownIfNodeFails);
     // To do the same and more is an alternative only if it is better at something.
     const bool has_a_use =
@@ -284,9 +335,9 @@ OptionChoice OptionJudge::choose_once() {
 OptionChoice OptionJudge::choose() {
   // A run that one comparison asks for also sharpens the others.
   for (;;) {
-    const std::size_t runs = all_runs();
+    const std::size_t runs = plans_.runs_made();
     const OptionChoice choice = choose_once();
-    if (all_runs() != runs) continue;
+    if (plans_.runs_made() != runs) continue;
     for (std::size_t option = 0; option < options_.size(); ++option) measure(option);
     return choice;
   }

@@ -8,6 +8,7 @@
 #include <optional>
 #include <vector>
 
+#include "simulate/suggest/horizons.hpp"
 #include "simulate/suggest/option.hpp"
 #include "simulate/suggest/plans.hpp"
 
@@ -32,9 +33,11 @@ class OptionJudge {
     // of. Otherwise both forecasts are the same.
     const PlannedChange* removal = nullptr;
     std::optional<std::int64_t> todays_cost{};
+    bool ignores_savings = false;  // The forecast cannot tell them, so only more room counts.
+    std::string device{};          // "" if the nodes have none
   };
 
-  OptionJudge(Plans& plans, const Baselines& baselines, Placing placing);
+  OptionJudge(Plans& plans, Horizons& horizons, const Baselines& baselines, Placing placing);
 
   // Among options of equal effort, the earlier one is preferred.
   // An option that is known already is not added again.
@@ -44,10 +47,10 @@ class OptionJudge {
   // Makes as many further runs as the choice needs, and returns the choice among options().
   OptionChoice choose();
   const std::vector<Option>& options() const { return options_; }
-  const Plan& plan(std::size_t option) const { return *plans_of_[option]; }
+  Plan& plan(std::size_t option) const { return *plans_of_[option]; }
 
  private:
-  std::size_t all_runs() const;
+  void weigh_over_time(Option& own, Plan& plan);
   void assess(std::size_t option);
   std::size_t harmful_start(const OptionChanges& changes) const;
   void order_changes(Option& option);
@@ -63,10 +66,13 @@ class OptionJudge {
   void find_margins(std::size_t best, OptionChoice& choice);
 
   Plans& plans_;
+  Horizons& horizons_;
   Plan& unchanged_;
   Plan& reference_;
   const PlannedChange* removal_;
   std::optional<std::int64_t> todays_cost_;
+  bool ignores_savings_;
+  std::string device_;
   Placing placing_;
   std::vector<Option> options_;
   std::vector<Plan*> plans_of_;  // by option

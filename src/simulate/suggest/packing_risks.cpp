@@ -2,7 +2,7 @@
 #include "simulate/suggest/packing_risks.hpp"
 
 #include <algorithm>
-#include <map>
+#include <optional>
 #include <set>
 #include <unordered_set>
 #include <utility>
@@ -111,61 +111,20 @@ std::optional<CrowdedGroup> find_crowded_group(const RequiredNodes& set,
   return group.workloads.empty() ? std::nullopt : std::optional(std::move(group));
 }
 
-bool can_preempt_on(const NodeLeftover& node, const SnapshotPod& pod) {
-  return std::ranges::any_of(
-      node.tenants, [&](const SnapshotPod* other) { return other->priority < pod.priority; });
-}
-
-std::optional<DaemonSetRoom> find_daemon_set_room(const Scene& scene,
-                                                  const std::vector<Leftovers>& today,
-                                                  const std::vector<Leftovers>& packed) {
-  DaemonSetRoom room;
-  schedule::Resources request;
-  request.milli_cpu = room.milli_cpu;
-  request.memory = room.memory;
-  const auto full_nodes = [&](const Leftovers& run) {
-    return std::ranges::count_if(run,
-                                 [&](const NodeLeftover& node) { return !node.holds(request); });
-  };
-  room.full_nodes = median_count(packed, full_nodes);
-  room.full_nodes_today = median_count(today, full_nodes);
-  if (room.full_nodes <= room.full_nodes_today) return std::nullopt;
-
-  std::map<WorkloadName, std::vector<std::pair<const SnapshotPod*, schedule::NodeId>>> daemon_sets;
-  for (const SnapshotPod& pod : scene.snapshot().pods) {
-    const auto node = own_node(scene, pod);
-    if (node && is_owned_by(pod, "DaemonSet")) {
-      daemon_sets[workload_name(pod)].emplace_back(&pod, *node);
-    }
-  }
-  for (const auto& entry : daemon_sets) {
-    const auto stuck_pods = [&](const Leftovers& run) {
-      return std::ranges::count_if(entry.second, [&](const auto& each) {
-        const NodeLeftover& node = run[each.second];
-        return !node.holds(each.first->filter_request) && !can_preempt_on(node, *each.first);
-      });
-    };
-    if (median_count(packed, stuck_pods) > median_count(today, stuck_pods)) {
-      room.daemon_sets.push_back(workload_title(entry.first));
-    }
-  }
-  return room;
-}
-
 }  // namespace
 
-PackingRisks find_packing_risks(const PlacementCheck& check, const Placements& today,
-                                const Placements& packed) {
+std::vector<CrowdedGroup> find_crowded_groups(const PlacementCheck& check, const Placements& today,
+                                              const Placements& packed) {
   const Scene& scene = check.measurer().scene();
   const std::vector<Leftovers> before = leftovers_of(scene, today);
   const std::vector<Leftovers> after = leftovers_of(scene, packed);
-  PackingRisks risks{{}, find_daemon_set_room(scene, before, after)};
+  std::vector<CrowdedGroup> crowded;
   for (const RequiredNodes& set : check.sets()) {
     if (auto group = find_crowded_group(set, before, after)) {
-      risks.crowded.push_back(std::move(*group));
+      crowded.push_back(std::move(*group));
     }
   }
-  return risks;
+  return crowded;
 }
 
 }  // namespace tightfit

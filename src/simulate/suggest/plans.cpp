@@ -6,32 +6,18 @@
 
 #include "simulate/forecast/node_addition.hpp"
 #include "simulate/forecast/scenario_run.hpp"
-#include "simulate/loop/live_measures.hpp"
 
 namespace tightfit {
+namespace {
 
-Troubles::Troubles(const loop::ClusterState& state) {
-  for (loop::WorkloadIndex index = 0; index < state.workloads().size(); ++index) {
-    const loop::LiveWorkload& workload = state.workload(index);
-    if (workload.kind == loop::WorkloadKind::kDaemonSet) continue;
-    if (workload.rolling) stalled.insert(index);
-    if (loop::lost_pods(workload) > 0) short_of_pods.insert(index);
-    const Quorum quorum = loop::live_quorum(state, workload);
-    if (quorum.depends_on_one_node()) quorum_on_one_node.insert(index);
-    if (quorum.depends_on_one_zone()) quorum_in_one_zone.insert(index);
-    if (workload.running < 2) continue;
-    std::set<schedule::NodeId> nodes;
-    std::set<std::string_view> zones;
-    for (const loop::PodIndex each : workload.pods) {
-      const loop::LivePod& pod = state.pod(each);
-      if (!pod.is_running()) continue;
-      nodes.insert(pod.node);
-      zones.insert(zone_name(*state.nodes()[pod.node].source));
-    }
-    if (nodes.size() == 1) on_one_node.insert(index);
-    if (zones.size() == 1) in_one_zone.insert(index);
-  }
+std::int64_t late_cost(const Forecaster& forecaster, const std::vector<Sample>& samples) {
+  const std::span<const Sample> late = std::span(samples).last(samples.size() / 2);
+  Int128 sum = 0;
+  for (const Sample& each : late) sum += forecaster.counts_capacity() ? each.capacity : each.price;
+  return late.empty() ? 0 : saturated(sum / std::ssize(late));
 }
+
+}  // namespace
 
 Plan& Plans::of(const Forecaster& forecaster, const Configuration& configuration) {
   for (Plan& plan : plans_) {
@@ -52,16 +38,25 @@ void Plans::make_runs(const std::vector<Plan*>& plans, std::size_t runs) {
     short_ones.push_back(plan);
     options.known.push_back(plan->made.runs);
     plan->troubles.resize(options.orders);
+    plan->late_costs.resize(options.orders);
+    runs_made_ += options.orders - plan->runs();
   }
   const auto run = [&](std::size_t place, std::size_t number) {
     Plan& plan = *short_ones[place];
     if (number < plan.runs()) return plan.made.runs[number];
     ScenarioRun one(*plan.forecaster, *plan.configuration, {}, number);
-    one.run();
-    plan.troubles[number] = Troubles(one.events().state());
+    // Replicas stay where they are for hours or days, so a look at some samples finds them.
+    constexpr int kSamplesForOneLook = 4;
+    int samples = 0;
+    one.run(/*for_details=*/false, [&](double /*share*/) {
+      if (++samples % kSamplesForOneLook != 0) return;
+      plan.troubles[number].note_places(one.events().state());
+    });
+    plan.troubles[number].note_end(one.events().state());
+    plan.late_costs[number] = late_cost(*plan.forecaster, one.samples());
     if (number == 0) plan.limits = find_exceeded_limits(one.events(), *plan.forecaster, {});
-    // The total is a guess, since the runs decide how many more are needed.
-    if (progress_ != nullptr && ++progress_->done >= progress_->total) ++progress_->total;
+    // There is no total, since the runs decide how many more are needed.
+    if (progress_ != nullptr) ++progress_->done;
     return one.values();
   };
   std::vector<ComparedConfiguration> made =

@@ -4,11 +4,11 @@
 
 #include <cstddef>
 #include <deque>
-#include <set>
 #include <vector>
 
 #include "simulate/forecast/forecast.hpp"
 #include "simulate/forecast/recommendation.hpp"
+#include "simulate/suggest/troubles.hpp"
 
 namespace tightfit {
 
@@ -17,26 +17,14 @@ inline constexpr double kBeyondChance = 0.01;
 // From this one on, a harm that rules nothing out is taken for luck.
 inline constexpr double kLikelyLuck = 0.3;
 
-// The workloads that are in some trouble at one moment.
-struct Troubles {
-  explicit Troubles(const loop::ClusterState& state);
-  Troubles() = default;
-
-  using Workloads = std::set<loop::WorkloadIndex>;
-  Workloads on_one_node;  // with all of their several replicas
-  Workloads in_one_zone;  // the same
-  Workloads quorum_on_one_node;
-  Workloads quorum_in_one_zone;
-  Workloads stalled;
-  Workloads short_of_pods;
-};
-
 // A scheduler configuration together with the settings of the node autoscaler.
 struct Plan {
   const Forecaster* forecaster = nullptr;
   const Configuration* configuration = nullptr;
   ComparedConfiguration made{};
-  std::vector<Troubles> troubles{};     // by run, at its end
+  std::vector<Troubles> troubles{};  // by run
+  // By run of a period: the mean price of an hour in its second half, or else the mean capacity.
+  std::vector<std::int64_t> late_costs{};
   std::vector<ExceededLimit> limits{};  // for which pods stay Pending in the first run
 
   std::size_t runs() const { return made.runs.size(); }
@@ -53,6 +41,7 @@ class Plans {
   Plans(std::size_t most_runs, std::size_t runs_for_harm, Progress* progress)
       : most_runs_(most_runs), runs_for_harm_(runs_for_harm), progress_(progress) {}
 
+  std::size_t runs_made() const { return runs_made_; }
   std::size_t most_runs() const { return most_runs_; }
   // Both arguments must outlive this. The reference stays valid.
   Plan& of(const Forecaster& forecaster, const Configuration& configuration);
@@ -69,6 +58,7 @@ class Plans {
 
   std::size_t most_runs_;
   std::size_t runs_for_harm_;
+  std::size_t runs_made_ = 0;
   Progress* progress_;
   std::deque<Plan> plans_;
 };

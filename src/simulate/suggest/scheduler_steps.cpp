@@ -5,6 +5,7 @@
 
 #include "base/require.hpp"
 #include "base/text.hpp"
+#include "simulate/suggest/device_taint.hpp"
 #include "simulate/suggest/suggestion.hpp"
 
 namespace tightfit {
@@ -121,6 +122,9 @@ void add_configuration_steps(const StepContext& context, Procedure& out) {
   const Situation& cluster = *context.suggestion.situation;
   const Candidate& candidate = context.suggestion.tried_of(context.option).candidate;
   if (context.uses_chart) return add_chart_steps(context.files, out);
+  if (candidate.route == Route::kTaint) {
+    return add_taint_steps(candidate.taint, context.suggestion.autoscales(), out);
+  }
   if (candidate.route == Route::kPackingProfile) {
     return change_provider_profile(provider_rules(cluster.provider), out);
   }
@@ -134,7 +138,8 @@ ToolCall question_afterwards(Tool tool, const StepContext& context) {
   const OptionChanges& changes = context.option.changes;
   ToolCall call{.tool = tool, .reads_live = changes.has(ChangeRole::kPlacement)};
   // Beside a new release, the cluster's own scheduler keeps its file.
-  if (changes.candidate() == 0 || (context.uses_chart && !context.files.chart->is_upgrade)) {
+  if (!context.suggestion.changes_scheduler(context.option) ||
+      (context.uses_chart && !context.files.chart->is_upgrade)) {
     return call;
   }
   call.drops_configuration = true;

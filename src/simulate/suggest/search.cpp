@@ -8,9 +8,11 @@
 #include "base/require.hpp"
 #include "simulate/forecast/enough_runs.hpp"
 #include "simulate/forecast/scale_down_forecast.hpp"
+#include "simulate/suggest/device_taint.hpp"
 #include "simulate/suggest/forecast_risks.hpp"
 #include "simulate/suggest/option_forecasts.hpp"
 #include "simulate/suggest/options.hpp"
+#include "simulate/suggest/room_gain.hpp"
 
 namespace tightfit {
 namespace {
@@ -36,21 +38,23 @@ class Search {
         plans_(made.usual_runs, runs_for_harm(input, options), options.progress),
         forecasts_(made, plans_),
         // All runs may show a rare harm.
-        full_runs_(options.runs > 0 || !is_large(input, options) ? made.usual_runs : next_look(0)) {
-  }
+        full_runs_(options.runs > 0 || !is_large(input, options) ? made.usual_runs : next_look(0)),
+        horizons_(made, plans_, full_runs_) {}
 
   void run(const std::vector<Policies>& routes) {
-    if (options_.progress != nullptr) options_.progress->total = plans_.most_runs() * 4 + 1;
     make_changes();
     place_candidates();
     made_.baseline = find_baseline();
-    const OptionJudge::Baselines baselines = make_baselines();
-    OptionJudge judge(plans_, baselines, [this](std::size_t before, std::size_t after) {
+    OptionJudge::Baselines baselines = make_baselines();
+    baselines.ignores_savings = made_.needs_history && !options_.wants_one_file;
+    baselines.device = made_.by_nodes.device;
+    OptionJudge judge(plans_, horizons_, baselines, [this](std::size_t before, std::size_t after) {
       return placing(before, after);
     });
     if (baselines.removal != nullptr) add_option({}, judge);
     // Nobody is surprised that restarts alone empty no node.
-    if (!made_.period && plans_.judge(baselines.unchanged, plan_of(0)).is_chosen()) {
+    if (!made_.period &&
+        (plans_.judge(baselines.unchanged, plan_of(0)).is_chosen() || gains_room(0))) {
       add_option(changes_of(0), judge);
     }
     for (const OptionChanges& each : tunings_) add_option(each, judge);
@@ -77,6 +81,7 @@ class Search {
       examine(baselines.unchanged, judge.plan(option), made_.options[option]);
     }
     weigh_left_out();
+    weigh_rollouts(judge.plan(made_.choice.chosen));
     find_blocked_nodes();
   }
 
@@ -107,7 +112,10 @@ class Search {
         candidate.has_chart = false;
       }
       const bool is_routed = candidate.has_chart && candidate.route != Route::kRelease;
-      made_.tried[i].restarts = restarts_for(all, candidate, is_routed ? unrouted : UnroutedPods());
+      made_.tried[i].restarts =
+          candidate.route == Route::kTaint
+              ? restarts_for_taint(all, input_.cluster.state, candidate)
+              : restarts_for(all, candidate, is_routed ? unrouted : UnroutedPods());
       placements_.push_back(keep(change_scheduler(made_, i)));
     }
   }
@@ -130,7 +138,7 @@ class Search {
   }
 
   OptionJudge::Baselines make_baselines() {
-    if (made_.baseline != Baseline::kTodaysNodes) return {plan_of(0), plan_of(0)};
+    if (made_.baseline != Baseline::kTodaysNodes || options_.trace) return {plan_of(0), plan_of(0)};
     Scenario scenario = forecasts_.scenario_of({});
     if (scenario.period) scenario.period->autoscaling.flags.scale_down_enabled = false;
     return {made_.period ? forecasts_.of(scenario, 0) : forecasts_.of({}), plan_of(0),
@@ -149,8 +157,9 @@ class Search {
   const PlacementVerdict& placing(std::size_t before, std::size_t after) {
     const auto [known, is_new] = placings_.try_emplace({before, after});
     if (is_new) {
-      known->second = input_.placement.judge(placed_[before], placed_[after],
-                                             made_.forecaster->scenario().period.has_value());
+      known->second = input_.placement.judge(
+          placed_[before], placed_[after],
+          growth_of(*made_.forecaster, made_.tried[after].candidate.configuration));
     }
     return known->second;
   }
@@ -178,7 +187,7 @@ class Search {
   }
 
   Baseline find_baseline() {
-    if (!made_.forecaster->scenario().period) return Baseline::kTodaysNodes;
+    if (!made_.autoscales()) return Baseline::kTodaysNodes;
     // GKE's packing profile is a setting of its autoscaler.
     const bool has_profile = cluster_.provider == Provider::kGke &&
                              cluster_.today.source == TodaysScheduler::Source::kPackingProfile;
@@ -211,14 +220,29 @@ class Search {
     return safe;
   }
 
+  bool is_taint(std::size_t candidate) const {
+    return made_.tried[candidate].candidate.route == Route::kTaint;
+  }
   bool packs(std::size_t candidate) const {
     return made_.tried[candidate].candidate.policy != "default";
   }
 
   bool has_gke_threshold() const {
-    return cluster_.provider == Provider::kGke && made_.period &&
+    return cluster_.provider == Provider::kGke && made_.autoscales() &&
            !cluster_.autoscaling.consolidates() &&
            cluster_.autoscaling.flags.threshold < kHigherThreshold;
+  }
+
+  bool may_gain_room() const {
+    return !made_.autoscales() &&
+           (options_.trace || made_.pending > 0 || !made_.by_nodes.device.empty());
+  }
+
+  bool gains_room(std::size_t candidate) {
+    if (!may_gain_room()) return false;
+    Plan& unchanged = forecasts_.of({});
+    plans_.extend({&unchanged, &plan_of(candidate)}, full_runs_);
+    return find_room_gain(unchanged, plan_of(candidate), made_.by_nodes.device).exists();
   }
 
   bool is_worth_a_forecast(std::size_t candidate) const {
@@ -228,7 +252,7 @@ class Search {
         has_gke_threshold() && made_.tried[candidate].candidate.route == Route::kPackingProfile;
     // Today's pods tell nothing about those of a trace.
     // Under Karpenter, packing may spare evictions where it frees no node.
-    return is_gke_profile ||
+    return is_gke_profile || is_taint(candidate) ||
            ((options_.trace || cluster_.autoscaling.consolidates()) && packs(candidate)) ||
            placement.places_more() ||
            (packs(candidate) && (placement.frees_capacity || placement.is_too_full));
@@ -284,17 +308,20 @@ class Search {
     const auto packing = std::ranges::find_if(contenders, [&](std::size_t i) { return packs(i); });
     const bool is_safe = packing != contenders.end();
     std::size_t lead = is_safe ? *packing : policies.front().front();
-    std::erase_if(contenders, [&](std::size_t i) { return !is_worth_a_forecast(i); });
+    std::erase_if(contenders,
+                  [&](std::size_t i) { return !is_worth_a_forecast(i) && !gains_room(i); });
     for (const std::size_t each : contenders) {
       if (!made_.tried[each].candidate.needs_plugin) stock_.push_back(each);
     }
     std::vector<std::size_t> shown;
     if (!contenders.empty()) lead = choose_lead(contenders, shown);
     made_.leads.push_back(lead);
-    if (made_.lead == 0 && (is_safe || !contenders.empty())) made_.lead = lead;
+    if (made_.lead == 0 && (is_safe || !contenders.empty()) && !is_taint(lead)) made_.lead = lead;
     if (contenders.empty()) return;
 
     shown.push_back(lead);
+    std::ranges::copy_if(contenders, std::back_inserter(shown),
+                         [&](std::size_t each) { return gains_room(each); });
     std::ranges::sort(shown);
     for (const std::size_t each : shown) add_candidate(each, {}, judge);
     for (const OptionChanges& tunings : tunings_) {
@@ -310,7 +337,7 @@ class Search {
     made_.stalled_anyway = usually_troubled(unchanged, &Troubles::stalled);
     made_.options.front().risks.stopping = usually_troubled(unchanged, &Troubles::short_of_pods);
     made_.best = made_.chosen().changes.candidate();
-    if (made_.best != 0) made_.lead = made_.best;
+    if (made_.best != 0 && !is_taint(made_.best)) made_.lead = made_.best;
     const std::vector<std::int64_t> forecast = made_.find(0)->costs;
     const auto today = static_cast<double>(cost_today());
     made_.with_todays_settings =
@@ -318,6 +345,19 @@ class Search {
     const std::vector<std::int64_t>& baseline = made_.options.front().costs;
     made_.baseline_monthly =
         today > 0 ? static_cast<double>(made_.monthly) * mean_of(baseline) / today : 0;
+    made_.lasting_monthly = made_.baseline == Baseline::kTodaysNodes
+                                ? made_.baseline_monthly
+                                : horizons_.lasting_monthly(plan_of(0));
+  }
+
+  // `before` counts only if an autoscaler runs today.
+  Estimate lasting_saving(Plan& before, Plan& after) {
+    const bool keeps_nodes = made_.baseline == Baseline::kTodaysNodes;
+    const Saving searched =
+        keeps_nodes ? plans_.weigh(cost_today(), after) : plans_.weigh(before, after);
+    return horizons_.lasting(searched, keeps_nodes ? nullptr : &before, after, false)
+        .value_or(searched)
+        .share;
   }
 
   // Google does not publish the threshold of its profile, so a higher one is tried too.
@@ -331,8 +371,7 @@ class Search {
     scenario.period->autoscaling.flags.threshold = kHigherThreshold;
     Plan& eager = forecasts_.of(scenario, profile->changes.candidate());
     plans_.extend({&eager}, profile->costs.size());
-    const std::vector<std::int64_t>& baseline = made_.options.front().costs;
-    const Estimate saving = estimate_difference(baseline, eager.costs(), mean_of(baseline));
+    const Estimate saving = lasting_saving(plan_of(0), eager);
     made_.profile_with_threshold = saving;
     const Option& chosen = made_.chosen();
     const bool keeps_up = chosen.verdict.reason != Recommendation::Reason::kPlacesMore &&
@@ -349,7 +388,7 @@ class Search {
     option.risks.may_harm = option.verdict.harm.chance() < kLikelyLuck;
     const std::size_t candidate = option.changes.candidate();
     if (candidate == 0) return;
-    option.risks.packing = find_packing_risks(input_.placement, placed_[0], placed_[candidate]);
+    option.risks.crowded = find_crowded_groups(input_.placement, placed_[0], placed_[candidate]);
     if (!made_.period) return;
     forecasts_.leave_out_stalls(made_.tried[candidate].restarts, candidate,
                                 made_.baseline == Baseline::kAutoscaler, full_runs_);
@@ -373,15 +412,38 @@ class Search {
     Plan& before = forecasts_.of(scenario, 0);
     const bool keeps_nodes = made_.baseline == Baseline::kTodaysNodes;
     plans_.extend({&after, keeps_nodes ? &after : &before}, full_runs_);
-    const Estimate left =
-        (keeps_nodes ? plans_.weigh(cost_today(), after) : plans_.weigh(before, after)).share;
-    const Estimate& full = chosen.verdict.saving.share;
-    if (left.high < full.low && left.mean + kWorthwhile < full.mean) made_.without_left_out = left;
+    const auto searched = [&](Plan& from, Plan& to) {
+      return (keeps_nodes ? plans_.weigh(cost_today(), to) : plans_.weigh(from, to)).share;
+    };
+    const Estimate left = searched(before, after);
+    const Estimate full = searched(plan_of(0), forecasts_.of(chosen.changes));
+    if (left.high >= full.low || left.mean + kWorthwhile >= full.mean) return;
+    const Estimate lasting = lasting_saving(before, after);
+    if (lasting.mean < chosen.verdict.saving.share.mean) made_.without_left_out = lasting;
+  }
+
+  void weigh_rollouts(Plan& chosen) {
+    const bool saves = made_.chosen().verdict.reason == Recommendation::Reason::kSaves;
+    const double drift = made_.with_todays_settings.mean;
+    if (!made_.autoscales() || made_.period->rollout_interval == 0 || made_.period->has_trace ||
+        (!saves && drift < kWorthwhile)) {
+      return;
+    }
+    const auto cost = [&](Plan& plan) { return mean_of(horizons_.without_rollouts(plan).costs()); };
+    const auto today = static_cast<double>(cost_today());
+    const bool keeps_nodes = made_.baseline == Baseline::kTodaysNodes;
+    const double before = keeps_nodes ? today : cost(plan_of(0));
+    if (today <= 0 || before <= 0) return;
+    made_.drift_needs_rollouts = !keeps_nodes && 1 - before / today + kWorthwhile <= drift;
+    const double left = saves ? 1 - cost(chosen) / before : 0;
+    if (saves && left + kWorthwhile <= made_.chosen().verdict.saving.share.mean) {
+      made_.without_rollouts = left;
+    }
   }
 
   void find_blocked_nodes() {
     // The jobs that hold nodes now will end, and the history says what follows them.
-    if (!made_.period || made_.period->has_history) return;
+    if (!made_.autoscales() || made_.period->has_history) return;
     const Prices& prices = input_.measurer.prices();
     BlockedNodes& blocked = made_.blocked;
     blocked.all = forecast_scale_down(
@@ -401,7 +463,8 @@ class Search {
   Suggestion& made_;
   Plans plans_;
   OptionForecasts forecasts_;
-  std::size_t full_runs_;                         // of every option
+  std::size_t full_runs_;  // of every option
+  Horizons horizons_;
   std::vector<OptionChanges> tunings_;            // all combinations
   std::vector<const PlannedChange*> placements_;  // by candidate; null: today's needs no restart
   std::vector<std::size_t> stock_;  // the candidates without our plugin that have a forecast

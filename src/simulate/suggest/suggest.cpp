@@ -6,6 +6,9 @@
 #include <utility>
 
 #include "cluster/job_share.hpp"
+#include "disruption/drain/drain.hpp"
+#include "simulate/suggest/device_taint.hpp"
+#include "simulate/suggest/horizons.hpp"
 #include "simulate/suggest/search.hpp"
 
 namespace tightfit {
@@ -43,9 +46,52 @@ Scenario scenario_for(const SuggestionInput& input, const SuggestionOptions& opt
     period.duration =
         std::max(loop::kMinute, period.trace->trace->end - period.trace->trace->begin);
   }
-  period.rollout_interval = options.rollout_interval.value_or(period.rollout_interval);
+  // A rare rollout does the same harm as a frequent one, so the search must see one of each
+  // workload.
+  const auto observed = observed_rollout_interval(input.scene.snapshot());
+  period.rollout_interval = options.rollout_interval.value_or(
+      std::min(period.rollout_interval, observed.value_or(period.rollout_interval)));
   period.autoscaling = autoscaling;
+  period.has_fixed_nodes = options.has_fixed_nodes;
   return scenario;
+}
+
+ForecastSpan span_of(const Period& period, const SuggestionInput& input,
+                     const SuggestionOptions& options) {
+  const auto observed = observed_rollout_interval(input.scene.snapshot());
+  ForecastSpan span{.duration = period.duration,
+                    .rollout_interval = options.rollout_interval.value_or(
+                        observed.value_or(period.rollout_interval)),
+                    .boot = period.boot,
+                    .is_interval_given = options.rollout_interval.has_value(),
+                    .has_trace = period.trace.has_value(),
+                    .has_history = period.history() != nullptr,
+                    .has_fixed_nodes = period.has_fixed_nodes,
+                    .is_interval_observed = observed && !options.rollout_interval,
+                    .searched_interval = period.rollout_interval};
+  // Nodes go when rollouts happen to thin them out, which takes many rollouts of each workload.
+  constexpr loop::Millis kLongest = loop::kHour * 24 * 90;
+  constexpr std::int64_t kPodsOfAllRollouts = 15'000;
+  const std::int64_t rollouts = std::clamp<std::int64_t>(
+      kPodsOfAllRollouts / (1 + std::ssize(input.scene.snapshot().pods)), 7, 30);
+  if (!period.trace) {
+    span.long_duration =
+        std::clamp(rollouts * span.rollout_interval, 2 * period.duration, kLongest);
+  }
+  return span;
+}
+
+std::vector<std::string> drainable_nodes(const SuggestionInput& input,
+                                         const SuggestionOptions& options) {
+  const DrainRules rules{.delete_emptydir_data = options.loses_empty_dirs,
+                         .autoscaling = &options.situation.autoscaling};
+  const DrainPlan plan = plan_drain(input.scene, options.situation.today.configuration,
+                                    input.measurer.prices(), rules);
+  std::vector<std::string> names;
+  for (const DrainedNode& each : plan.nodes) {
+    if (each.holds.empty()) names.push_back(input.scene.node(each.node).name);
+  }
+  return names;
 }
 
 // Adds the candidates of all routes to Suggestion::tried, and returns their places by route. A
@@ -121,7 +167,7 @@ Result<Suggestion, std::string> make_suggestion(const SuggestionInput& input,
   made.tried.push_back({unchanged_candidate(
       options.situation.today,
       options.routes.empty() ? Route::kSchedulerFile : options.routes.front())});
-  const std::vector<Policies> routes = add_candidates(input, options, made);
+  std::vector<Policies> routes = add_candidates(input, options, made);
   if (input.placement.measurer().scene().asked_count() == 0 && !options.trace) {
     if (!routes.empty()) made.tried.erase(made.tried.begin());
     made.tried.erase(made.tried.begin() + 1, made.tried.end());
@@ -137,18 +183,18 @@ Result<Suggestion, std::string> make_suggestion(const SuggestionInput& input,
   if (const Status status = check_scenario(*made.forecaster); !status.ok()) return status.message;
   made.usual_runs = options.runs > 0 ? options.runs : made.forecaster->default_runs();
   if (const std::optional<Period>& period = made.forecaster->scenario().period) {
-    made.period = {period->duration,
-                   period->rollout_interval,
-                   period->boot,
-                   options.rollout_interval.has_value(),
-                   period->trace.has_value(),
-                   period->history() != nullptr};
+    made.period = span_of(*period, input, options);
     made.at_minimum = groups_at_minimum(input, period->autoscaling.flags);
   }
+  if (auto taint = options.wants_one_file ? std::nullopt : taint_candidate(input.scene, made)) {
+    routes.push_back({{made.tried.size()}});
+    made.tried.push_back({std::move(*taint)});
+  }
   search_options(input, options, routes, made);
+  if (options.wants_one_file) return made;
+  if (made.choice.chosen == 0 || !made.period) made.drainable = drainable_nodes(input, options);
   // That more pods get a node can be told without a history.
-  if (!options.wants_one_file && made.needs_history &&
-      !made.tried[made.best].placement.places_more()) {
+  if (made.needs_history && made.choice.chosen == 0) {
     made.withheld = Withheld::kNeedsHistory;
     made.options.clear();
     made.choice = {};

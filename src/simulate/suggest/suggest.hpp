@@ -28,8 +28,8 @@ struct SuggestionInput {
 
 struct SuggestionOptions {
   Situation situation;
-  std::vector<Route> routes{};          // by which the scheduler may change, the least effort first
-  std::optional<ClusterTrace> trace{};  // it excludes `has_fixed_nodes`
+  std::vector<Route> routes{};  // by which the scheduler may change, the least effort first
+  std::optional<ClusterTrace> trace{};
   std::optional<loop::Millis> rollout_interval{};
   loop::Millis pod_stop = Scenario().pod_stop;
   bool has_fixed_nodes = false;   // no node autoscaler could be there

@@ -51,6 +51,11 @@ struct ForecastSpan {
   bool is_interval_given = false;  // by the user
   bool has_trace = false;
   bool has_history = false;  // that trace is one of jobs
+  bool has_fixed_nodes = false;
+  bool is_interval_observed = false;   // in the input
+  std::int64_t searched_interval = 0;  // the rollout interval with which harm and risks were found
+  // The second half of a forecast of this length tells what lasts. It is 0 with a trace.
+  std::int64_t long_duration = 0;
 };
 
 // With fixed nodes, the forecast has so many restarts.
@@ -88,7 +93,7 @@ struct Suggestion {
   std::string scheduler_problem{};  // why no candidate could be made, in one line; else ""
 
   std::shared_ptr<const Forecaster> forecaster{};  // with today's settings
-  std::optional<ForecastSpan> period{};            // absent with fixed nodes
+  std::optional<ForecastSpan> period{};            // absent after restarts alone
   std::size_t usual_runs = 0;          // a forecast gets more only if its harm is unclear
   std::vector<OwnedChange> changes{};  // of all options
   Baseline baseline = Baseline::kAutoscaler;
@@ -104,6 +109,12 @@ struct Suggestion {
   // Without prices these are by capacity_cost().
   Money monthly = 0;  // today's cost
   double baseline_monthly = 0;
+  std::optional<double> lasting_monthly{};  // the baseline's in the long forecast, if that was made
+  // What the chosen option saves if no workload rolls out. It is set only if that is clearly less.
+  std::optional<double> without_rollouts{};
+  bool drift_needs_rollouts = false;  // `with_todays_settings` is clearly less without them
+  // The nodes that `drain` lists, if nothing is chosen or the nodes are fixed.
+  std::optional<std::vector<std::string>> drainable{};
 
   std::vector<ExceededLimit> limits{};        // for which pods stay Pending if nothing is changed
   std::vector<std::string> stalled_anyway{};  // workloads, in most runs if nothing is changed
@@ -116,9 +127,13 @@ struct Suggestion {
   // Many pods end, and no trace says when. So the forecast cannot tell a saving.
   bool needs_history = false;
 
+  bool autoscales() const { return period && !period->has_fixed_nodes; }
   const Option& chosen() const { return options[choice.chosen]; }
   const TriedCandidate& tried_of(const Option& option) const {
     return tried[option.changes.candidate()];
+  }
+  bool changes_scheduler(const Option& option) const {
+    return option.changes.candidate() != 0 && tried_of(option).candidate.route != Route::kTaint;
   }
   // Returns the option that has this candidate and these tunings, or null.
   const Option* find(std::size_t candidate, const OptionChanges& tunings = {}) const;

@@ -26,7 +26,7 @@ Caveats caveats_over_time(const Suggestion& suggestion) {
     caveats.push_back({kind, std::move(sentence), kMayDiffer});
   };
   const NodeAutoscaling& autoscaling = cluster.autoscaling;
-  if (suggestion.period && !autoscaling.is_assumed() && autoscaling.has_threshold()) {
+  if (suggestion.autoscales() && !autoscaling.is_assumed() && autoscaling.has_threshold()) {
     // Whoever names the autoscaler or its flags says that the others have their defaults.
     add_caveats(caveats, autoscaling.caveats,
                 autoscaling.chosen != nullptr && autoscaling.pod == nullptr ? 0 : kAnyEffect);
@@ -35,12 +35,13 @@ Caveats caveats_over_time(const Suggestion& suggestion) {
     doubt(CaveatKind::kNodeAutoscaler,
           suggestion.period->has_trace
               ? "the input shows no node autoscaler, but this assumes that cluster-autoscaler adds "
-                "and removes nodes; if it does, pass --autoscaler cluster-autoscaler"
+                "and removes nodes; pass --autoscaler cluster-autoscaler if it does, and otherwise "
+                "--fixed-nodes"
               : "pods are Pending and the input shows no node autoscaler, but this assumes that "
-                "cluster-autoscaler adds nodes for them");
+                "cluster-autoscaler adds nodes for them; if nothing does, pass --fixed-nodes");
   }
   // If that autoscaler is on, a part of every option's saving belongs to the baseline.
-  if (suggestion.period && suggestion.baseline == Baseline::kTodaysNodes &&
+  if (suggestion.autoscales() && suggestion.baseline == Baseline::kTodaysNodes &&
       provider.hides_autoscaler && suggestion.with_todays_settings.mean >= kWorthwhile) {
     doubt(
         CaveatKind::kNodeAutoscaler,
@@ -138,9 +139,12 @@ Caveats suggestion_caveats(const Suggestion& suggestion, const Caveats& of_forec
   if (suggestion.options.empty()) return of_forecast;
   const Situation& cluster = *suggestion.situation;
   const Forecaster& forecaster = *suggestion.forecaster;
-  const Effects over_time =
-      suggestion.chosen().verdict.reason == Recommendation::Reason::kPlacesMore ? 0 : kAnyEffect;
+  const Effects over_time = suggestion.chosen().gives_room() ? 0 : kAnyEffect;
   Caveats caveats = cluster.today.caveats;
+  if (suggestion.usual_runs == 1) {
+    caveats.push_back({CaveatKind::kSampling,
+                       "one run cannot tell a saving or a harm from chance (--runs)", kMayDiffer});
+  }
   add_caveats(caveats, of_forecast, over_time);
   add_caveats(caveats, caveats_over_time(suggestion), over_time);
   add_caveats(caveats, study_caveats(forecaster.measurer().scene(), forecaster.pods_to_place(),
