@@ -216,11 +216,9 @@ def whole(percent: float) -> int:
 
 def check_figures(asker: Asker, case: Case, answer: Object) -> Iterator[str]:
     headline = re.search(r"aves? about (-?\d+)% \((\S+) USD a month\)", answer["verdict"])
-    if headline and (int(headline[1]), headline[2]) != (
-        whole(answer["saving"]["percent"]),
-        answer["saving"]["monthlyPrice"],
-    ):
-        yield f"the headline has {headline[0]!r}, and the JSON {answer['saving']}"
+    told = answer.get("lastingSaving") or answer["saving"]
+    if headline and (int(headline[1]), headline[2]) != (whole(told["percent"]), told["monthlyPrice"]):
+        yield f"the headline has {headline[0]!r}, and the JSON {told}"
     rows = (
         answer["options"][1:] if "options" in answer else [step for step in answer["steps"] if step["advice"] == "do"]
     )
@@ -235,15 +233,19 @@ def check_figures(asker: Asker, case: Case, answer: Object) -> Iterator[str]:
     if headline and headline[0] not in flat:
         yield f"-o {form} lacks the headline's {headline[0]!r}"
     for row in rows:
+        saving = row.get("lastingSaving") or row["saving"]
         # Older releases round the JSON and the table apart, so a half may go either way.
         percent = "|".join(
-            {str(whole(row["saving"]["percent"] + off)) for off in ((0,) if "options" in answer else (-0.05, 0.05))}
+            {str(whole(saving["percent"] + off)) for off in ((0,) if "options" in answer else (-0.05, 0.05))}
         )
-        name, money = re.escape(row["name"]), re.escape(row["saving"]["monthlyPrice"])
+        name, money = re.escape(row["name"]), re.escape(saving["monthlyPrice"])
         if name == "both":  # only the JSON and older releases have this name
             name = r"(both|\S+ \+ \S+)"
-        in_table = rf"{name} (do )?({percent})% (-?\d+( to -?\d+)?% )?{money} {row['nodes']:.1f}"
-        cost = f"costs {100 - whole(row['saving']['percent'])}%, saves {money} USD"
+        cells = rf"({percent})% (-?\d+( to -?\d+)?% )?{money}"
+        if any(each.get("lastingSaving") for each in rows):
+            cells = f"{cells if row['lastingSaving'] else '-'} {whole(row['saving']['percent'])}%"
+        in_table = rf"{name} (do )?{cells} {row['nodes']:.1f}"
+        cost = f"costs {100 - whole(saving['percent'])}%, saves {money} USD"
         in_picture = rf"{name} (\([\w ]+\) )?({cost}|(saves|adds) ({percent})%(, {money} USD|(?!,)))"
         for place, pattern in [("table", in_table)] * (form != "svg") + [("picture", in_picture)] * (form != "table"):
             if not re.search(pattern, flat):

@@ -195,11 +195,17 @@ std::string write_pieces(const std::function<std::string()>& next) {
   struct stat output {};
   std::optional<ProgressLine> line;
   if (fstat(STDOUT_FILENO, &output) == 0 && S_ISREG(output.st_mode)) line.emplace("writing", true);
+  // An answer of an ordinary size is written whole or not at all, also if memory runs out.
+  constexpr std::size_t kHeldBytes = std::size_t{2} << 20;
+  std::string held;
   for (std::string text = next(); !text.empty(); text = next()) {
-    if (std::string problem = write_stdout(text); !problem.empty()) return problem;
     if (line && line->counter() != nullptr) line->counter()->done += text.size();
+    held += text;
+    if (held.size() < kHeldBytes) continue;
+    if (std::string problem = write_stdout(held); !problem.empty()) return problem;
+    held.clear();
   }
-  return "";
+  return write_stdout(held);
 }
 
 bool is_unicode_locale() {

@@ -11,7 +11,7 @@ import small_cluster as build
 from launcher import ROOT, launch, program
 
 sys.path.insert(0, str(ROOT / "bench"))
-import drain_pending  # noqa: E402
+import drain_pending
 
 HOST, ZONE = "kubernetes.io/hostname", "topology.kubernetes.io/zone"
 CA = "cluster-autoscaler.kubernetes.io/"

@@ -100,7 +100,8 @@ def loose_cluster(*days):
         top, replicas, *pods = deployment(f"w{i}", [f"n{(4 * i + k) % 12}" for k in range(4)], cpu="750m")
         items += [top, meta(replicas, creationTimestamp=NOW), *pods]
         for day in days:
-            items.append(meta(copy.deepcopy(replicas), name=f"w{i}-{day}", creationTimestamp=f"2026-11-{day}T12:00:00Z"))
+            created = f"2026-11-{day}T12:00:00Z"
+            items.append(meta(copy.deepcopy(replicas), name=f"w{i}-{day}", creationTimestamp=created))
             items[-1]["spec"]["replicas"] = 0
     return [*items, system_pod("cluster-autoscaler", "n0")]
 

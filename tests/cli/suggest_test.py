@@ -13,6 +13,7 @@ import unittest
 import pytest
 from input_fixture import InputCase, listed
 from launcher import program
+from seeded_clusters import system_pod
 from small_cluster import document, hpa, limit_range, node, pod, pod_metrics, resource_slice, run, said, thing
 
 pytestmark = pytest.mark.long
@@ -111,6 +112,8 @@ class Suggest(unittest.TestCase):
         }
         items = [each | {"spec": each["spec"] | {"topologySpreadConstraints": [spread]}}
                  if each["metadata"]["name"].startswith("search-") else each for each in SSD]
+        # With scale-down the unchanged cluster catches up, and no saving lasts.
+        items.append(system_pod("cluster-autoscaler", "general-1", "--scale-down-enabled=false"))
         for target in TARGETS[:3]:
             text = self.check(items, target)
             self.assertEqual(chosen(text), "pack-nodes + addedAffinity")
@@ -400,9 +403,22 @@ class Options(unittest.TestCase):
         ]
         answer = document(items, "suggest")
         self.assertEqual(answer["blockingWorkloads"], [{"workload": "team/bare", "nodes": 1, "rule": "NotReplicated"}])
-        self.assertRegex(
-            " ".join(answer["risks"]), "An eviction takes down 1 workload with one replica: team/statefulset/x"
+        self.assertEqual(answer["risks"], [], "the node of x is too full to go, so x is never evicted")
+        items[3] = pod("x-0", "a", cpu="500m", owner="StatefulSet")
+        self.assertIn(
+            "An eviction takes down 1 workload with one replica: team/statefulset/x",
+            " ".join(document(items, "suggest")["risks"]),
         )
+
+    def test_a_daemon_set_that_can_preempt_is_not_at_risk(self):
+        risk = "A new DaemonSet that requests 250m .* would find no room on"
+        named = "of kube-system/daemonset/node-agent"
+        self.assertRegex(" ".join(document(SSD, "suggest")["risks"]), f"{risk} .* {named}")
+        items = [each | {"spec": each["spec"] | {"priority": 1000}}
+                 if each["metadata"]["name"].startswith("node-agent-") else each for each in SSD]
+        risks = " ".join(document(items, "suggest")["risks"])
+        self.assertRegex(risks, risk)
+        self.assertNotIn(named, risks)
 
     def test_no_command_recommends_what_crowds_pods_out(self):
         for flags in "--rollouts=3", "--duration=1d":

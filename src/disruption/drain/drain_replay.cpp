@@ -347,8 +347,10 @@ ReplayResult DrainReplay::replay(const NodeList& nodes, std::uint64_t order,
   // So much work is too little to save on.
   constexpr std::size_t kFreeWork = 20;
   // The search would else find lists whose pods miss the needed room only by their very order.
+  // In a large cluster it tries too few lists for that.
+  constexpr std::size_t kMostSearchedNodes = 100;
   if (!allows_gathering_ && most_harms > 0 && !nodes.empty() && !pending_->empty() &&
-      order % 4 >= 2) {
+      order % 4 >= 2 && pods_.size() <= kMostSearchedNodes) {
     const schedule::Trial other(cluster_);
     NodeList shuffled;
     for (const std::size_t i : arrival_order(nodes.size(), order)) shuffled.push_back(nodes[i]);

@@ -219,7 +219,8 @@ void DrainCheck::trim(NodeList& nodes, std::size_t most_replays) {
       std::erase(nodes, result.failures[i].node);
     }
     // One node is mostly enough against a harm. Where it is not, the steps grow.
-    const std::size_t step = 1 + (result.harms.empty() ? 0 : rounds++ / 4);
+    std::size_t step = 1 + (result.harms.empty() ? 0 : rounds++ / 4);
+    if (replay_.work() > search_effort()) step = std::max(step, nodes.size() / 8);
     for (std::size_t harm = 0; harm < (result.harms.size() + 2) / 3; ++harm) {
       const auto& [hold, suspects] = result.harms[harm];
       const std::size_t count = std::min(suspects.size(), step);

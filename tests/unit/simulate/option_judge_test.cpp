@@ -58,8 +58,10 @@ struct Judging : ::testing::Test {
   std::deque<Plan> invented;
   Plans plans{kRuns, kRuns, nullptr};
   Plan& today = plan(1000);
+  Suggestion without_period;
+  Horizons horizons{without_period, plans, kRuns};
   OptionJudge judge{
-      plans, {today, today}, [](std::size_t, std::size_t) { return PlacementVerdict(); }};
+      plans, horizons, {today, today}, [](std::size_t, std::size_t) { return PlacementVerdict(); }};
 };
 
 TEST_F(Judging, AHarmfulTuningComesLast) {

@@ -157,31 +157,18 @@ struct PackedCluster {
   std::vector<Placements> placed;
 };
 
-TEST(PackingRisks, NameCrowdedWorkloadsAndDaemonSets) {
+TEST(PackingRisks, NameCrowdedWorkloads) {
   const PackedCluster cluster("");
-  const PackingRisks risks =
-      find_packing_risks(*cluster.check, cluster.placed[0], cluster.placed[1]);
-  ASSERT_EQ(risks.crowded.size(), 1U);
-  EXPECT_EQ(risks.crowded[0].nodes->text(), "the 2 nodes with group=memory");
-  EXPECT_EQ(risks.crowded[0].workloads, std::vector<std::string>{"default/statefulset/db"});
-  ASSERT_TRUE(risks.daemon_sets);
-  EXPECT_GT(risks.daemon_sets->full_nodes, 0);
-  EXPECT_EQ(risks.daemon_sets->full_nodes_today, 0);
-  EXPECT_EQ(risks.daemon_sets->daemon_sets, std::vector<std::string>{"default/daemonset/agent"});
-
-  const PackingRisks none =
-      find_packing_risks(*cluster.check, cluster.placed[1], cluster.placed[1]);
-  EXPECT_TRUE(none.crowded.empty());
-  EXPECT_FALSE(none.daemon_sets);
+  const auto crowded = find_crowded_groups(*cluster.check, cluster.placed[0], cluster.placed[1]);
+  ASSERT_EQ(crowded.size(), 1U);
+  EXPECT_EQ(crowded[0].nodes->text(), "the 2 nodes with group=memory");
+  EXPECT_EQ(crowded[0].workloads, std::vector<std::string>{"default/statefulset/db"});
+  EXPECT_TRUE(find_crowded_groups(*cluster.check, cluster.placed[1], cluster.placed[1]).empty());
 }
 
 TEST(PackingRisks, APriorityIsTheRemedy) {
   const PackedCluster cluster("priority: 1000");
-  const PackingRisks risks =
-      find_packing_risks(*cluster.check, cluster.placed[0], cluster.placed[1]);
-  EXPECT_TRUE(risks.crowded.empty());
-  ASSERT_TRUE(risks.daemon_sets);  // a new one still needs a priority
-  EXPECT_TRUE(risks.daemon_sets->daemon_sets.empty());
+  EXPECT_TRUE(find_crowded_groups(*cluster.check, cluster.placed[0], cluster.placed[1]).empty());
 }
 
 }  // namespace
