@@ -143,6 +143,10 @@ class DrainCommand final : public Command {
       return !node.moved.empty() || !node.deleted.empty();
     });
     add_caveats(listing.caveats, found, evicts ? kMayBeWorse | kMayNotStart : 0);
+    // A minimum size that matches no node may be meant for the listed ones.
+    for (const Caveat& each : nodes.empty() && evicts ? autoscaling.unmatched : Caveats()) {
+      add_caveats(listing.caveats, {{each.kind, each.subject, kMayDiffer}});
+    }
     if (!shows_warnings_on_screen(listing.style)) {
       for (const std::string& warning : drain_warnings(scene, plan, listing).all()) {
         log_warning(warning);

@@ -161,7 +161,12 @@ std::vector<std::string> hopeless_pods(const DrainPlan& plan) {
 }
 
 // Replays may keep no room for these, or keep it on a node that cannot run them.
-std::vector<std::string> unjudged_pending_pods(const Scene& scene) {
+std::vector<std::string> unjudged_pending_pods(const Scene& scene, const DrainPlan& plan) {
+  std::map<WorkloadName, std::int64_t> members;
+  for (const SnapshotPod& pod : scene.snapshot().pods) {
+    if (pod.state != PodState::kTemplate && is_owned_by(pod, "StatefulSet"))
+      ++members[workload_name(pod)];
+  }
   const SchedulerNames served = served_names(scene.snapshot());
   std::vector<std::string> names;
   for (const SnapshotPod& pod : scene.snapshot().pods) {
@@ -169,7 +174,13 @@ std::vector<std::string> unjudged_pending_pods(const Scene& scene) {
     const bool has_doubts =
         pod.devices != 0 &&
         !scene.snapshot().surroundings.devices->needs[pod.devices].doubts.empty();
-    if (pod.gated || !pod.unmodelled.empty() || has_doubts ||
+    // A StatefulSet creates its later pods only once this one is Ready.
+    const Workload* const set = is_owned_by(pod, "StatefulSet")
+                                    ? stored_workload(scene.snapshot(), workload_name(pod))
+                                    : nullptr;
+    const bool has_followers = set != nullptr && set->replicas > members[workload_name(pod)] &&
+                               std::ranges::count(plan.hopeless, &pod) == 0;
+    if (pod.gated || !pod.unmodelled.empty() || has_doubts || has_followers ||
         !served.contains(pod.scheduler_name)) {
       names.push_back(pod_title(pod));
     }
@@ -495,12 +506,14 @@ DrainWarnings drain_warnings(const Scene& scene, const DrainPlan& plan,
   std::vector<std::string> jobs;
   std::vector<std::string> other_platform;
   std::set<std::string> controllers;
+  std::map<const SnapshotPod*, schedule::NodeId> moves;
   for (const DrainedNode& one : plan.nodes) {
     if (!one.warnings.empty()) {
       warnings.doubts.push_back(scene.node(one.node).name + ": " + holds_text(one.warnings));
     }
     for (const SnapshotPod* pod : one.deleted) deleted.push_back(pod_title(*pod));
     for (const MovedPod& moved : one.moved) {
+      moves[moved.pod] = moved.to;
       const auto& controller = moved.pod->controller;
       if (controller && !is_built_in(*controller)) controllers.insert(controller->kind);
       if (controller && controller->kind == "Job") jobs.push_back(pod_title(*moved.pod));
@@ -530,6 +543,8 @@ DrainWarnings drain_warnings(const Scene& scene, const DrainPlan& plan,
   add_list(warnings.effects, "may move to another OS or architecture: ", other_platform);
   add_list(warnings.effects, "all replicas may end up on one node: ", workloads_on_one_node(plan));
 
+  add_list(warnings.effects,
+           "the quorum may come to depend on one node: ", quorums_put_on_one_node(scene, moves));
   const bool drains = plan.replays > 0;
   const std::int64_t limit = listing.rules.max_utilization;
   // An idle pool behind a taint can hide that the others are full.
@@ -539,7 +554,7 @@ DrainWarnings drain_warnings(const Scene& scene, const DrainPlan& plan,
   }
   if (drains) {
     add_list(warnings.doubts,
-             "Pending, and may need a drained node: ", unjudged_pending_pods(scene));
+             "Pending, and may need a drained node: ", unjudged_pending_pods(scene, plan));
   }
 
   return warnings;

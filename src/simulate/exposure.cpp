@@ -8,6 +8,7 @@
 #include "api/pod_request.hpp"
 #include "api/workload_kind.hpp"
 #include "cluster/predicates.hpp"
+#include "cluster/workloads.hpp"
 #include "kube/objects/workload_name.hpp"
 
 namespace tightfit {
@@ -27,6 +28,31 @@ bool Quorum::is_lost_without(std::int64_t failed) const {
   // No placement lets fewer members keep a majority.
   constexpr std::int64_t kLeastMembers = 3;
   return members_ >= kLeastMembers && failed > 0 && 2 * (running_ - failed) <= members_;
+}
+
+std::vector<std::string> quorums_put_on_one_node(
+    const Scene& scene, const std::map<const SnapshotPod*, schedule::NodeId>& moves) {
+  std::map<WorkloadName, std::vector<const SnapshotPod*>> workloads;
+  for (const SnapshotPod& pod : scene.snapshot().pods) {
+    const bool exists = pod.state == PodState::kBound || pod.state == PodState::kPending;
+    if (exists && is_stateful_member(pod)) workloads[workload_name(pod)].push_back(&pod);
+  }
+  std::vector<std::string> titles;
+  for (const auto& [name, members] : workloads) {
+    Quorum before(std::ssize(members));
+    Quorum after = before;
+    for (const SnapshotPod* pod : members) {
+      const auto now = scene.cluster().find_node(pod->node_name);
+      if (!now) continue;
+      const schedule::NodeId then = moves.contains(pod) ? moves.at(pod) : *now;
+      before.add(*now, scene.node(*now));
+      after.add(then, scene.node(then));
+    }
+    if (after.depends_on_one_node() && !before.depends_on_one_node()) {
+      titles.push_back(workload_title(name));
+    }
+  }
+  return titles;
 }
 
 MemoryLimit::MemoryLimit(const SnapshotPod& pod, Semantics semantics) {

@@ -42,6 +42,11 @@ class Quorum {
   std::map<std::string_view, std::int64_t> by_zone_;
 };
 
+// Returns the titles of the workloads whose quorum depends on one node only after these running
+// pods have moved. Thread-safe.
+std::vector<std::string> quorums_put_on_one_node(
+    const Scene& scene, const std::map<const SnapshotPod*, schedule::NodeId>& moves);
+
 // The memory that a pod may use, or all pods of a node.
 struct MemoryLimit {
   MemoryLimit() = default;

@@ -149,7 +149,11 @@ std::vector<Statement> recommendation_sentences(const ForecastView& view) {
   std::vector<Recommendation> verdicts(view.count());
   std::size_t best = 1;
   const auto rank = [&](std::size_t i) {
-    return std::pair(verdicts[i].reason, verdicts[i].saving.share.mean);
+    // As in suggest, a Pending pod that starts counts before any saving.
+    const std::size_t waiting = *forecaster.find(MeasureId::kPodsWaiting);
+    const std::int64_t started = first.median(waiting) - view.compared(i).median(waiting);
+    return std::tuple(verdicts[i].is_chosen() ? std::max<std::int64_t>(0, started) : 0,
+                      verdicts[i].reason, verdicts[i].saving.share.mean);
   };
   for (std::size_t i = 1; i < view.count(); ++i) {
     verdicts[i] = recommend(forecaster, first, view.compared(i), placements[i]);

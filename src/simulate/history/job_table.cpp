@@ -181,6 +181,16 @@ class JobTableReader {
            (start == 0 || start >= row.size() || row[start].text.find_first_of("0123456789") != 0);
   }
 
+  // Slurm writes these words for a job that still waits, or that was cancelled while it did.
+  bool has_never_started(const TableRow& row) const {
+    if (row.size() != width_) return false;
+    for (std::size_t place = 0; place < width_; ++place) {
+      if (columns_->all[place].heading != "Start") continue;
+      return row[place].text == "Unknown" || row[place].text == "None";
+    }
+    return false;
+  }
+
   // Slurm lists the steps of a job again, and adds up the cpus of its nodes.
   bool is_one_job(const TableRow& row) {
     for (std::size_t place = 0; place < row.size(); ++place) {
@@ -201,7 +211,7 @@ class JobTableReader {
       TableRow row = table.next();
       if (table.broken()) stop(*table.broken(), "a quoted cell does not end");
       if (row.empty() || is_stopped_) return;
-      if (is_comment(row)) continue;
+      if (is_comment(row) || has_never_started(row)) continue;
       if (row.size() != width_) {
         refuse(row.front(), fmt::format("expected {} cells, got {}", width_, row.size()));
       } else if (history_.runs.size() == kMostJobs) {

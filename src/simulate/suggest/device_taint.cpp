@@ -152,6 +152,16 @@ void add_taint_steps(const DeviceTaint& taint, bool autoscales, Procedure& out) 
       workloads.empty() ? ""
                         : fmt::format(" Add it also to these workloads, and apply them: {}.",
                                       fmt::join(workloads, ", ")))});
+  std::set<std::string> jobs;
+  for (const SnapshotPod* pod : taint.needy) {
+    if (is_owned_by(*pod, "Job")) jobs.insert(workload_title(controller_name(*pod)));
+  }
+  if (!jobs.empty()) {
+    out.steps.push_back({fmt::format(
+        "Later pods of today's Jobs would lack the toleration, and stay Pending. If one of these "
+        "Jobs has completions left or may retry, create it again with the toleration: {}.",
+        fmt::join(jobs, ", "))});
+  }
   UserStep patch{
       "The template of a Job cannot be changed, so give these Pending pods the toleration."};
   for (const SnapshotPod* pod : taint.needy) {

@@ -178,8 +178,9 @@ bool OptionJudge::places_more(std::size_t option, std::size_t than) const {
   constexpr double kQuarterOfRuns = 0.25;
   const auto& left = options_[option].room.pending;
   const auto& left_by_other = options_[than].room.pending;
-  if (left && left_by_other && left->after == 0 && left_by_other->after >= kQuarterOfRuns)
+  if (left && left_by_other && left->after == 0 && left_by_other->after >= kQuarterOfRuns) {
     return true;
+  }
   if (has_more_room(option, than)) return true;
   if (options_[than].room.exists()) return false;
   const std::size_t own = options_[option].changes.candidate();

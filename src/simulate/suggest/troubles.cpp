@@ -51,7 +51,7 @@ void Troubles::note_places(const loop::ClusterState& state, bool is_end) {
       if (!has_one_zone) break;
     }
     if (has_one_node) on_one_node.insert(index);
-    if (has_one_zone) in_one_zone.insert(index);
+    if (has_one_zone && !zones[first].empty()) in_one_zone.insert(index);
   }
 }
 
