@@ -33,6 +33,14 @@ void warn_of_unjudged(const Scene& scene, const DrainPlan& plan) {
   }
 }
 
+// A second search doubles the time, which nobody should wait for in a large cluster.
+bool is_worth_another_try(const DrainPlan& plan) {
+  constexpr std::size_t kMostNodes = 100;
+  return plan.nodes.size() <= kMostNodes && std::ranges::any_of(plan.nodes, [](const auto& one) {
+           return std::ranges::count(one.holds, HoldReason::kEmptyDir, &Hold::reason) > 0;
+         });
+}
+
 class DrainCommand final : public Command {
  public:
   CommandText text() const override {
@@ -126,11 +134,17 @@ class DrainCommand final : public Command {
       listing.scale_down = forecast_scale_down(scene, configuration, autoscaling, prices);
     }
     warn_of_unpriced(scene, listing.prices, invocation);
-    const DrainPlan plan = [&] {
+    const auto make_plan = [&] {
       ProgressLine line("replaying evictions", false);
       return nodes.empty() ? plan_drain(scene, configuration, prices, rules, line.counter())
                            : drain_nodes(scene, configuration, nodes, rules, line.counter());
-    }();
+    };
+    const DrainPlan plan = make_plan();
+    if (listing.style.is_text() && is_worth_another_try(plan)) {
+      rules.delete_emptydir_data = true;
+      listing.without_empty_dirs = std::ranges::count_if(
+          make_plan().nodes, [](const auto& one) { return one.holds.empty(); });
+    }
     std::vector<const SnapshotPod*> moved;
     for (const DrainedNode& node : plan.nodes) {
       for (const MovedPod& pod : node.moved) moved.push_back(pod.pod);

@@ -33,6 +33,20 @@ std::string named_node(const std::vector<std::string>& words) {
   return is_node && slash != std::string::npos ? text.substr(slash + 1) : "";
 }
 
+// kubectl shows these as Pending too, although they have a node.
+std::vector<const SnapshotPod*> pods_with_held_volumes(const Snapshot& snapshot,
+                                                       const PodQuery& query) {
+  std::vector<const SnapshotPod*> pods = find_pods(snapshot, query);
+  std::erase_if(pods, [](const SnapshotPod* pod) {
+    return pod->state != PodState::kBound || pod->claims.empty() ||
+           pod->pod.status.phase != PodPhase::kPending;
+  });
+  if (pods.empty()) return pods;
+  const SnapshotCluster cluster(snapshot, {});
+  std::erase_if(pods, [&](const SnapshotPod* pod) { return !find_held_volume(cluster, *pod); });
+  return pods;
+}
+
 class ExplainCommand final : public Command {
  public:
   CommandText text() const override {
@@ -98,7 +112,7 @@ class ExplainCommand final : public Command {
   }
 
   Outcome run(Invocation& invocation) override {
-    const std::vector<std::string> names = pod_names(pods_);
+    std::vector<std::string> names = pod_names(pods_);
     const std::string node = named_node(pods_);
     if (node.empty()) {
       if (names.size() > 1) return Failure{ExitCode::kUsage, {"only one pod can be explained"}};
@@ -120,7 +134,11 @@ class ExplainCommand final : public Command {
     }
     // Programs expect the answer for one pod, so the other formats still ask for its name.
     if (names.empty() && node_.empty() && invocation.style.is_text()) {
-      const std::vector<const SnapshotPod*> unplaced = find_unplaced_pods(snapshot, query);
+      std::vector<const SnapshotPod*> unplaced = find_unplaced_pods(snapshot, query);
+      for (const SnapshotPod* each : pods_with_held_volumes(snapshot, query)) {
+        unplaced.push_back(each);
+        names = {pod_title(*each)};
+      }
       if (unplaced.size() > 1) return list_causes(input, unplaced, invocation);
     }
     ASSIGN_OR_RETURN(pod,
@@ -143,7 +161,7 @@ class ExplainCommand final : public Command {
 
     const bool is_bare = style.format == OutputFormat::kCsv || style.format == OutputFormat::kName;
     if (is_bare && (answer.creation || answer.unserved || !answer.rejection.empty())) {
-      log_warning(headline(cluster, answer));
+      log_warning(headline(cluster, answer).text());
     }
     FitRanking by_fit;
     if (style.is_document()) by_fit = rank_by_fit(cluster, chosen, *profile);
@@ -168,8 +186,7 @@ class ExplainCommand final : public Command {
                       const Invocation& invocation) const {
     ASSIGN_OR_RETURN(configuration, pod_configuration(config_, *input.config, *input.snapshot));
     warn_of_requests(pods, invocation.semantics);
-    return pending_report(keep_cluster(*input.snapshot, pods), pods, *configuration,
-                          invocation.style);
+    return pending_report(keep_cluster(*input.snapshot, pods), pods, *configuration);
   }
 
   Outcome explain_removal(const ClusterInput& input, const std::string& name,

@@ -7,6 +7,7 @@
 #include "cli/flag_values.hpp"
 #include "cli/hpa_inputs.hpp"
 #include "cli/log.hpp"
+#include "hpa/input/status_metrics.hpp"
 #include "hpa/input/sync_view.hpp"
 #include "hpa/lint/autoscaler_lint.hpp"
 #include "hpa/replay/sweep.hpp"
@@ -69,7 +70,7 @@ class HpaExplainCommand final : public Command {
                            "Run the sync at this time. Default: the time of the latest sample.")
                 ->type_name("TIME")
                 ->group("What if"));
-    add_formats(app, {"text", "json", "yaml"});
+    add_formats(app, {"text", "wide", "json", "yaml"});
   }
 
   Outcome run(Invocation& invocation) override {
@@ -82,6 +83,7 @@ class HpaExplainCommand final : public Command {
     auto now = now_.empty() ? hpa::latest_sample(cluster) : parse_time(now_);
     if (!now) now = cluster.read_at;
     if (!now) now = hpa::failing_since(cluster);
+    if (!now) now = hpa::time_of_statuses(cluster);
     if (!now) return no_metrics(cluster);
     const bool what_if = !targets_.empty() || replicas_ >= 0 || inputs_.basis();
     hpa::ExplainOptions options{.view = {.replicas = {}, .basis = inputs_.basis()},

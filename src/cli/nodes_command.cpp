@@ -83,8 +83,11 @@ class NodesCommand final : public Command {
     const OutputFormat format = invocation.style.format;
     const std::string left_out = resources.left_out_text(format);
     if (format == OutputFormat::kCsv && !left_out.empty()) log_note(left_out);
-    return node_report(snapshot, std::move(uses),
-                       {invocation.style, invocation.semantics, label_, sort_by_});
+    NodeListing listing{invocation.style, invocation.semantics, label_, sort_by_};
+    if (listing.style.is_text() && listing.style.headers && selector_.empty()) {
+      listing.gpus = find_free_gpus(snapshot);
+    }
+    return node_report(snapshot, std::move(uses), listing);
   }
 
  private:
@@ -118,7 +121,8 @@ class CapacityCommand final : public Command {
             "# Pods of 2 CPUs and 4 GiB.\n"
             "{tightfit} capacity --cpu 2 --memory 4Gi -f cluster.json\n",
         .arguments = "[POD...]",
-        .common_flags = {"--cpu", "--memory", "--namespace", "--filename", "--by", "--output"}};
+        .common_flags = {"--cpu", "--memory", "--gpu", "--namespace", "--filename", "--by",
+                         "--output"}};
   }
 
   void define(CLI::App& app) override {
@@ -130,6 +134,12 @@ class CapacityCommand final : public Command {
                  ->type_name("QUANTITY")
                  ->group("Input"));
     }
+    between(app.add_option("--gpu", gpus_,
+                           "Count copies of a pod that requests so many of the cluster's GPUs. It "
+                           "tolerates a taint that has the name of their resource.")
+                ->type_name("N")
+                ->group("Input"),
+            1, 1'000'000);
     input_.define(app);
     config_.define(app);
     add_output(app);
@@ -150,7 +160,12 @@ class CapacityCommand final : public Command {
     }
     warn_of_requests(pods, invocation.semantics);
     SnapshotPod asked;
-    RETURN_IF_FAILED(read_requests(invocation.semantics, asked));
+    RETURN_IF_FAILED(read_requests(*input.snapshot, invocation.semantics, asked));
+    if (gpus_ > 0 && usual_gpu(*input.snapshot).empty() && input.snapshot->surroundings.devices) {
+      return Failure{ExitCode::kUsage,
+                     {"--gpu: no node lists GPUs as allocatable; for devices with DRA, name a pod "
+                      "that claims them"}};
+    }
     if (!asked.name.empty()) pods.push_back(&asked);
     if (pods.empty()) {
       return Failure{ExitCode::kUsage, {"no pod is given; name one, or use --cpu and --memory"}};
@@ -185,8 +200,9 @@ class CapacityCommand final : public Command {
   }
 
  private:
-  // The pod that --cpu and --memory describe. It has no name if neither is given.
-  std::optional<Failure> read_requests(Semantics semantics, SnapshotPod& pod) const {
+  // The pod that --cpu, --memory and --gpu describe. It has no name if none is given.
+  std::optional<Failure> read_requests(const Snapshot& snapshot, Semantics semantics,
+                                       SnapshotPod& pod) const {
     Container container;
     for (const auto& [name, text] : requests_) {
       if (text.empty()) continue;
@@ -205,6 +221,15 @@ class CapacityCommand final : public Command {
       pod.name += (pod.name.empty() ? "a pod with " : " and ") + name + " " + text;
       container.requests.set(name, quantity);
     }
+    if (gpus_ > 0) {
+      std::string resource = usual_gpu(snapshot);
+      if (resource.empty()) resource = "nvidia.com/gpu";
+      pod.name += (pod.name.empty() ? "a pod with " : " and ") + spelled_amount(resource, gpus_);
+      container.requests.set(resource, Quantity::of(gpus_, 0));
+      // The admission plugin ExtendedResourceToleration does the same.
+      pod.tolerations.push_back({resource, schedule::TolerationOperator::kExists, "",
+                                 schedule::TaintEffect::kNoSchedule});
+    }
     pod.scheduler_name = "default-scheduler";
     pod.namespace_name = input_.namespace_name;  // without -n no quota applies
     container.name = "main";
@@ -215,6 +240,7 @@ class CapacityCommand final : public Command {
 
   std::vector<std::string> pods_;
   std::vector<std::pair<std::string, std::string>> requests_ = {{"cpu", ""}, {"memory", ""}};
+  std::int64_t gpus_ = 0;
   InputOptions input_;
   ConfigOptions config_;
   std::string label_;

@@ -1,7 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
+#include <filesystem>
+#include <utility>
+
 #include "cli/cluster_input.hpp"
 #include "cli/command.hpp"
 #include "cli/log.hpp"
+#include "cli/named_config.hpp"
 #include "cli/scheduler_choice.hpp"
 #include "explain/curve.hpp"
 #include "explain/scheduler_caveats.hpp"
@@ -27,11 +31,11 @@ class PlotCommand final : public Command {
                 "you name a pod, a context or a kubeconfig.",
             .examples =
                 "# The curves of a configuration.\n"
-                "{tightfit} plot -c scheduler.yaml\n"
+                "{tightfit} plot scheduler.yaml\n"
                 "\n"
                 "# With the nodes of a cluster, as an image.\n"
                 "{tightfit} plot -c scheduler.yaml -f cluster.json -o svg > curves.svg\n",
-            .arguments = "[POD]",
+            .arguments = "[POD | CONFIG]",
             .common_flags = {"--config", "--filename", "--output"}};
   }
 
@@ -43,6 +47,9 @@ class PlotCommand final : public Command {
   }
 
   Outcome run(Invocation& invocation) override {
+    if (config_.file.empty() && pods_.size() == 1 && is_configuration(pods_.front())) {
+      config_.file = std::exchange(pods_, {}).front();
+    }
     const std::vector<std::string> names = pod_names(pods_);
     if (names.size() > 1) return Failure{ExitCode::kUsage, {"only one pod can be plotted"}};
     const bool only_curves = names.empty() && !input_.given();
@@ -77,6 +84,14 @@ class PlotCommand final : public Command {
   }
 
  private:
+  // A pod may have the name of a file or of a policy, but hardly that of a YAML file.
+  bool is_configuration(const std::string& word) const {
+    std::error_code ignored;
+    return word.ends_with(".yaml") || word.ends_with(".yml") || word.ends_with(".json") ||
+           (!input_.given() &&
+            (is_built_in_config(word) || std::filesystem::is_regular_file(word, ignored)));
+  }
+
   Result<const schedule::Profile*, Failure> plotted_profile(const SchedulerConfig& config,
                                                             const Snapshot& snapshot,
                                                             const SnapshotPod& pod,

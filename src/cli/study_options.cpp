@@ -31,7 +31,7 @@ class StudyAnswer {
         invocation_(invocation),
         listing_{invocation.style, invocation.semantics, flags.compares,
                  configurations.front().name} {
-    listing_.top = flags.all_rows || listing_.style.format != OutputFormat::kTable ? 0 : 10;
+    listing_.has_all_rows = flags.all_rows;
   }
 
   Outcome place() {

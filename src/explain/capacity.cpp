@@ -178,6 +178,7 @@ Capacity find_capacity(SnapshotCluster& cluster, const schedule::Profile& profil
     capacity.message = refusal->message;
   } else if (capacity.complete) {
     capacity.rejected = pinned;
+    if (!pinned) capacity.cause = find_deciding_cause(cluster.scheduled(), profile, next);
     capacity.short_of = most_missed(account, guests);
     capacity.message = pinned ? kubelet_refusal(cluster.scheduled(), next, profile.semantics)
                               : schedule::failure_text(account, cluster.scheduled().node_count());

@@ -12,6 +12,7 @@
 #include "cluster/creation.hpp"
 #include "cluster/placement.hpp"
 #include "core/semantics.hpp"
+#include "explain/deciding_cause.hpp"
 #include "kube/objects/snapshot.hpp"
 
 namespace tightfit {
@@ -31,7 +32,8 @@ struct Capacity {
   // The resource that ran out on most nodes that took a pod or, if none did, on most nodes. "" if
   // there was another reason.
   std::string short_of;
-  std::string message;                      // kube-scheduler's message
+  std::string message;  // kube-scheduler's message
+  DecidingCause cause;
   std::vector<schedule::Refusal> refusals;  // each once
   bool complete = true;                     // false: there is room for more
   // Set if the next pod never reaches kube-scheduler: `message` is not the scheduler's then.

@@ -4,7 +4,9 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <set>
 
+#include "api/label_selector.hpp"
 #include "cluster/taints.hpp"
 #include "cluster/workloads.hpp"
 #include "explain/pinning.hpp"
@@ -33,16 +35,6 @@ std::string unmet_affinity(SnapshotCluster& cluster, const schedule::NodeAffinit
                        label.value.empty() ? "that label without a value" : label.value);
   }
   return text + ", has no such label";
-}
-
-std::string taint_change(const std::string& key) {
-  if (taint_kind(key) == TaintKind::kCondition) {
-    return fmt::format("Repair the nodes with the taint {}, or wait until it is lifted.", key);
-  }
-  if (is_reserving_taint(key)) {
-    return fmt::format("Add a node without the taint {}.", key);
-  }
-  return fmt::format("Tolerate the taint {}, if the pod belongs on those nodes.", key);
 }
 
 std::string selector_change(const schedule::Label& label) {
@@ -120,6 +112,24 @@ std::string change_in_rollout(const SnapshotPod& pod, const Obstacle& obstacle) 
       own.kind, own.name, obstacle.domain->key);
 }
 
+// A term without namespaces selects only in the pod's own, which people often overlook.
+std::string namespace_change(const Snapshot& snapshot, const schedule::Pod& pod) {
+  for (const schedule::PodAffinityTerm& term : pod.pod_affinity.required) {
+    if (!term.label_selector || !term.namespaces.empty() || term.namespace_selector) continue;
+    std::set<std::string_view> namespaces;
+    for (const SnapshotPod& other : snapshot.pods) {
+      if (other.state == PodState::kBound && selects(*term.label_selector, other.labels)) {
+        namespaces.insert(other.namespace_name);
+      }
+    }
+    if (namespaces.empty() || namespaces.contains(pod.namespace_name)) continue;
+    return fmt::format(
+        "Add namespaces: [{}] to the podAffinity term, because the pods that it selects run there.",
+        *namespaces.begin());
+  }
+  return "";
+}
+
 std::string change_for(const Obstacle& obstacle) {
   using schedule::Reason;
   const schedule::Label domain = obstacle.domain.value_or(schedule::Label());
@@ -141,6 +151,9 @@ std::string change_for(const Obstacle& obstacle) {
     case Reason::kConflictingNodeNames:
       return "Change the pod's required nodeAffinity, or add a node that matches it.";
     case Reason::kPorts:
+      if (obstacle.pod != nullptr && is_owned_by(*obstacle.pod, "DaemonSet")) {
+        return "Use another hostPort, because the DaemonSet would take this one on a new node too.";
+      }
       return "Use another hostPort, or add a node.";
     case Reason::kResources:
       return resources_change(obstacle);
@@ -155,6 +168,12 @@ std::string change_for(const Obstacle& obstacle) {
       return fmt::format("Make room in {}={}, raise maxSkew, or use ScheduleAnyway.", domain.key,
                          obstacle.skew->emptiest);
     case Reason::kPodAffinity:
+      if (obstacle.has_partners) {
+        return fmt::format(
+            "Make room in the {} of the pods that its podAffinity selects, or make that term "
+            "preferred.",
+            domain.key);
+      }
       return "Start a pod that its podAffinity selects, or correct the selector or namespaces.";
     case Reason::kPodAntiAffinity:
       return fmt::format("Add a node with another {}, or make the podAntiAffinity preferred.",
@@ -171,12 +190,23 @@ std::string change_for(const Obstacle& obstacle) {
 
 }  // namespace
 
+std::string taint_change(const std::string& key) {
+  if (taint_kind(key) == TaintKind::kCondition) {
+    return fmt::format("Repair the nodes with the taint {}, or wait until it is lifted.", key);
+  }
+  if (is_reserving_taint(key)) {
+    return fmt::format("Add a node without the taint {}.", key);
+  }
+  return fmt::format("Tolerate the taint {}, if the pod belongs on those nodes.", key);
+}
+
 void name_cause(SnapshotCluster& cluster, const Placement& placement, schedule::NodeId node,
                 Obstacle& obstacle) {
   using schedule::Reason;
   const schedule::Pod& pod = placement.asked;
   const Reason reason = obstacle.refusal.verdict.reason;
   obstacle.change = is_tied_to(cluster, *placement.pod, node) ? change_on_only_node(obstacle) : "";
+  if (reason == Reason::kPodAffinity) obstacle.change = namespace_change(cluster.snapshot(), pod);
   if (obstacle.change.empty()) obstacle.change = change_in_rollout(*placement.pod, obstacle);
   if (obstacle.change.empty()) obstacle.change = change_for(obstacle);
   if (obstacle.selector) {

@@ -42,6 +42,12 @@ std::vector<std::string> changes_for_node(const SnapshotCluster& cluster, schedu
 // entry.
 schedule::Label meant_label(const SnapshotCluster& cluster, const schedule::Label& written);
 
+// "topology.kubernetes.io/zone=a"; "" if the volume is null, or all nodes can use it.
+std::string place_of_volume(const schedule::PersistentVolume* volume);
+
+// What to do about a taint that a pod does not tolerate, as a sentence.
+std::string taint_change(const std::string& key);
+
 // Sets PodAnswer::missing_spread_keys and missing_affinity_keys.
 void find_missing_keys(SnapshotCluster& cluster, PodAnswer& answer);
 

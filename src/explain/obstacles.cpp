@@ -135,6 +135,9 @@ void add_related_pod(const SnapshotCluster& cluster, const schedule::Cycle& cycl
     obstacle.pod = nullptr;
     obstacle.domain.reset();
     if (found || is_anti) continue;
+    obstacle.has_partners = std::ranges::any_of(cycle.cluster.pods(), [&](const auto& pod) {
+      return pod.node != schedule::kNoNode && matches(pod);
+    });
     obstacle.domain = domain_of(cycle, node, term.topology_key);
     const auto& selector =
         own.required[static_cast<std::size_t>(&term - terms->data())].label_selector;
@@ -287,8 +290,16 @@ std::vector<RefusedNodes> refused_nodes(SnapshotCluster& cluster, const Placemen
   std::stable_sort(groups.begin(), groups.end(), [](const RefusedNodes& a, const RefusedNodes& b) {
     return a.nodes.size() > b.nodes.size();
   });
+  const schedule::Cycle cycle = make_cycle(cluster, *placement.profile, placement.asked);
+  const schedule::FitRequest request(cycle);
   for (RefusedNodes& group : groups) {
     group.example = particulars(cluster, placement, group.nodes.front(), group.refusal);
+    group.closest = group.nodes.front();
+    if (group.example.shortages.empty()) continue;
+    group.closest = std::ranges::min(group.nodes, {}, [&](schedule::NodeId node) {
+      return lacking_share(shortages_on(cycle, request, node));
+    });
+    group.least = shortages_on(cycle, request, group.closest);
   }
   return groups;
 }

@@ -22,7 +22,7 @@ std::vector<WaitingReplicas> group_replicas(const std::vector<const SnapshotPod*
     const auto [place, is_new] = latest.try_emplace(controller_name(*pod), sets.size());
     const SnapshotPod* const other = is_new ? nullptr : sets[place->second].first;
     if (other == nullptr || !are_replicas(*pod, *other) || pod->gates != other->gates ||
-        pod->scheduler_name != other->scheduler_name) {
+        pod->state != other->state || pod->scheduler_name != other->scheduler_name) {
       place->second = sets.size();
       sets.push_back({pod});
     }

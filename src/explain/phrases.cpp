@@ -6,9 +6,18 @@
 #include <algorithm>
 #include <utility>
 
+#include "cluster/quantity_text.hpp"
+#include "core/policy.hpp"
 #include "hpa/autoscaler_model.hpp"
 
 namespace tightfit {
+namespace {
+
+std::string gib_text(std::int64_t bytes, int decimals) {
+  return fmt::format("{:.{}f}", static_cast<double>(bytes) / (1 << 30), decimals);
+}
+
+}  // namespace
 namespace {
 
 constexpr std::int64_t kSecondMillis = 1000;
@@ -27,6 +36,52 @@ std::string listed_names(const std::vector<std::string>& names, std::size_t most
   for (std::size_t i = 0; i < shown; ++i) text += (i == 0 ? "" : ", ") + names[i];
   return shown == names.size() ? text
                                : text + " and " + std::to_string(names.size() - shown) + " more";
+}
+
+std::string joined_with_and(const std::vector<std::string>& names) {
+  std::string text;
+  for (const std::string& name : names) {
+    text.append(text.empty() ? "" : &name == &names.back() ? " and " : ", ").append(name);
+  }
+  return text;
+}
+
+std::string in_units(std::string_view resource, std::int64_t amount, int gib_decimals) {
+  if (resource != kCpu && !is_in_bytes(resource)) return std::to_string(amount);
+  std::string text = resource == kCpu
+                         ? fmt::format("{}{}.{:03}", amount < 0 ? "-" : "", std::abs(amount / 1000),
+                                       std::abs(amount % 1000))
+                         : gib_text(amount, std::max(gib_decimals, telling_decimals(amount, 0)));
+  text.erase(text.find_last_not_of('0') + 1);
+  if (text.ends_with('.')) text.pop_back();
+  return text;
+}
+
+std::string unit_of(std::string_view resource, std::int64_t amount) {
+  if (resource == kCpu) return amount == 1000 ? " core" : " cores";
+  return is_in_bytes(resource) ? " GiB" : "";
+}
+
+std::string spelled_amount(std::string_view resource, std::int64_t amount, int gib_decimals) {
+  if (resource == "nvidia.com/gpu") return counted(amount, "GPU");
+  std::string text = in_units(resource, amount, gib_decimals) + unit_of(resource, amount);
+  if (resource == kCpu) return text;
+  return fmt::format("{} {}{}", text, is_in_bytes(resource) ? "of " : "", resource);
+}
+
+std::string part_of_amount(std::string_view resource, std::int64_t part, std::int64_t whole) {
+  const int decimals = telling_decimals(part, whole);
+  return in_units(resource, part, decimals) + " of " + spelled_amount(resource, whole, decimals);
+}
+
+int telling_decimals(std::int64_t one, std::int64_t other) {
+  constexpr int kOfOneByte = 10;
+  int decimals = 2;
+  while (one != other && decimals < kOfOneByte &&
+         gib_text(one, decimals) == gib_text(other, decimals)) {
+    ++decimals;
+  }
+  return decimals;
 }
 
 std::string period_text(std::int64_t duration) {

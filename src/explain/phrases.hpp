@@ -6,6 +6,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace tightfit {
@@ -15,6 +16,22 @@ std::string counted(std::int64_t count, const std::string& one);
 
 // The first `most` names: "cpu, memory, a.com/b, a.com/c and 5 more".
 std::string listed_names(const std::vector<std::string>& names, std::size_t most = 4);
+
+// "a, b and c".
+std::string joined_with_and(const std::vector<std::string>& names);
+
+// Amounts are milli-CPU for cpu, else bytes or counts.
+
+// The number of cores, which is exact, or of GiB, or the count: "31.4".
+std::string in_units(std::string_view resource, std::int64_t amount, int gib_decimals = 2);
+// What follows that number: " cores", " GiB" or "".
+std::string unit_of(std::string_view resource, std::int64_t amount);
+// "32 cores", "1.5 GiB of memory", "4 GPUs", "2 example.com/dongle".
+std::string spelled_amount(std::string_view resource, std::int64_t amount, int gib_decimals = 2);
+// "31.4 of 32 cores", with as many digits as show the difference.
+std::string part_of_amount(std::string_view resource, std::int64_t part, std::int64_t whole);
+// How many decimals of GiB tell two amounts apart.
+int telling_decimals(std::int64_t one, std::int64_t other);
 
 // "7d", "36h", "1m30s".
 std::string period_text(std::int64_t duration);

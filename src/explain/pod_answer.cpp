@@ -109,12 +109,17 @@ void find_ways_out(SnapshotCluster& cluster, PodAnswer& answer) {
   if (!answer.victims && pod.state == PodState::kPending) {
     answer.departure = find_departure(cluster, placement);
   }
-  if (!answer.departure) answer.remedy = find_remedy(cluster, placement);
+  if (!answer.departure) answer.remedies = find_remedies(cluster, placement);
+  if (!answer.remedies.empty()) answer.remedy = answer.remedies.front();
+  answer.cause = find_deciding_cause(cluster.scheduled(), *placement.profile, placement.asked);
   if (!answer.oversize && !answer.victims && !answer.departure &&
       placement.decision.outcome == schedule::Outcome::kUnschedulable) {
     answer.room = find_free_room(cluster.scheduled(), *placement.profile, placement.asked);
-    if (!answer.remedy && !is_daemon(pod)) {
-      answer.remedy = find_moves(cluster, placement, *answer.room);
+    if (auto moves = is_daemon(pod) ? std::nullopt : find_moves(cluster, placement, *answer.room)) {
+      if (!answer.remedy) answer.remedy = moves;
+      // A move leaves the pod as its owner wants it.
+      const auto concedes = [](const Remedy& each) { return each.kind >= RemedyKind::kRequest; };
+      answer.remedies.insert(std::ranges::find_if(answer.remedies, concedes), std::move(*moves));
     }
   }
   if (!answer.victims && !answer.departure) {
@@ -215,6 +220,7 @@ PodAnswer explain_pod(SnapshotCluster& cluster, const SnapshotPod& pod,
   }
   answer.influence = find_fit_influence(placement);
   if (!placement.placed()) find_ways_out(cluster, answer);
+  if (competitors == Competitors::kCount) answer.surprises = find_surprises(cluster, answer);
   return answer;
 }
 

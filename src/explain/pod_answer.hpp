@@ -15,9 +15,11 @@
 #include "core/node_score.hpp"
 #include "core/replica_rule.hpp"
 #include "explain/caveat.hpp"
+#include "explain/deciding_cause.hpp"
 #include "explain/device_offers.hpp"
 #include "explain/free_room.hpp"
 #include "explain/idle_scheduler.hpp"
+#include "explain/surprises.hpp"
 #include "explain/workload_cause.hpp"
 #include "schedule/cycle/decide.hpp"
 #include "schedule/plugins/plugins.hpp"
@@ -135,6 +137,7 @@ struct Obstacle {
     bool is_tainted = false;  // no node of the emptiest domain takes the pod, for its taints
   };
   std::optional<Skew> skew;
+  bool has_partners = false;  // Pods that its podAffinity selects run in another domain.
   // For the other reasons: the claim, label or feature at fault. For pod affinity: the selector.
   std::string cause;
   std::string change;  // what would lift this obstacle, as a sentence
@@ -143,8 +146,10 @@ struct Obstacle {
 // Nodes that are refused for the same reason, and for the same taint.
 struct RefusedNodes {
   schedule::Refusal refusal;
-  std::vector<schedule::NodeId> nodes;  // in the order in which the scheduler tried them
-  Obstacle example;                     // why the first of them refuses the pod
+  std::vector<schedule::NodeId> nodes;           // in the order in which the scheduler tried them
+  Obstacle example;                              // why the first of them refuses the pod
+  schedule::NodeId closest = schedule::kNoNode;  // the one that lacks the least
+  std::vector<schedule::Shortage> least{};       // what it lacks
 };
 
 // For these functions the pod must not be on a node.
@@ -258,13 +263,13 @@ struct Remedy {
 };
 
 /*
- * Returns the first of these kinds that helps, or nothing if only larger changes would. Each one is
+ * Returns those of these kinds that help, or none if only larger changes would. Each one is
  * tried by a full scheduling cycle with the changed pod. A label counts as misspelled only if it is
  * clear which one was meant. A request shrinks by half at most, to a round amount. Taints by which
  * Kubernetes marks a node's condition or its control plane are not tolerated. The pod must not be
  * on a node.
  */
-std::optional<Remedy> find_remedy(SnapshotCluster& cluster, const Placement& placement);
+std::vector<Remedy> find_remedies(SnapshotCluster& cluster, const Placement& placement);
 
 // Returns up to three pods whose eviction frees a node for the pod, and that all find another node
 // afterwards, each by a full scheduling cycle. Only pods that their controllers create again move,
@@ -313,7 +318,10 @@ struct PodAnswer {
   // least.
   std::optional<Holders> holders;
   std::optional<FreeRoom> room;  // if it fits nowhere, and is not too large
-  std::optional<Remedy> remedy;
+  std::vector<Remedy> remedies;  // the best first
+  std::optional<Remedy> remedy;  // the one that documents have
+  DecidingCause cause;           // if it fits nowhere
+  std::vector<Surprise> surprises;
   WorkloadCause workload_cause;
   // The pods that kube-scheduler would delete to make room, if the pod fits nowhere.
   std::optional<schedule::Victims> victims;

@@ -256,12 +256,13 @@ schedule::Label meant_label(const SnapshotCluster& cluster, const schedule::Labe
              : written;
 }
 
-std::optional<Remedy> find_remedy(SnapshotCluster& cluster, const Placement& placement) {
-  if (placement.decision.outcome != schedule::Outcome::kUnschedulable) return std::nullopt;
+std::vector<Remedy> find_remedies(SnapshotCluster& cluster, const Placement& placement) {
+  std::vector<Remedy> all;
+  if (placement.decision.outcome != schedule::Outcome::kUnschedulable) return all;
   for (const auto& attempt : {try_selector, try_uncordon, try_unit, try_request, try_toleration}) {
-    if (std::optional<Remedy> remedy = attempt(cluster, placement)) return remedy;
+    if (std::optional<Remedy> remedy = attempt(cluster, placement)) all.push_back(*remedy);
   }
-  return std::nullopt;
+  return all;
 }
 
 }  // namespace tightfit

@@ -14,18 +14,6 @@ namespace {
 
 using schedule::PersistentVolumeClaim;
 
-// "topology.kubernetes.io/zone=a"; "" if all nodes can use the volume.
-std::string place_of_volume(const schedule::PersistentVolume* volume) {
-  if (volume == nullptr) return "";
-  if (volume->node_affinity) return node_terms_text(*volume->node_affinity);
-  std::string text;
-  for (const auto& [key, value] : volume->labels) {
-    if (!key.ends_with("kubernetes.io/zone") && !key.ends_with("kubernetes.io/region")) continue;
-    text += fmt::format("{}{}={}", text.empty() ? "" : ",", key, value);
-  }
-  return text;
-}
-
 struct ClaimSearch {
   SnapshotCluster& cluster;
   const Placement& placement;
@@ -148,6 +136,17 @@ void name_volume_limit(const schedule::Volumes& volumes, const PersistentVolumeC
 }
 
 }  // namespace
+
+std::string place_of_volume(const schedule::PersistentVolume* volume) {
+  if (volume == nullptr) return "";
+  if (volume->node_affinity) return node_terms_text(*volume->node_affinity);
+  std::string text;
+  for (const auto& [key, value] : volume->labels) {
+    if (!key.ends_with("kubernetes.io/zone") && !key.ends_with("kubernetes.io/region")) continue;
+    text += fmt::format("{}{}={}", text.empty() ? "" : ",", key, value);
+  }
+  return text;
+}
 
 void name_volume_cause(SnapshotCluster& cluster, const Placement& placement, schedule::NodeId node,
                        Obstacle& obstacle) {

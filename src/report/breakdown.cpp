@@ -28,6 +28,7 @@ std::string breakdown_text(const Breakdown& breakdown, std::size_t most) {
 
   std::string text = breakdown.amount_text(sum_of_parts(parts));
   if (breakdown.whole > 0) text += " of " + breakdown.amount_text(breakdown.whole);
+  text += breakdown.unit;
   const std::size_t shown = std::min(most, parts.size());
   for (std::size_t i = 0; i < shown; ++i) {
     const Breakdown::Part& part = parts[i];

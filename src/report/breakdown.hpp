@@ -21,6 +21,7 @@ struct Breakdown {
   std::vector<Part> parts;  // in any order; their sum is the total
   std::int64_t whole = 0;   // what the total is a share of; 0: nothing
   std::function<std::string(std::int64_t)> amount_text;
+  std::string unit{};  // It follows the total: " cores".
 };
 
 // "3Gi of 4Gi: shop/db-0 (2Gi), shop/web-1 (512Mi) and 4 more (512Mi)": the total, the whole, and

@@ -89,8 +89,7 @@ std::string free_on_node_text(const SnapshotCluster& cluster, const Fix& fix) {
   std::vector<std::string> amounts;
   for (const schedule::Shortage& each : fix.shortages) {
     if (each.used >= each.allocatable) return "";
-    amounts.push_back(
-        fmt::format("{} {}", amount_text(each.name, each.allocatable - each.used), each.name));
+    amounts.push_back(spelled_amount(each.name, each.allocatable - each.used));
   }
   if (amounts.empty()) return "";
   return fmt::format(" {} has {} free.", cluster.node(fix.nodes.front()).name,
@@ -172,9 +171,11 @@ std::string scheduler_log_command(const PodAnswer& answer) {
 std::string holders_text(const SnapshotCluster& cluster, const Holders& holders,
                          OutputFormat format) {
   const std::string& node = cluster.node(holders.node).name;
-  Breakdown used{{}, holders.allocatable, [&](std::int64_t amount) {
-                   return amount_text(holders.resource, amount, format);
-                 }};
+  Breakdown used = resource_breakdown(holders.resource, holders.allocatable);
+  if (format == OutputFormat::kWide) {
+    used = {
+        {}, used.whole, [&](std::int64_t each) { return quantity_text(holders.resource, each); }};
+  }
   if (holders.resource == kPods) {
     std::map<std::string, std::int64_t> workloads;
     for (const Holder& each : holders.pods) ++workloads[workload_title(workload_name(*each.pod))];

@@ -14,6 +14,7 @@
 #include "report/render/answer.hpp"
 #include "simulate/comparison.hpp"
 #include "simulate/forecast/timeline.hpp"
+#include "simulate/free_gpus.hpp"
 #include "simulate/measures.hpp"
 #include "simulate/simulation.hpp"
 
@@ -24,6 +25,7 @@ struct NodeListing {
   Semantics semantics = kDefaultSemantics;
   std::string pool_label;  // "": by node; otherwise pools by the value of this label
   std::string sort_by;     // "name", "pods" or a resource, the fullest first
+  std::vector<FreeGpus> gpus{};
 };
 
 // One row for each node or pool of the snapshot, and their sum.
@@ -53,8 +55,7 @@ struct StudyListing {
   Semantics semantics = kDefaultSemantics;
   bool compares = false;      // otherwise there is one configuration
   std::string configuration;  // the first one; "": kube-scheduler's defaults
-
-  std::size_t top = 0;  // rows; 0: all
+  bool has_all_rows = false;
 };
 
 // What simulate or compare found, by placing pods or by a forecast. Refers to its members.
@@ -99,6 +100,11 @@ void add_detail(const StudyView& study, std::size_t configuration, const std::st
 // The same for the pods that would be preempted, and for those that would wait.
 void add_preempted(const StudyView& study, std::size_t configuration, Answer& out);
 void add_waiting(const StudyView& study, std::size_t configuration, Answer& out);
+
+// Says why pods wait, after `start`. Those that are Pending already get one remark, unless the
+// question is about them.
+void tell_causes(const std::vector<PendingCause>& causes, const std::string& start,
+                 bool asks_about_old, Answer& out);
 
 // Parts of documents about where pods go.
 
@@ -164,6 +170,7 @@ void add_key_figures(const StudyView& study, const std::vector<MeasureId>& ids, 
 // Lists the names of the configurations, for the title of a page.
 std::string compared_names(const Comparison& comparison);
 
+inline constexpr char kFindNodes[] = "--add-nodes auto looks for nodes that would help.";
 inline constexpr char kNotAForecast[] = "Not a forecast: all pods are placed again at one moment.";
 
 // Says what NOW leaves out to count the price as the runs do, and the currency;
@@ -174,7 +181,7 @@ std::string price_note(const Measurer& measurer, const Comparison& comparison,
 void add_price_note(Json& json, const Measurer& measurer, const Comparison& comparison);
 
 // Says what a configuration would do, and how that differs from the first one.
-Statement comparison_verdict(const Measurer& measurer, const Comparison& comparison,
-                             std::size_t configuration);
+void tell_comparison(const Measurer& measurer, const Comparison& comparison,
+                     std::size_t configuration, Answer& out);
 
 }  // namespace tightfit

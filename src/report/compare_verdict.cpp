@@ -66,8 +66,9 @@ std::string exposure_text(const Scene& scene, const ComparedConfiguration& first
   const std::int64_t before = most_on_one_node(scene, first.first);
   const std::int64_t after = most_on_one_node(scene, other.first);
   if (after <= before) return "";
-  return fmt::format(" The loss of one node takes all replicas of up to {}; with {}, of {}.",
-                     counted(after, "workload"), first.name, before);
+  return fmt::format(
+      "With {}, the loss of one node takes all replicas of up to {}; with {}, of {}.", other.name,
+      counted(after, "workload"), first.name, before);
 }
 
 // Returns the titles of the workloads whose several replicas are all on one node, or in one zone.
@@ -97,25 +98,15 @@ std::string together_text(const Scene& scene, const ComparedConfiguration& first
     std::set<std::string> after = replicas_together(scene, other.first, by_zone);
     if (after.size() <= before.size()) continue;
     std::erase_if(after, [&](const std::string& title) { return before.contains(title); });
-    return fmt::format(" With {}, one {} has all replicas of {}.", other.name,
+    return fmt::format("With {}, one {} has all replicas of {}.", other.name,
                        by_zone ? "zone" : "node", listed_names({after.begin(), after.end()}, 2));
   }
   return "";
 }
 
-std::string added_risks_text(const AddedRisks& added, const std::string& name) {
-  if (added.is_unknown) return fmt::format(" {}", kRisksUnknown);
-  std::string text;
-  if (added.quorums.excess.exists()) {
-    text += fmt::format(" With {}, {}.", name, quorum_text(added.quorums));
-  }
-  if (added.memory) text += fmt::format(" With {}, {}.", name, overcommitment_text(*added.memory));
-  return text;
-}
-
 // The sentences that follow the verdict, each after a space.
 std::string consequences(const Measurer& measurer, const ComparedConfiguration& first,
-                         const ComparedConfiguration& other) {
+                         const ComparedConfiguration& other, Answer& out) {
   const auto more = [&](MeasureId id) -> std::int64_t {
     const auto place = find_measure(measurer.measures(), id);
     return place ? other.median(*place) - first.median(*place) : 0;
@@ -141,15 +132,15 @@ std::string consequences(const Measurer& measurer, const ComparedConfiguration& 
   if (price == 0 && more(MeasureId::kNodesUsed) >= 0) return text;
   if (lost > 0 || waiting > 0) return text + " That is no saving.";
   if (price < 0) text += " Its nodes cost " + money_text(-price, currency) + " less a month.";
-  text += exposure_text(measurer.scene(), first, other);
+  out.risks.push_back(exposure_text(measurer.scene(), first, other));
   text += protected_nodes_text(measurer, other.first);
   return other.drain_suffices ? text + " Draining alone frees the same nodes." : text;
 }
 
 }  // namespace
 
-Statement comparison_verdict(const Measurer& measurer, const Comparison& comparison,
-                             std::size_t configuration) {
+void tell_comparison(const Measurer& measurer, const Comparison& comparison,
+                     std::size_t configuration, Answer& out) {
   const ComparedConfiguration& first = comparison.configurations.front();
   const ComparedConfiguration& other = comparison.configurations[configuration];
   const std::size_t used = measurer.place(MeasureId::kNodesUsed);
@@ -168,13 +159,23 @@ Statement comparison_verdict(const Measurer& measurer, const Comparison& compari
   const std::string outcome = fmt::format(
       "If all pods are placed again, {} uses {} of {}{}", other.name, other.median(used),
       counted(static_cast<std::int64_t>(measurer.scene().node_count()), "node"), harm);
-  if (configuration == 0) return {outcome + "."};
-  const std::string rest =
-      consequences(measurer, first, other) + crowding_text(measurer.scene(), first, other) +
-      together_text(measurer.scene(), first, other) + added_risks_text(added, other.name);
-  return {.sentence = fmt::format("{}; {} uses {}{}.", outcome, first.name, first.median(used),
-                                  is_first_worse ? " but leaves pods Pending" : ""),
-          .rest = std::string(trimmed(rest))};
+  if (configuration == 0) return out.tell({outcome + "."});
+  const std::string sentence =
+      fmt::format("{}; {} uses {}{}.", outcome, first.name, first.median(used),
+                  !is_first_worse             ? ""
+                  : other.median(waiting) > 0 ? " but leaves more Pending"
+                                              : " but leaves pods Pending");
+  const bool opens = out.verdict.sentence.empty();
+  if (opens) out.verdict = {sentence};
+  out.why.emplace_back(trimmed((opens ? "" : sentence) + consequences(measurer, first, other, out) +
+                               crowding_text(measurer.scene(), first, other)));
+  const auto warn = [&](const std::string& clause) {
+    out.risks.push_back(fmt::format("With {}, {}.", other.name, clause));
+  };
+  out.risks.push_back(together_text(measurer.scene(), first, other));
+  if (added.is_unknown) return out.tell({kRisksUnknown, true});
+  if (added.quorums.excess.exists()) warn(quorum_text(added.quorums));
+  if (added.memory) warn(overcommitment_text(*added.memory));
 }
 
 }  // namespace tightfit

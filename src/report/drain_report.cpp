@@ -98,7 +98,7 @@ bool follows_pod(HoldReason reason) {
 }
 
 // "emptyDir (--delete-emptydir-data): shop/web-1 and 2 more; no other node: ...".
-std::string holds_text(const std::vector<Hold>& holds) {
+std::string holds_text(const std::vector<Hold>& holds, bool is_brief = false) {
   struct Group {
     const Hold* first = nullptr;
     std::set<const SnapshotPod*> pods;
@@ -120,7 +120,9 @@ std::string holds_text(const std::vector<Hold>& holds) {
                 ? workload_title(workload_name(pod))
                 : pod_title(pod);
     if (group.pods.size() > 1) text += fmt::format(" and {} more", group.pods.size() - 1);
-    if (follows_pod(key.first)) text += ": " + group.first->detail;
+    const bool is_essential =
+        key.first == HoldReason::kNotSimulated || key.first == HoldReason::kNotRecreated;
+    if (is_brief ? is_essential : follows_pod(key.first)) text += ": " + group.first->detail;
   }
   return text;
 }
@@ -233,15 +235,15 @@ class HoldCauses {
     const std::size_t fullest = after.tenths(0) >= after.tenths(1) ? 0 : 1;
     const std::string_view resource = fullest == 0 ? kCpu : kMemory;
     const std::int64_t percent = (after.tenths(fullest) + 9) / 10;
-    return {
-        fmt::format("Pods would request {} of the {} {} of the remaining nodes, which is more "
-                    "than {}%.",
-                    amount_text(resource, saturated(after.requested[fullest])),
-                    amount_text(resource, saturated(after.allocatable[fullest])), resource, limit_),
-        percent > 100
-            ? ""
-            : fmt::format("To check the node without this limit, pass --max-utilization {}.",
-                          percent)};
+    return {fmt::format("Pods would request {} on the remaining nodes, which is more "
+                        "than {}%.",
+                        part_of_amount(resource, saturated(after.requested[fullest]),
+                                       saturated(after.allocatable[fullest])),
+                        limit_),
+            percent > 100
+                ? ""
+                : fmt::format("To check the node without this limit, pass --max-utilization {}.",
+                              percent)};
   }
 
   const Snapshot& snapshot_;
@@ -263,32 +265,47 @@ Json holds_json(const std::vector<Hold>& holds, HoldCauses& causes) {
 }
 
 // Where tightfit chooses, most nodes stay for lack of room, which is no fault. So only budgets are
-// explained then, unless the format is wide.
+// explained in the default answer then.
 void add_hold_causes(const Scene& scene, const DrainPlan& plan, const DrainListing& listing,
                      Answer& out) {
-  constexpr std::size_t kInTable = 3;
-  const bool is_wide = listing.style.format != OutputFormat::kTable;
   HoldCauses causes(scene.snapshot(), listing.rules);
   std::set<std::string> seen;
-  std::vector<std::string> texts;
   for (const DrainedNode& one : plan.nodes) {
     for (const Hold& hold : one.holds) {
       const bool is_budget = hold.reason == HoldReason::kDisruptionBudget;
-      if (!is_budget && !is_wide && !listing.has_named_nodes) continue;
-      const std::string text = causes.of(hold).text();
+      const CauseWords words = causes.of(hold);
       const std::string about = hold.pod != nullptr ? held_pod(hold) : scene.node(one.node).name;
       const std::string& scope = is_budget ? hold.pod->namespace_name : about;
-      if (text.empty() || !seen.insert(scope + text).second) continue;
+      if (words.text().empty() || !seen.insert(scope + words.text()).second) continue;
       // What is free depends on where the pods before this one have gone.
-      const bool is_of_replay = std::holds_alternative<FreeRoom>(hold.cause);
-      texts.push_back(
-          fmt::format("{}{}: {}", about, is_of_replay ? ", in one simulated drain" : "", text));
+      const std::string start =
+          about +
+          (std::holds_alternative<FreeRoom>(hold.cause) ? ", in one simulated drain: " : ": ");
+      if (!listing.has_named_nodes) {
+        (is_budget ? out.remarks : out.details).push_back(start + words.text());
+        continue;
+      }
+      if (!words.cause.empty()) out.why.push_back(start + words.cause);
+      out.fixes.push_back({words.change, true});
     }
   }
-  const std::size_t shown = is_wide ? texts.size() : std::min(kInTable, texts.size());
-  if (shown > 0) out.put("\n");
-  for (std::size_t i = 0; i < shown; ++i) out.say(texts[i], "- ");
-  if (shown < texts.size()) out.put(fmt::format("{} more with -o wide.\n", texts.size() - shown));
+}
+
+// Each node counts for its first reason.
+Table staying_nodes(const Scene& scene, const DrainPlan& plan, const NodeNames& names) {
+  std::map<HoldReason, std::vector<const DrainedNode*>> groups;
+  for (const DrainedNode& one : plan.nodes) {
+    if (!one.holds.empty()) groups[one.holds.front().reason].push_back(&one);
+  }
+  std::multimap<std::size_t, const DrainedNode*, std::greater<>> by_size;
+  for (const auto& [reason, nodes] : groups) by_size.emplace(nodes.size(), nodes.front());
+  Table table({{"STAY", true}, {"FOR EXAMPLE", false, false, false, true}, {"BECAUSE OF"}});
+  for (const auto& [count, one] : by_size) {
+    table.add({{std::to_string(count)},
+               {names.shown(scene.node(one->node).name)},
+               {holds_text({one->holds.front()}, true)}});
+  }
+  return table;
 }
 
 double remaining_percent(const DrainPlan& plan, std::size_t resource) {
@@ -374,7 +391,7 @@ Statement drain_verdict(const Scene& scene, const DrainPlan& plan, const Prices&
   const auto drained = drained_count(plan);
   Statement verdict{fmt::format("{} of {} could be drained{}.", drained,
                                 counted(static_cast<std::int64_t>(nodes.size()), "node"),
-                                drained > 1 ? " together, in this order" : "")};
+                                drained > 1 ? " together" : "")};
   if (drained == 0) return verdict;
   const Money saved = monthly_saving(scene, plan, prices);
   if (saved > 0) verdict.add("It saves " + money_text(saved, prices.currency) + " a month.");
@@ -384,8 +401,8 @@ Statement drain_verdict(const Scene& scene, const DrainPlan& plan, const Prices&
   if (std::ranges::any_of(nodes, loses_pods)) {
     verdict.add("But not all of the evicted pods would come back.");
   } else if (std::ranges::any_of(nodes, [](const auto& one) { return !one.moved.empty(); })) {
-    verdict.add(
-        fmt::format("Every recreated pod found a node in all {} simulated drains.", plan.replays));
+    verdict.why =
+        fmt::format("Every recreated pod found a node in all {} simulated drains.", plan.replays);
   }
   if (plan.remaining.allocatable[0] <= 0) return verdict;
   verdict.add(fmt::format("The remaining nodes would be at cpu {:.1f}%, memory {:.1f}%.",
@@ -395,31 +412,27 @@ Statement drain_verdict(const Scene& scene, const DrainPlan& plan, const Prices&
 
 NodeMap drain_map(const Scene& scene, const DrainPlan& plan) {
   const schedule::Cluster& cluster = scene.cluster();
-  NodeMap map(scene, Measurer(scene, {}).fill(nodes_now(scene)));
+  std::vector<NodeFill> fill = Measurer(scene, {}).fill(nodes_now(scene));
+  NodeMap map;
   map.gone = "drained";
   map.remark = "The map shows where the pods go in one of the simulated drains.";
-  MapPicture then{"Then", map.pictures.front().fill};
-  std::map<const SnapshotPod*, schedule::NodeId> targets;
+  map.add("Now", fill);
+  std::map<schedule::NodeId, std::vector<const SnapshotPod*>> arrivals;
   for (const DrainedNode& one : plan.nodes) {
     if (!one.holds.empty()) continue;
-    then.fill[one.node].reset();
-    for (const MovedPod& moved : one.moved) targets[moved.pod] = moved.to;
+    fill[one.node].source = nullptr;
+    for (const MovedPod& moved : one.moved) arrivals[moved.to].push_back(moved.pod);
   }
-  std::map<schedule::NodeId, Utilization> loads;
-  for (schedule::PodId id = 0; id < cluster.pods().size(); ++id) {
-    if (cluster.pods()[id].node == schedule::kNoNode) continue;
-    const auto target = targets.find(&scene.snapshot_cluster().pod(id));
-    if (target == targets.end()) continue;
-    const auto [load, is_new] = loads.try_emplace(target->second);
-    if (is_new) load->second.add_node(cluster, target->second);
-    for (const schedule::Amount& each : cluster.facts().load(cluster.pods()[id].load).requested) {
-      if (each.resource <= schedule::kMemory) load->second.requested[each.resource] += each.amount;
-    }
+  for (const auto& each : arrivals) {
+    fill[each.first] = node_fill(cluster, each.first, scene.node(each.first), true, [&](auto id) {
+      Int128 sum = cluster.requested(each.first, id);
+      for (const auto* pod : each.second)
+        sum += amount_of(pod->node_request, cluster.facts().resource_name(id));
+      return sum;
+    });
   }
-  for (const auto& [node, load] : loads) {
-    then.fill[node] = NodeFill{true, {load.tenths(0) / 10, load.tenths(1) / 10}};
-  }
-  map.pictures.push_back(std::move(then));
+  std::erase_if(fill, [](const NodeFill& each) { return each.source == nullptr; });
+  map.add("Then", fill);
   return map;
 }
 
@@ -441,7 +454,7 @@ void add_page_parts(const Scene& scene, const DrainPlan& plan, const DrainListin
                                 {{fmt::format("{:.1f}%", remaining_percent(plan, 0)), "cpu"},
                                  {fmt::format("{:.1f}%", remaining_percent(plan, 1)), "memory"}}});
   }
-  page.assumptions = {
+  out.assumptions = {
       fmt::format("This simulates kubectl drain --ignore-daemonsets by the rules of {}.",
                   semantics_name(listing.semantics)),
       fmt::format("Pods may request at most {}% of the cpu and of the memory of the remaining "
@@ -453,40 +466,54 @@ void add_page_parts(const Scene& scene, const DrainPlan& plan, const DrainListin
 Answer drain_tables(const Scene& scene, const DrainPlan& plan, const DrainListing& listing) {
   const OutputStyle& style = listing.style;
   const bool is_page = style.format == OutputFormat::kHtml;
-  Answer out{.verdict = drain_verdict(scene, plan, listing.prices)};
   const DrainWarnings warnings = drain_warnings(scene, plan, listing);
-  out.warnings = warnings.doubts;
-  if (is_page && !warnings.effects.empty()) out.add(Heading{"Warnings"});
-  for (const std::string& each : warnings.effects) {
-    out.add(Paragraph{each, Tone::kRisk, "Warning: "});
-  }
-
+  Answer out{.warnings = warnings.doubts, .risks = warnings.effects};
+  out.tell(drain_verdict(scene, plan, listing.prices));
+  if (listing.has_named_nodes && drained_count(plan) < std::ssize(plan.nodes))
+    out.why.swap(out.remarks);
+  std::vector<std::string> order;
   const NodeNames names(scene.snapshot(), style);
   Table gone({{"DRAINED"}, {"PODS", true}, {"WHICH GO TO"}});
   Table held({{"BLOCKED"}, {"BY"}});
   for (const DrainedNode& one : plan.nodes) {
     const std::string name = names.shown(scene.node(one.node).name);
     if (one.holds.empty()) {
+      order.push_back(name);
       gone.add({{name, CellStyle::kGood},
                 {std::to_string(one.moved.size() + one.deleted.size())},
                 {places_text(scene, one, names)}});
     } else {
       held.add({{name}, {holds_text(one.holds)}});
+      if (listing.has_named_nodes)
+        out.why.push_back(fmt::format("{} is blocked: {}.", name, holds_text(one.holds, true)));
     }
+  }
+  if (!listing.has_named_nodes && !order.empty()) {
+    out.fixes.push_back({fmt::format("Drain in this order (-o name prints the list): {}.",
+                                     listed_names(order, 6))});
+  }
+  if (listing.without_empty_dirs > std::ssize(order)) {
+    out.fixes.push_back(
+        {fmt::format("With --delete-emptydir-data, {} could be drained. That data is lost.",
+                     counted(listing.without_empty_dirs, "node"))});
+  }
+  if (!listing.has_named_nodes && style.format == OutputFormat::kTable) {
+    out.add_section(staying_nodes(scene, plan, names));
+    out.put(names.legend());
+    out.begin_details();
   }
   if (is_page && !gone.empty()) out.add(Heading{"Nodes that can be drained"});
   out.add_section(std::move(gone));
   if (is_page && !held.empty()) out.add(Heading{"Nodes that are blocked"});
   out.add_section(std::move(held));
   out.put(names.legend());
+  if (listing.scale_down) add_scale_down(*listing.scale_down, listing.prices, style, out);
   add_hold_causes(scene, plan, listing, out);
   if (!plan.hopeless.empty()) {
-    out.put("\n");
-    out.say(fmt::format(
+    out.remarks.push_back(fmt::format(
         "No node is kept for {} that would not start even if all batch pods ended: {}.",
         counted(std::ssize(plan.hopeless), "Pending pod"), listed_names(hopeless_pods(plan), 3)));
   }
-  if (listing.scale_down) add_scale_down(*listing.scale_down, listing.prices, style, out);
   if (is_page) add_page_parts(scene, plan, listing, out);
   return out;
 }

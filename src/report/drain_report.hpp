@@ -19,6 +19,8 @@ struct DrainListing {
   Prices prices;
   DrainRules rules;
   bool has_named_nodes = false;
+  std::int64_t without_empty_dirs =
+      0;  // nodes that --delete-emptydir-data frees, if that was tried
   std::optional<ScaleDownAnswer> scale_down;  // what the node autoscaler would do by itself
 };
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "report/explain_report.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <cstddef>
 #include <map>
@@ -28,7 +30,6 @@ namespace tightfit {
 
 namespace {
 
-constexpr std::size_t kReasonsShown = 5;
 constexpr std::size_t kReasonsShownWide = 20;
 constexpr std::int64_t kSensibleWeight = 100;
 
@@ -48,38 +49,45 @@ class TextAnswer {
         names_(cluster.snapshot()) {}
 
   Answer text() {
-    say(headline(cluster_, answer_));
-    if (answer_.creation) say(answer_.creation->change);
-    say(common_cause_text(answer_));
-    say(scheduler_text(answer_));
+    out_.verdict = headline(cluster_, answer_, answer_.cause.clause);
+    if (answer_.creation) out_.fixes.push_back({answer_.creation->change, true});
+    answer_.unserved ? out_.fixes.push_back({scheduler_text(answer_)})
+                     : why(scheduler_text(answer_));
     if (const std::string command = scheduler_log_command(answer_); !command.empty()) {
-      out_.put("\nTo read the scheduler's log:\n" + command + (answer_.unserved ? "\n" : "\n\n"));
+      out_.fixes.push_back({"Read the scheduler's log:", false, command});
     }
     if (answer_.unserved) return std::move(out_);
-    compare_message();
-    say(claim_text(cluster_, answer_.placement));
-    if (answer_.oversize) say(oversize_text(*answer_.oversize));
-    say_all(offer_sentences(answer_));
-    say(workload_cause_text(cluster_, answer_));
-    say(room_text(answer_));
-    if (answer_.remedy) say_remedy(remedy_text(cluster_, *answer_.remedy));
-    for (const std::string& note : missing_key_texts(answer_)) say(note);
-    say(replica_limit_text(cluster_, answer_));
-    say_all(lead_sentences(cluster_, answer_));
-    note_tie();
+    for (const Surprise& each : answer_.surprises) why(each.why);
+    // Where it would go otherwise is beside the point then.
+    if (find_held_volume(cluster_, *answer_.placement.pod))
+      remark(std::exchange(out_.verdict.rest, ""));
+    why(claim_text(cluster_, answer_.placement));
+    if (answer_.oversize) why(oversize_text(*answer_.oversize));
+    why(fmt::format("{}", fmt::join(offer_sentences(answer_), " ")));
+    why(workload_cause_text(cluster_, answer_));
+    list_obstacles();
+    why(room_text(answer_));
+    for (const std::string& note : missing_key_texts(answer_)) why(note);
+    why(replica_limit_text(cluster_, answer_));
+    (answer_.surprises.empty() ? out_.why : out_.remarks)
+        .push_back(fmt::format("{}", fmt::join(lead_sentences(cluster_, answer_), " ")));
+    if (answer_.holders && !answer_.holders->pods.empty())
+      remark(holders_text(cluster_, *answer_.holders, style_.format));
+    out_.details.push_back(common_cause_text(answer_));
+    list_changes();
+    name_missing();
+    if (answer_.influence && (answer_.influence->outvoted || wide()))
+      say_influence(*answer_.influence);
+    note_unscored();
     compare_nodes();
     add_arithmetic();
-    note_unscored();
     list_refused();
-    list_obstacles();
-    list_holders();
-    list_changes();
-    if (answer_.influence && (answer_.influence->outvoted || wide())) {
-      say_influence(*answer_.influence);
-    }
-    name_missing();
-    name_missing_devices();
-    if (shortened_ && !names_.legend().empty()) out_.put("\n" + names_.legend());
+    if (shortened_) out_.put(names_.legend());
+    begin();
+    if (!answer_.cause.clause.empty())
+      say("kube-scheduler: " + short_failure_message(cluster_, answer_.placement));
+    compare_message();
+    out_.keeps_rows = groups_ > 0;
     return std::move(out_);
   }
 
@@ -94,17 +102,9 @@ class TextAnswer {
   std::string ranked(std::size_t rank) const { return name(answer_.placement.node(rank)); }
 
   void say(const std::string& sentence) { out_.say(sentence); }
-  void say_all(const std::vector<std::string>& sentences) {
-    std::string text;
-    for (const std::string& each : sentences) text += (text.empty() ? "" : " ") + each;
-    say(text);
-  }
+  void why(const std::string& sentence) { out_.why.push_back(sentence); }
+  void remark(const std::string& sentence) { out_.remarks.push_back(sentence); }
   void begin() { out_.put("\n"); }
-
-  void say_remedy(std::string text) {
-    if (answer_.victims) text = "Without that, " + lower_case(text.substr(0, 1)) + text.substr(1);
-    say(text);
-  }
 
   // Compares the answer with the pod's status.
   void compare_message() {
@@ -127,27 +127,26 @@ class TextAnswer {
         }
         return say("Its status says the same.");
       case MessageMatch::kOtherNodes:
-        return say("Its status is older, from when the nodes were different: " + message);
+        return remark("Its status is older, from when the nodes were different: " + message);
       case MessageMatch::kOtherReasons:
       case MessageMatch::kUnknown:
         break;
     }
-    say("Its status has another reason, from the last attempt: " + message);
     const std::string gone = reasons_gone_text(cluster_, answer_);
-    say((gone.empty() ? "" : "These reasons no longer apply: " + gone + ". ") +
-        "The cluster has changed since, or " +
-        (answer_.doubts.empty() ? "the input is not complete."
-                                : "something that is not considered here decides."));
-  }
-
-  // Explains a tie, because people look for a difference between such nodes.
-  void note_tie() {
-    if (!answer_.rival || *answer_.rival >= answer_.placement.tied) return;
-    say("Only requests count, not the actual usage.");
+    remark("Its status has another reason, from the last attempt: " + message + " " +
+           (gone.empty() ? "" : "These reasons no longer apply: " + gone + ". ") +
+           "The cluster has changed since, or " +
+           (answer_.doubts.empty() ? "the input is not complete."
+                                   : "something that is not considered here decides."));
   }
 
   void compare_nodes() {
+    if (answer_.fitting() == 1 && !answer_.fit.empty()) {
+      remark("With one feasible node, kube-scheduler calls no Score plugin.");
+    }
     if (!answer_.rival) return;
+    // People look for a difference between nodes that tie.
+    if (*answer_.rival < answer_.placement.tied) why("Only requests count, not the actual usage.");
     Table table({{"PLUGIN"},
                  {"WEIGHT", true},
                  {names_.shown(ranked(0)), true},
@@ -288,12 +287,13 @@ class TextAnswer {
       }
     }
     if (answer_.rival && !unscored.empty()) {
-      say("NodeResourcesFit's strategy does not list " + listed_names(unscored) +
-          ", which the pod requests.");
+      remark("NodeResourcesFit's strategy does not list " + listed_names(unscored) +
+             ", which the pod requests.");
     }
     if (has_pod_level_resource(placement.pod->pod.requests) &&
         placement.profile->semantics < Semantics::k138) {
-      say("The pod's own requests (spec.resources) do not count for scores before Kubernetes "
+      remark(
+          "The pod's own requests (spec.resources) do not count for scores before Kubernetes "
           "1.38.");
     }
   }
@@ -306,65 +306,68 @@ class TextAnswer {
           std::to_string(cluster_.scheduled().node_count()) + " nodes. Not on:");
     }
     Table table({{"NODES", true}, {"REASON"}, {"FOR EXAMPLE"}});
-    const std::size_t shown =
-        std::min(wide() ? kReasonsShownWide : kReasonsShown, answer_.refused.size());
-    for (std::size_t i = 0; i < shown; ++i) {
-      const RefusedNodes& group = answer_.refused[i];
+    for (const RefusedNodes& group : answer_.refused) {
+      const bool is_brief = !wide() && !group.least.empty();
       const std::string detail =
-          wide() ? obstacle_text(group.example, style_.format) : short_obstacle_text(group.example);
+          is_brief ? shortages_text(group.least) : obstacle_text(group.example, style_.format);
       table.add({{std::to_string(group.nodes.size())},
                  {short_reasons_text(group.refusal)},
-                 {shortened(name(group.nodes.front())) + (detail.empty() ? "" : ": " + detail)}});
+                 {shortened(name(is_brief ? group.closest : group.nodes.front())) +
+                  (detail.empty() ? "" : ": " + detail)}});
     }
+    const std::size_t more = table.keep_first(kReasonsShownWide);
     out_.add(std::move(table));
-    if (answer_.refused.size() > shown) {
-      say(std::to_string(answer_.refused.size() - shown) + " more reasons with -o " +
-          (wide() ? "json." : "wide."));
-    }
+    if (more > 0) say(std::to_string(more) + " more reasons with -o json.");
   }
 
   void list_obstacles() {
-    if (!answer_.refused_rival) return;
-    begin();
+    const std::vector<Fix>& fixes = answer_.hidden.fixes;
+    for (const RefusedNodes& group : answer_.refused) {
+      if (fixes.empty() || answer_.refused_rival ||
+          fixes.front().refusals != std::vector{group.refusal} ||
+          group.refusal.verdict.reason < schedule::Reason::kPorts || !group.least.empty()) {
+        continue;
+      }
+      const std::string detail = obstacle_text(group.example, style_.format);
+      if (!detail.empty()) why(fmt::format("On {}: {}.", name(group.nodes.front()), detail));
+    }
     const bool was_there = answer_.rival || !answer_.placement.placed();
-    say("Not on " + name(*answer_.refused_rival) + (was_there ? " now:" : ":"));
     for (const Obstacle& obstacle : answer_.obstacles) {
       const std::string detail = obstacle_text(obstacle, style_.format);
-      out_.say(std::string(schedule::plugin_name(obstacle.refusal.plugin)) + ": " +
-                   (detail.empty() ? reasons_text(obstacle.refusal) : detail),
-               "- ");
+      why(fmt::format("Not on {}{}: {}: {}", name(*answer_.refused_rival), was_there ? " now" : "",
+                      schedule::plugin_name(obstacle.refusal.plugin),
+                      detail.empty() ? reasons_text(obstacle.refusal) : detail));
     }
   }
 
-  // Unlike a remedy, these are not tried.
   void list_changes() {
+    std::vector<ProposedFix>& fixes = out_.fixes;
+    for (const Remedy& each : answer_.remedies) {
+      const std::string text = remedy_text(cluster_, each);
+      fixes.push_back({answer_.victims ? "Without that, i" + text.substr(1) : text});
+    }
+    // A third remedy must not hide the way to prevent the trouble.
+    std::ptrdiff_t place = std::min<std::ptrdiff_t>(2, std::ssize(fixes));
+    for (const Surprise& each : answer_.surprises) {
+      fixes.insert(fixes.begin() + place++, {each.fix, each.is_untried});
+    }
     // The pod's owner may have no say in where other pods run.
     const bool has_remedy = answer_.remedy && answer_.remedy->kind != RemedyKind::kMove;
     const bool is_outdated = std::holds_alternative<OutdatedPod>(answer_.workload_cause);
     if (has_remedy || is_outdated || answer_.departure || answer_.victims) return;
-    std::vector<std::string> changes;
     if (answer_.refused_rival && !answer_.rival) {
-      changes = changes_for_node(cluster_, *answer_.refused_rival, answer_.placement.asked,
-                                 answer_.obstacles);
+      auto changes = changes_for_node(cluster_, *answer_.refused_rival, answer_.placement.asked,
+                                      answer_.obstacles);
       std::erase(changes, "");
-    } else {
-      for (const Fix& fix : answer_.hidden.fixes) changes.push_back(fix_text(cluster_, fix));
-      changes.resize(std::min(wide() ? kReasonsShownWide : kReasonsShown, changes.size()));
+      return fixes.push_back({fmt::format("{}", fmt::join(changes, " ")), true});
     }
-    if (changes.empty()) return;
-    out_.put("\nWhat to change:\n");
-    for (const std::string& change : changes) out_.say(change, "- ");
-  }
-
-  void list_holders() {
-    if (!answer_.holders || answer_.holders->pods.empty()) return;
-    begin();
-    say(holders_text(cluster_, *answer_.holders, style_.format));
+    for (const Fix& fix : answer_.hidden.fixes) {
+      if (fixes.size() < kReasonsShownWide) fixes.push_back({fix_text(cluster_, fix), true});
+    }
   }
 
   // Says how much the other plugins can outvote NodeResourcesFit.
   void say_influence(const FitInfluence& influence) {
-    begin();
     std::string text = "NodeResourcesFit alone would take " + ranked(influence.favourite) +
                        (influence.outvoted ? "" : ", too") + ". Its scores differ by up to " +
                        counted(influence.own_spread, "point") +
@@ -374,36 +377,24 @@ class TextAnswer {
       text += " It would decide with a weight of " + std::to_string(influence.deciding) +
               " instead of " + std::to_string(influence.weight) + ".";
     }
-    say(text);
-    say(outvoting_text(answer_));
+    remark(text);
+    remark(outvoting_text(answer_));
   }
 
   // Names the objects that are missing in the dump.
   void name_missing() {
-    const auto& doubts = answer_.doubts;
-    if (!answer_.placement.placed() ||
-        std::none_of(doubts.begin(), doubts.end(), [](const Doubt& doubt) {
-          return doubt.kind == DoubtKind::kMissingObject || doubt.kind == DoubtKind::kMissingKind ||
-                 doubt.kind == DoubtKind::kClaim;
-        })) {
-      return;
-    }
-    begin();
-    say("To make a complete file:");
-    out_.put(std::string(kDumpCommand) + "\n");
-  }
-
-  void name_missing_devices() {
+    using enum DoubtKind;
     const Snapshot& snapshot = cluster_.snapshot();
-    const auto& doubts = answer_.doubts;
-    if (!snapshot.lacks_devices || snapshot.record.listed_devices.has_value() ||
-        std::none_of(doubts.begin(), doubts.end(),
-                     [](const Doubt& doubt) { return doubt.kind == DoubtKind::kDevices; })) {
-      return;
+    const auto has = [&](DoubtKind kind) {
+      return std::ranges::count(answer_.doubts, kind, &Doubt::kind) > 0;
+    };
+    if (answer_.placement.placed() && (has(kMissingObject) || has(kMissingKind) || has(kClaim))) {
+      out_.fixes.push_back({"To make a complete file:", false, std::string(kDumpCommand)});
     }
-    begin();
-    say("To add the devices with another -f:");
-    out_.put(std::string(kDeviceDumpCommand) + "\n");
+    if (snapshot.lacks_devices && !snapshot.record.listed_devices.has_value() && has(kDevices)) {
+      out_.fixes.push_back(
+          {"To add the devices with another -f:", false, std::string(kDeviceDumpCommand)});
+    }
   }
 
   const SnapshotCluster& cluster_;
@@ -542,7 +533,7 @@ Json explain_document(const SnapshotCluster& cluster, const PodAnswer& answer,
   const Placement& placement = answer.placement;
   Json document = make_document("Explanation");
   document["semantics"] = semantics_name(placement.profile->semantics);
-  document["answer"] = headline(cluster, answer);
+  document["answer"] = headline(cluster, answer).text();
   document["pod"] = pod_json(*placement.pod);
   document["profile"] = profile_json(placement);
   document["node"] = gets_node(answer) ? Json(cluster.node(placement.decision.node).name) : Json();

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "report/explain_words.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <cstdlib>
 #include <string_view>
@@ -61,42 +63,40 @@ std::string taint_text(const schedule::Taint& taint) {
 }
 
 // Completes `start`, which ends with the name of the node, by why that node was chosen.
-std::string choice_text(const SnapshotCluster& cluster, const PodAnswer& answer,
-                        const std::string& start) {
+Statement choice_text(const SnapshotCluster& cluster, const PodAnswer& answer,
+                      const std::string& start) {
   const Placement& placement = answer.placement;
   if (placement.account.nominated && !placement.account.nominated->refusal) {
-    return start + ", which its status names (nominatedNodeName).";
+    return {start + ", which its status names (nominatedNodeName)."};
   }
-  if (placement.ranking.size() == 1 && placement.passed_over.empty()) {
-    return start + ", the only node where it fits.";
-  }
-  if (placement.account.scores.empty()) {
-    return start + ", the first where it fits: no plugin scores.";
-  }
+  if (answer.fitting() == 1) return {start + ", the only node where it fits."};
+  if (placement.account.scores.empty())
+    return {start + ", the first where it fits: no plugin scores."};
   const std::int64_t total = *placement.total(0);
+  const auto with_points = [&](const std::string& claim, const char* who, const std::string& end) {
+    const std::string points = counted(total, "point") + end;
+    return is_short(claim + ": " + points) ? Statement{claim + ": " + points}
+                                           : Statement{claim + ".", false, who + points};
+  };
   if (placement.tied > 1 && answer.rival.value_or(0) < placement.tied) {
-    const std::size_t others = placement.tied - 1;
-    const std::string tie =
-        start + " or to " +
-        (others == 1 ? node_name(cluster, placement.node(1)) + ", which scores"
-                     : "one of " + std::to_string(others) + " more nodes, which score") +
-        " the same";
-    const std::string points = counted(total, "point") + ".";
-    return tie + (is_short(tie + ": " + points) ? ": " : ". Each has ") + points;
+    const std::string others =
+        placement.tied == 2 ? node_name(cluster, placement.node(1)) + ", which scores"
+                            : fmt::format("one of {} more nodes, which score", placement.tied - 1);
+    return with_points(fmt::format("{} or to {} the same", start, others), "Each has ", ".");
   }
   const std::size_t rival = answer.rival.value_or(1);
   const std::int64_t lead = total - *placement.total(rival);
   // Another node can have more points only if kube-scheduler does not try all nodes.
-  return start + ": " + counted(total, "point") + ", " + std::to_string(std::abs(lead)) +
-         (lead < 0 ? " fewer than " : " more than ") + node_name(cluster, placement.node(rival)) +
-         ".";
+  return with_points(start, "That node has ",
+                     fmt::format(", {} {} than {}.", std::abs(lead), lead < 0 ? "fewer" : "more",
+                                 node_name(cluster, placement.node(rival))));
 }
 
 // Other pods that may take the room before this one.
 std::string competitors_sentence(const PodAnswer& answer) {
   if (answer.competitors == 0) return "";
   const bool one = answer.competitors == 1;
-  return " " + counted(answer.competitors, "other pod") + (one ? " waits" : " wait") +
+  return counted(answer.competitors, "other pod") + (one ? " waits" : " wait") +
          ", too, and there is not room for all: see tightfit simulate.";
 }
 
@@ -110,7 +110,7 @@ std::string preemption_text(const SnapshotCluster& cluster, const PodAnswer& ans
     names.push_back(pod_title(cluster.pod(pods[i])));
   }
   const bool is_sure = cluster.snapshot().present.disruption_budgets || !answer.other_victims;
-  std::string text = std::string(" To make room it ") + (is_sure ? "would" : "may") + " preempt " +
+  std::string text = std::string("To make room it ") + (is_sure ? "would" : "may") + " preempt " +
                      listed_names(names);
   if (pods.size() > kPodsShown) text += and_more(pods.size() - kPodsShown);
   text += " on " + node_name(cluster, answer.victims->node);
@@ -128,46 +128,20 @@ std::string departure_text(const SnapshotCluster& cluster, const PodAnswer& answ
          (answer.placement.asked.nominated_node_name == node ? ", its nominated node." : ".");
 }
 
-// Completes `start`, such as "It fits", by why no node takes the pod, and by what could let it on
-// one all the same.
-std::string nowhere_text(const SnapshotCluster& cluster, const PodAnswer& answer,
-                         const std::string& start) {
-  const bool is_sure = std::ranges::none_of(answer.doubts, &Doubt::admits);
-  return with_reason(start + (is_sure ? " nowhere" : " nowhere, as far as the input tells"),
-                     short_failure_message(cluster, answer.placement))
-             .text() +
-         preemption_text(cluster, answer);
-}
-
-// Completes `start`, such as "It would", by what would happen to the pod.
-std::string outcome_text(const SnapshotCluster& cluster, const PodAnswer& answer,
-                         const std::string& start) {
-  const Placement& placement = answer.placement;
-  if (placement.kubelet) {
-    const std::string bypass =
-        start + " bypass kube-scheduler and go to " + placement.pod->node_name + " (spec.nodeName)";
-    if (answer.rejection.empty()) return bypass + ".";
-    return with_clause(bypass, "but " + answer.rejection, ", ").text();
-  }
-  if (!placement.placed()) return nowhere_text(cluster, answer, start + " fit");
-  const std::string& node = node_name(cluster, placement.decision.node);
-  const bool stays = placement.pod->state == PodState::kBound && placement.pod->node_name == node;
-  return choice_text(cluster, answer, start + (stays ? " go there again" : " go to " + node)) +
-         competitors_sentence(answer);
-}
-
-std::string unserved_headline(const PodAnswer& answer) {
+Statement unserved_headline(const PodAnswer& answer) {
   const SnapshotPod& pod = *answer.placement.pod;
   const IdleScheduler idle = answer.idle.value_or(IdleScheduler());
   const std::string title = pod_title(pod);
   const std::string scheduler =
       " for the scheduler " + tightfit::quoted(pod.scheduler_name) +
       (idle.pod != nullptr ? "." : ", which no running pod and no profile has.");
-  if (pod.state == PodState::kTemplate) return "A pod of " + title + " would wait" + scheduler;
-  if (is_to_be_created(pod)) return title + " would wait" + scheduler;
-  return title + " waits" + scheduler + " No scheduler has tried it" +
-         (idle.ignored_seconds > 0 ? " for " + counted(idle.ignored_seconds / 60, "minute") : "") +
-         ".";
+  if (pod.state == PodState::kTemplate) return {"A pod of " + title + " would wait" + scheduler};
+  if (is_to_be_created(pod)) return {title + " would wait" + scheduler};
+  return {
+      title + " waits" + scheduler, false,
+      "No scheduler has tried it" +
+          (idle.ignored_seconds > 0 ? " for " + counted(idle.ignored_seconds / 60, "minute") : "") +
+          "."};
 }
 
 // " Its requests add up to 16: container web (15) and sidecar proxy (1)."; "" without parts.
@@ -237,85 +211,88 @@ std::string_view unconsidered_reason(const PodAnswer& answer) {
   return claim_message(schedule_message(pod));
 }
 
-std::string headline(const SnapshotCluster& cluster, const PodAnswer& answer) {
+Statement headline(const SnapshotCluster& cluster, const PodAnswer& answer,
+                   const std::string& cause) {
   const Placement& placement = answer.placement;
   const SnapshotPod& pod = *placement.pod;
   std::string title = pod_title(pod);
   if (is_static(pod)) {
-    return title + " is a static pod: the kubelet of " + pod.controller->name +
-           " runs it, and kube-scheduler never places it.";
+    return {title + " is a static pod: the kubelet of " + pod.controller->name +
+            " runs it, and kube-scheduler never places it."};
   }
   if (answer.unserved && !answer.creation) return unserved_headline(answer);
-  const char* const would =
-      is_certain(pod_caveats(cluster, placement, answer.doubts)) ? " would" : " may";
-  const auto outcome = [&](const std::string& subject) {
-    return outcome_text(cluster, answer, subject + would);
+  const auto nowhere = [&](const std::string& start) {
+    const bool is_sure = std::ranges::none_of(answer.doubts, &Doubt::admits);
+    return with_reason(start + (is_sure ? " nowhere" : " nowhere, as far as the input tells"),
+                       cause.empty() ? short_failure_message(cluster, placement) : cause) +
+           Statement{preemption_text(cluster, answer)};
   };
+  const auto outcome = [&](std::string start) -> Statement {
+    start += is_certain(pod_caveats(cluster, placement, answer.doubts)) ? " would" : " may";
+    if (placement.kubelet) {
+      start += " bypass kube-scheduler and go to " + pod.node_name + " (spec.nodeName)";
+      if (answer.rejection.empty()) return {start + "."};
+      return with_clause(start, "but " + answer.rejection, ", ");
+    }
+    if (!placement.placed()) return nowhere(start + " fit");
+    const std::string& node = node_name(cluster, placement.decision.node);
+    start += pod.state == PodState::kBound && pod.node_name == node ? " go there again"
+                                                                    : " go to " + node;
+    return choice_text(cluster, answer, start) + Statement{competitors_sentence(answer)};
+  };
+  const bool is_template = pod.state == PodState::kTemplate;
   if (answer.creation) {
-    const std::string subject = (pod.state == PodState::kTemplate ? "A new pod of " : "") + title;
-    return with_reason(subject + " would not be created", answer.creation->message).text() + " " +
+    return with_reason((is_template ? "A new pod of " : "") + title + " would not be created",
+                       answer.creation->message) +
            outcome("Otherwise it");
   }
-  if (const std::string resize = resize_text(pod, answer.placement.profile->semantics);
-      !resize.empty()) {
-    return title + " is on " + pod.node_name + ". " + resize + " " +
+  if (const std::string resize = resize_text(pod, placement.profile->semantics); !resize.empty()) {
+    return Statement{title + " is on " + pod.node_name + ".", false, resize} +
            outcome("As a new pod of that size it");
   }
-  std::string text;
+
+  Statement text;
+  std::string subject = (is_template ? "A pod of " : "") + title;
   if (answer.refused_rival && !answer.rival &&
       !placement.kubelet) {  // the user asked about that node
-    text = with_reason((pod.state == PodState::kTemplate ? "A pod of " : "") + title +
-                           " cannot go to " + node_name(cluster, *answer.refused_rival),
-                       obstacles_text(answer.obstacles))
-               .text() +
-           " ";
-    title = "It";
+    text = with_reason(subject + " cannot go to " + node_name(cluster, *answer.refused_rival),
+                       obstacles_text(answer.obstacles));
+    subject = "It";
+    title = "The DaemonSet";
   }
-  switch (pod.state) {
-    case PodState::kTerminal:
-      return text + title + pod_state_text(pod) + " " + outcome("If it were created again, it");
-    case PodState::kTemplate:
-      if (!pod.gates.empty() && text.empty()) {
-        return "A pod of " + title +
-               " would wait for its schedulingGates to be removed: " + listed_names(pod.gates) +
-               ". " + outcome("Without them it");
-      }
-      if (answer.rest_refused) {
-        return text + with_clause(title + " would get only " + std::to_string(answer.admitted) +
-                                      " of " + counted(answer.fitting(), "pod"),
-                                  "then " + answer.rest_refused->message)
-                          .text();
-      }
-      if (is_daemon(pod) && placement.placed()) {
-        return text + (text.empty() ? title : "The DaemonSet") +
-               " has a pod on each node that takes it: " + std::to_string(answer.fitting()) +
-               " of " + std::to_string(cluster.scheduled().node_count()) + ".";
-      }
-      return text + outcome((text.empty() ? "A pod of " : "") + title);
-    case PodState::kPending:
-      if (pod.gated) {
-        return text + title + " waits for its schedulingGates to be removed" +
-               (pod.gates.empty() ? "" : ": " + listed_names(pod.gates)) + ". " +
-               outcome("Without them it");
-      }
-      if (pod.terminating) {
-        return text + title + " is being deleted, so kube-scheduler skips it. " +
-               outcome("Otherwise it");
-      }
-      if (const std::string reason(unconsidered_reason(answer)); !reason.empty()) {
-        return text + with_reason(title + " waits, as its status says", reason).text() + " " +
-               outcome("Otherwise it");
-      }
-      if (placement.placed()) return text + outcome(title);
-      if (answer.departure) {
-        text += title + departure_text(cluster, answer) + " ";
-        title = "Until then it";
-      }
-      return text + nowhere_text(cluster, answer, title + " fits");
-    case PodState::kBound:
-      break;
+  if (pod.state == PodState::kTerminal || pod.state == PodState::kBound) {
+    return text + pod_state_text(subject, pod) +
+           outcome(pod.state == PodState::kBound ? "Placed now, it"
+                                                 : "If it were created again, it");
   }
-  return text + title + pod_state_text(pod) + " " + outcome("Placed now, it");
+  if (is_template ? !pod.gates.empty() && text.sentence.empty() : pod.gated) {
+    return text +
+           Statement{subject + (is_template ? " would wait" : " waits") +
+                     " for its schedulingGates to be removed" +
+                     (pod.gates.empty() ? "" : ": " + listed_names(pod.gates)) + "."} +
+           outcome("Without them it");
+  }
+  if (answer.rest_refused) {
+    return text + with_clause(fmt::format("{} would get only {} of {}", title, answer.admitted,
+                                          counted(answer.fitting(), "pod")),
+                              "then " + answer.rest_refused->message);
+  }
+  if (is_template && is_daemon(pod) && placement.placed()) {
+    return text + Statement{fmt::format("{} has a pod on each node that takes it: {} of {}.", title,
+                                        answer.fitting(), cluster.scheduled().node_count())};
+  }
+  if (pod.terminating && !is_template) {
+    return text + Statement{subject + " is being deleted, so kube-scheduler skips it."} +
+           outcome("Otherwise it");
+  }
+  if (const std::string reason(unconsidered_reason(answer)); !reason.empty()) {
+    return text + with_reason(subject + " waits, as its status says", reason) +
+           outcome("Otherwise it");
+  }
+  if (is_template || placement.placed()) return text + outcome(subject);
+  if (!answer.departure) return text + nowhere(subject + " fits");
+  return text + Statement{subject + departure_text(cluster, answer)} +
+         nowhere("Until then it fits");
 }
 
 std::string failure_message(const SnapshotCluster& cluster, const Placement& placement) {
@@ -422,23 +399,21 @@ std::string obstacle_text(const Obstacle& obstacle, OutputFormat format) {
   return text.empty() ? relation_text(obstacle) : text;
 }
 
-std::string short_obstacle_text(const Obstacle& obstacle) {
-  if (obstacle.shortages.empty()) return obstacle_text(obstacle, OutputFormat::kTable);
-  std::string text;
-  const std::size_t shown = std::min(kResourcesShown, obstacle.shortages.size());
-  for (std::size_t i = 0; i < shown; ++i) {
-    const schedule::Shortage& shortage = obstacle.shortages[i];
-    text += text.empty() ? "" : ", ";
-    if (shortage.allocatable == 0) {
-      text += "no " + shortage.name;
-    } else if (shortage.requested > shortage.allocatable) {
-      text += amount_text(shortage.name, shortage.allocatable) + " " + shortage.name +
-              (shortage.name.find('/') == std::string::npos ? " in total" : " allocatable");
-    } else {
-      text += amount_text(shortage.name, free_amount(shortage)) + " " + shortage.name + " free";
-    }
+std::string shortages_text(const std::vector<schedule::Shortage>& shortages) {
+  const bool lacks_kind = std::ranges::count(shortages, 0, &schedule::Shortage::allocatable) > 0;
+  std::vector<std::string> parts;
+  for (const schedule::Shortage& each : shortages) {
+    if (each.allocatable > 0 && lacks_kind) continue;
+    const bool is_small = each.requested > each.allocatable;
+    const std::int64_t has = is_small ? each.allocatable : free_amount(each);
+    const int decimals = telling_decimals(has, each.requested);
+    parts.push_back(lacks_kind
+                        ? "no " + each.name
+                        : fmt::format("{} {} (needs {})", spelled_amount(each.name, has, decimals),
+                                      is_small ? "in total" : "free",
+                                      in_units(each.name, each.requested, decimals)));
   }
-  return text + and_more(obstacle.shortages.size() - shown);
+  return listed_names(parts, kResourcesShown);
 }
 
 std::string claim_text(const SnapshotCluster& cluster, const Placement& placement) {
@@ -477,9 +452,9 @@ std::string oversize_text(const Oversize& oversize) {
     return "No node has any " + oversize.resource +
            (oversize.meant.empty() ? "." : "; did you mean " + oversize.meant + "?");
   }
-  return "It is too large for every node: it requests " + oversize.resource + " " +
-         quantity_text(oversize.resource, oversize.requested) + ", and the largest node has " +
-         exact_text(oversize.resource, oversize.largest) + "." + request_parts_text(oversize);
+  return fmt::format("It is too large for every node: the largest one has {}.{}",
+                     part_of_amount(oversize.resource, oversize.largest, oversize.requested),
+                     request_parts_text(oversize));
 }
 
 std::string remedy_text(const SnapshotCluster& cluster, const Remedy& remedy) {

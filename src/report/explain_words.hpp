@@ -10,6 +10,7 @@
 #include "api/pod_choice.hpp"
 #include "cluster/workloads.hpp"
 #include "explain/pod_answer.hpp"
+#include "report/render/statement.hpp"
 #include "report/render/table.hpp"
 
 namespace tightfit {
@@ -24,8 +25,9 @@ std::string pods_text(const PodChoice& pods);
 std::string shape_text(const std::vector<UtilizationShapePoint>& shape);
 
 // The whole answer in one line: the chosen node and its lead, or why the pod fits nowhere, in
-// kube-scheduler's words.
-std::string headline(const SnapshotCluster& cluster, const PodAnswer& answer);
+// kube-scheduler's words unless a cause is given.
+Statement headline(const SnapshotCluster& cluster, const PodAnswer& answer,
+                   const std::string& cause = "");
 
 // Why a pod waits by its status, if that is about something that is not considered here; ""
 // otherwise.
@@ -45,14 +47,14 @@ std::string reasons_text(const schedule::Refusal& refusal);
 std::string short_reasons_text(const schedule::Refusal& refusal);
 // Its details: "cpu: 2 asked, 1810m of 7910m free"; "" if it has none.
 std::string obstacle_text(const Obstacle& obstacle, OutputFormat format);
-// The same in few words: "1810m cpu free".
-std::string short_obstacle_text(const Obstacle& obstacle);
+// How much of each request a node has: "1.81 cores free (needs 2)".
+std::string shortages_text(const std::vector<schedule::Shortage>& shortages);
 
 // Why a claim has no volume or no DeviceClass, and what tells more; "" if the pod waits for
 // neither.
 std::string claim_text(const SnapshotCluster& cluster, const Placement& placement);
 
-// "It is too large for every node: it requests cpu 4, and the largest node has 3920m."
+// "It is too large for every node: the largest one has 3.92 of 4 cores."
 std::string oversize_text(const Oversize& oversize);
 
 // "It would go to worker-3 if it requested cpu 1800m instead of 2."

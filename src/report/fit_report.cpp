@@ -276,13 +276,43 @@ Answer curves_report(const std::vector<Curve>& curves, const schedule::Profile& 
   const bool ruled = std::any_of(curves.begin(), curves.end(),
                                  [](const Curve& curve) { return curve.rule != nullptr; });
   Figure figure;
-  for (const Curve& curve : curves) figure.charts.push_back(curve_chart(curve, ruled));
+  const auto has_nodes = [](const Curve& curve) { return !curve.dots.empty(); };
+  const bool draws_all = curves.size() <= 3 || (!ruled && std::ranges::any_of(curves, has_nodes));
+  Table table({{"FOR"}, {"RESOURCE"}, {"STRATEGY"}, {"WEIGHT", true}, {"SCORE", true}});
+  for (const Curve& curve : curves) {
+    // Among many curves only a shape needs a chart. A picture has at least one.
+    const bool is_new_shape =
+        curve.spec->shape.size() > 2 &&
+        std::ranges::find(curves, curve.scores, &Curve::scores)->spec == curve.spec;
+    if (draws_all || is_new_shape || (!style.is_text() && figure.charts.empty())) {
+      figure.charts.push_back(curve_chart(curve, ruled));
+    }
+    if (draws_all) continue;
+    const bool opens = &curve == curves.data() || (&curve - 1)->rule != curve.rule;
+    const std::string pods = curve.rule != nullptr ? pods_text(curve.rule->pods)
+                             : ruled               ? "all other pods"
+                                                   : "all pods";
+    const std::string strategy = strategy_text(curve.spec->strategy, curve.spec->shape);
+    table.add({{opens ? pods : ""},
+               {curve.spec->name},
+               {strategy},
+               {std::to_string(curve.spec->weight)},
+               {fmt::format("{} to {}", curve.scores.front(), curve.scores.back())}});
+    if (opens) figure.captions.push_back("For " + pods + ":");
+    figure.captions.push_back(
+        fmt::format("- {}: {}, weight {}", curve.spec->name, strategy, curve.spec->weight));
+  }
   const std::string& name = profile.scheduler_name;
   figure.heading =
       scored ? "NodeResourcesFit" + (name.empty() ? "" : " of " + name) : kCurvesUnused;
   Answer out;
   if (!scored && style.is_text()) out.put(figure.heading + ".\n\n");
   out.add(std::move(figure));
+  if (table.empty()) return out;
+  out.say(
+      "Scores go from an empty node to a full one. For Pairing, they go from no stranded device to "
+      "all. Name a pod to see its own curves.");
+  out.add_section(std::move(table));
   return out;
 }
 

@@ -47,11 +47,19 @@ std::string pods_usage_text(const hpa::PodsUsage& usage, const hpa::MetricSpec& 
   Breakdown parts{.parts = {}, .amount_text = [&](std::int64_t milli) {
                     return metric_amount_text(metric, milli);
                   }};
+  if (hpa::metrics_api(metric) == hpa::MetricsApi::kResource) {
+    parts.amount_text = [&](std::int64_t milli) {
+      return in_units(metric.name, metric.name == kCpu ? milli : milli / 1000);
+    };
+  }
   for (const hpa::PodsUsage::Pod& pod : usage.pods) {
     const std::string age =
         pod.age ? fmt::format("started {} ago", hpa::span_text(*pod.age / 1000 * 1000)) : "";
     parts.parts.push_back({pod.name, pod.usage, age});
     parts.whole = saturating_add(parts.whole, pod.base);
+  }
+  if (hpa::metrics_api(metric) == hpa::MetricsApi::kResource) {
+    parts.unit = unit_of(metric.name, parts.whole);
   }
   // One pod that is left over is named, too.
   const std::size_t named = usage.pods.size() == kPodsNamed + 1 ? usage.pods.size() : kPodsNamed;
@@ -170,7 +178,8 @@ class HpaCauseWords {
     return {"NoReadyPod",
             fmt::format("A pod counts once it has been Ready for one sample. These pods do not "
                         "count yet: {}.",
-                        listed_names(cause.unready))};
+                        listed_names(cause.unready)),
+            false};
   }
   WordedCause operator()(const hpa::cause::InvalidMetric& cause) const {
     return {"InvalidMetric", fmt::format("Correct {}.", metric_field(cause.metric))};
@@ -208,11 +217,19 @@ class HpaCauseWords {
                         one ? "Pod" : "Pods", listed_names(cause.pods, kPodsNamed), has, has,
                         cause.percent, target(), cause.asks_for, window_field(true))};
   }
+  WordedCause operator()(const hpa::cause::SurgePods& cause) const {
+    return {"SurgePods",
+            fmt::format("{} pods run, as in a rollout with a surge, and the autoscaler counts them "
+                        "all. With maxSurge: 0 in {}, the same usage asks for {}.",
+                        cause.pods, target(), cause.asks_for)};
+  }
+
   WordedCause operator()(const hpa::cause::BusyPod& cause) const {
     return {"BusyPod",
             fmt::format("Pod {} has {} % of the usage, but the autoscaler sees only the average. "
                         "More replicas relieve that pod only if its load is spread over them.",
-                        cause.pod, cause.percent)};
+                        cause.pod, cause.percent),
+            false};
   }
   WordedCause operator()(const hpa::cause::OtherContainers& cause) const {
     return {"OtherContainers",
@@ -273,9 +290,11 @@ class HpaCauseWords {
     if (cause.down) {
       steps += fmt::format("{}for fewer at {} % or below", cause.up ? ", and " : "", *cause.down);
     }
-    return {"BetweenSteps", fmt::format("With {}, {} asks {}.",
-                                        counted(explanation_.decision.current_replicas, "pod"),
-                                        label(cause.metric), steps)};
+    return {
+        "BetweenSteps",
+        fmt::format("With {}, {} asks {}.", counted(explanation_.decision.current_replicas, "pod"),
+                    label(cause.metric), steps),
+        false};
   }
 
  private:
@@ -338,6 +357,13 @@ std::vector<WordedCause> worded_causes(const hpa::Explanation& explanation) {
   std::vector<WordedCause> worded;
   for (const hpa::DiagnosedCause& cause : explanation.diagnosis.causes) {
     WordedCause next = std::visit(HpaCauseWords(explanation), cause);
+    std::visit(
+        [&](const auto& own) {
+          if constexpr (requires { own.asks_for; }) {
+            next.is_untried = !std::optional(own.asks_for).has_value();
+          }
+        },
+        cause);
     // cpu and memory often fail for one reason.
     if (std::ranges::count(worded, next.message, &WordedCause::message) == 0) {
       worded.push_back(std::move(next));

@@ -18,6 +18,8 @@ std::string deciding_usage_text(const hpa::Explanation& explanation);
 struct WordedCause {
   std::string_view reason;  // for programs: "StartingPods"
   std::string message;      // the cause, and then its remedy
+  bool has_remedy = true;
+  bool is_untried = true;
 };
 std::vector<WordedCause> worded_causes(const hpa::Explanation& explanation);
 

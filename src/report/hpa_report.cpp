@@ -8,6 +8,7 @@
 #include <cstdio>
 #include <optional>
 #include <set>
+#include <sstream>
 #include <string>
 
 #include "hpa/autoscaler_model.hpp"
@@ -59,7 +60,7 @@ std::string sync_verdict(const std::vector<hpa::Explanation>& explanations) {
   for (const hpa::Explanation& each : explanations) {
     if (each.decision.rescale) ++scaling;
     if (each.decision.path == hpa::SyncPath::kMetricsFailed) ++lacking;
-    is_sure = is_sure && each.notes.empty() && !each.failure;
+    is_sure = is_sure && each.notes.empty() && !each.failure && !each.is_from_status;
   }
   const char* const would = is_sure ? "would" : "would probably";
   if (explanations.size() != 1) {
@@ -76,37 +77,87 @@ std::string sync_verdict(const std::vector<hpa::Explanation>& explanations) {
                      decision.desired_replicas);
 }
 
-Answer explanation_text(const std::vector<hpa::Explanation>& explanations, hpa::Millis now) {
+// Returns "" unless something keeps the autoscaler from the size that its metrics ask for.
+std::string trouble_text(const hpa::Explanation& each) {
+  const hpa::Decision& decision = each.decision;
+  if (each.keda && each.keda->decides) return "";
+  if (decision.path == hpa::SyncPath::kSelectorUnusable) return "its selector is unusable";
+  if (each.failure) return "fails: " + each.failure->reason;
+  if (decision.failed_metrics > 0 && each.notes.empty()) return "a metric fails";
+  if (!decision.normalized || decision.normalized->desired <= decision.range.max) return "";
+  return fmt::format("needs {}; maxReplicas is {}", decision.normalized->desired,
+                     decision.range.max);
+}
+
+std::vector<Cell> autoscaler_row(const hpa::Explanation& each) {
+  const hpa::Decision& decision = each.decision;
+  std::string metric = "-";
+  std::string state = decision.failed_metrics > 0 ? "lacks a metric" : "stays";
+  if (decision.winner != hpa::kNoMetric) {
+    const hpa::MetricOutcome& own = decision.metrics[decision.winner];
+    metric = own.status.average_utilization
+                 ? fmt::format("{} {}% / {}%", own.shown(), own.proposal.utilization,
+                               own.target.average_utilization.value_or(0))
+                 : fmt::format("{} at {:.2f} times its target", own.shown(), own.proposal.ratio);
+    if (own.proposal.replicas != decision.current_replicas)
+      state += fmt::format("; asks for {}", own.proposal.replicas);
+  }
+  if (decision.rescale) state = fmt::format("scales to {}", decision.desired_replicas);
+  const std::string trouble = trouble_text(each);
+  return {{each.autoscaler},
+          {std::to_string(decision.current_replicas)},
+          {metric},
+          trouble.empty() ? Cell{state} : Cell{trouble, CellStyle::kBad}};
+}
+
+void add_calculation(const hpa::Explanation& each, bool is_alone, Answer& out) {
+  const hpa::KedaExplanation keda = each.keda.value_or(hpa::KedaExplanation());
+  const auto line = [&](const std::string& text) {
+    if (!text.empty()) out.add(Paragraph{text, Tone::kPlain, is_alone ? "" : "  ", true});
+  };
+  // The library writes its explanation as lines, for the C ABI too.
+  std::istringstream lines(verdict_text(each, keda.decides ? keda.message : ""));
   std::string text;
-  for (const hpa::Explanation& each : explanations) {
-    const hpa::KedaExplanation keda = each.keda.value_or(hpa::KedaExplanation());
-    text += verdict_text(each, keda.decides ? keda.message : "");
-    if (!keda.decides && !keda.message.empty())
-      text += "  KEDA: " + visible_text(keda.message) + "\n";
-    if (!each.foreign.empty()) {
-      std::string line = "  the selector also matches " + hpa::foreign_pods_text(each.foreign);
-      for (const auto& [resource, share] : each.foreign_usage) {
-        line += ", with " + decimal_text(100 * share, 0) + " % of the " + resource + " usage";
-      }
-      text += visible_text(line) + "\n";
-    }
-    for (const std::string& line : each.equivalents) text += "  " + line + "\n";
-    if (const std::string usage = deciding_usage_text(each); !usage.empty()) {
-      text += "  " + visible_text(usage) + "\n";
-    }
-    for (const WordedCause& cause : worded_causes(each)) {
-      text += "  " + visible_text(cause.message) + "\n";
-    }
+  std::getline(lines, text);
+  out.put("\n");
+  is_alone ? out.why.push_back(text) : out.say(text);
+  while (std::getline(lines >> std::ws, text)) line(text);
+  if (!keda.decides && !keda.message.empty()) line("KEDA: " + keda.message);
+  text = each.foreign.empty() ? ""
+                              : "the selector also matches " + hpa::foreign_pods_text(each.foreign);
+  for (const auto& [resource, share] : each.foreign_usage) {
+    text += ", with " + decimal_text(100 * share, 0) + " % of the " + resource + " usage";
   }
-  // The library writes its explanation as indented lines, for the C ABI too.
-  Answer out{.verdict = {fmt::format("At {}, {}.", time_text(now), sync_verdict(explanations))}};
-  for (std::size_t at = 0; at < text.size();) {
-    const std::size_t end = text.find('\n', at);
-    const std::size_t first = text.find_first_not_of(' ', at);
-    out.add(Paragraph{text.substr(first, end - first), Tone::kPlain, text.substr(at, first - at),
-                      true});
-    at = end + 1;
+  line(text);
+  std::ranges::for_each(each.equivalents, line);
+  line(deciding_usage_text(each));
+  for (const WordedCause& cause : worded_causes(each)) {
+    if (!cause.has_remedy) line(cause.message);
+    if (cause.has_remedy)
+      out.fixes.push_back(
+          {(is_alone ? "" : each.autoscaler + ": ") + cause.message, cause.is_untried});
   }
+}
+
+Answer explanation_text(std::vector<hpa::Explanation> all, hpa::Millis now) {
+  const bool is_dated = std::ranges::none_of(all, &hpa::Explanation::is_from_status);
+  Answer out{
+      .verdict = {(is_dated ? "At " + time_text(now) + ", " : "") + sync_verdict(all) + "."}};
+  if (all.size() > 1) {
+    const auto fine = std::ranges::stable_partition(
+        all, [](const auto& each) { return !trouble_text(each).empty(); });
+    if (fine.size() < all.size()) {
+      out.details = {out.verdict.sentence};
+      out.verdict = {fmt::format("{} of {} autoscalers cannot scale as they should.",
+                                 all.size() - fine.size(), all.size())};
+    }
+    Table table({{"HPA"}, {"REPLICAS", true}, {"DECIDING METRIC"}, {"STATE"}});
+    for (const hpa::Explanation& each : all) table.add(autoscaler_row(each));
+    out.add(std::move(table));
+    out.remarks = {"tightfit hpa explain NAME shows the calculation."};
+    out.begin_details();
+  }
+  for (const hpa::Explanation& each : all) add_calculation(each, all.size() == 1, out);
   return out;
 }
 
@@ -128,8 +179,14 @@ void add_hpa_diagnosis(const hpa::Explanation& explanation, Json& entry) {
 
 Answer hpa_explanation_report(const std::vector<hpa::Explanation>& explanations, hpa::Millis now,
                               const OutputStyle& style) {
-  if (!style.is_document()) return explanation_text(explanations, now);
-  Json document = make_document("HPAExplanation");
+  Answer out = style.is_document() ? Answer() : explanation_text(explanations, now);
+  if (std::ranges::any_of(explanations, &hpa::Explanation::is_from_status)) {
+    out.caveats = {
+        {CaveatKind::kAssumption,
+         "the input has no metrics, so this takes the averages in status.currentMetrics"}};
+  }
+  if (!style.is_document()) return out;
+  Json& document = out.document = make_document("HPAExplanation");
   document["autoscalers"] = Json::array();
   for (const hpa::Explanation& each : explanations) {
     document["autoscalers"].push_back(
@@ -157,7 +214,7 @@ Answer hpa_explanation_report(const std::vector<hpa::Explanation>& explanations,
                      {"decides", each.keda->decides}};
     if (!each.keda->message.empty()) entry["keda"]["message"] = each.keda->message;
   }
-  return Answer{.document = std::move(document)};
+  return out;
 }
 
 namespace {
@@ -293,6 +350,26 @@ Table totals_table(const std::vector<NamedReplay>& replays) {
   return table;
 }
 
+void tell_replays(const std::vector<NamedReplay>& replays, Answer& out) {
+  const NamedReplay& worst = *std::ranges::max_element(
+      replays, {}, [](const auto& each) { return each.result.totals.unmet_share; });
+  const ReplayTotals& totals = worst.result.totals;
+  out.verdict = {fmt::format(
+      "{} runs {} to {} replicas{}.", worst.autoscaler, totals.least, totals.most,
+      totals.unmet_share
+          ? ", and leaves " + share_text(totals.unmet_share, 1, false) + " of the demand unmet"
+          : "")};
+  if (replays.size() > 1 && totals.unmet_share) out.verdict.add("No other autoscaler leaves more.");
+  out.keeps_rows = replays.size() > 1;
+  if (totals.failed_syncs > 0)
+    out.why.push_back(fmt::format("{} of its {} syncs fail.", totals.failed_syncs, totals.syncs));
+  if (totals.limited > 0) {
+    out.why.push_back(fmt::format("Its bounds or policies hold it back for {} of the time.",
+                                  share_text(share_of_time(totals.limited, totals), 1, false)));
+  }
+  if (totals.unmet_share > 0.001) out.fixes = {{"tightfit hpa sweep tries other settings."}};
+}
+
 Table scalings_table(const std::vector<hpa::Scaling>& scalings, bool wide) {
   Table table({{"TIME"}, {"FROM", true}, {"TO", true}, {"CAUSE"}, {"METRIC"}});
   for (const hpa::Scaling& each : scalings) {
@@ -321,6 +398,7 @@ Answer replay_report(const std::vector<NamedReplay>& replays, const OutputStyle&
     return out;
   }
   if (style.format == OutputFormat::kCsv) return Answer::of(totals_csv(replays));
+  if (style.headers && !replays.empty()) tell_replays(replays, out);
   out.add(totals_table(replays));
   const bool all = style.format == OutputFormat::kWide;
   for (const NamedReplay& replay : replays) {
@@ -395,7 +473,7 @@ Answer document(const std::string& autoscaler, const hpa::MetricSpec& metric,
   Json json = make_document("HPASweep");
   json["autoscaler"] = autoscaler;
   const std::optional<hpa::SweepChoice> choice = hpa::choose_setting(rows);
-  json["advice"] = sweep_advice(metric, rows, choice);
+  json["advice"] = sweep_advice(metric, rows, choice).text();
   json["settings"] = Json::array();
   const auto axes = swept_axes(rows, metric);
   for (const std::size_t i : by_cost(rows)) {
@@ -462,8 +540,9 @@ Answer sweep_report(const std::string& autoscaler, const hpa::MetricSpec& metric
     table.add(std::move(cells));
   }
   if (csv || !style.headers) return Answer::of(std::move(table));
-  Answer out;
-  out.say(sweep_advice(metric, rows, choice));
+  const Statement advice = sweep_advice(metric, rows, choice);
+  Answer out{
+      .verdict = {advice.sentence}, .why = {advice.why}, .fixes = advice.fixes, .keeps_rows = true};
   out.add_section(std::move(table));
   return out;
 }

@@ -85,20 +85,22 @@ std::string why_chosen(const hpa::SweepRow& chosen, const hpa::SweepRow& current
 
 }  // namespace
 
-std::string sweep_advice(const hpa::MetricSpec& metric, const std::vector<hpa::SweepRow>& rows,
-                         const std::optional<hpa::SweepChoice>& choice) {
-  if (!choice) return why_no_choice(rows);
+Statement sweep_advice(const hpa::MetricSpec& metric, const std::vector<hpa::SweepRow>& rows,
+                       const std::optional<hpa::SweepChoice>& choice) {
+  if (!choice) return {why_no_choice(rows)};
   const hpa::SweepRow& chosen = rows[choice->chosen];
   const hpa::SweepRow& current = rows[choice->current];
   const auto name = [&](const hpa::SweepRow& row) {
     return changed_fields(metric, row.setting, current.setting);
   };
-  std::string text = fmt::format("{} {}. {}", chosen.current ? "Keep" : "Take", name(chosen),
-                                 why_chosen(chosen, current));
-  if (choice->safer && *choice->safer != choice->current) {
+  std::string text;
+  Statement told{fmt::format("{} {}.", chosen.current ? "Keep" : "Take", name(chosen)), false,
+                 why_chosen(chosen, current)};
+  if (choice->safer) {
     const hpa::SweepRow& row = rows[*choice->safer];
-    text += fmt::format(" With {}, only {} is unmet, but that takes {} replica hours.", name(row),
-                        unmet_percent(row), replica_hours_text(row));
+    told.fixes = {{fmt::format("It is safer with {}: {} is unmet, but that takes {} replica hours.",
+                               name(row), unmet_percent(row), replica_hours_text(row))}};
+    told.add(told.fixes.front().text);
   }
   if (choice->cheaper) {
     text += fmt::format(" Each clearly cheaper setting leaves at least {} unmet.",
@@ -119,7 +121,9 @@ std::string sweep_advice(const hpa::MetricSpec& metric, const std::vector<hpa::S
     text += fmt::format(" This assumes that pods serve no more of {} than the current target.",
                         metric.name);
   }
-  return text;
+  told.rest += text;
+  told.why = why_chosen(chosen, current) + text;
+  return told;
 }
 
 }  // namespace tightfit

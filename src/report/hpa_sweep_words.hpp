@@ -6,12 +6,13 @@
 #include <vector>
 
 #include "hpa/replay/sweep_choice.hpp"
+#include "report/render/statement.hpp"
 
 namespace tightfit {
 
 // Says which setting to take and why, or why none can be chosen. The targets are those of `metric`.
 // REQUIRES: `choice` is that of choose_setting() for these rows.
-std::string sweep_advice(const hpa::MetricSpec& metric, const std::vector<hpa::SweepRow>& rows,
-                         const std::optional<hpa::SweepChoice>& choice);
+Statement sweep_advice(const hpa::MetricSpec& metric, const std::vector<hpa::SweepRow>& rows,
+                       const std::optional<hpa::SweepChoice>& choice);
 
 }  // namespace tightfit

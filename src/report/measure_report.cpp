@@ -18,10 +18,16 @@ std::string tenths_text(std::int64_t tenths) {
 
 // Whether to show the row to people even if nothing changes in it.
 bool is_shown(const Measure& measure, const std::vector<MeasureColumn>& columns, std::size_t row) {
-  if (measure.id == MeasureId::kPodsPlaced) return false;
-  // A sentence gives the memory limits where they are a risk.
-  if (measure.id == MeasureId::kMemoryLimits) return false;
-  if (measure.name.starts_with("nodes") || measure.id == MeasureId::kPodsWaiting) return true;
+  using enum MeasureId;
+  // Sentences give the risks among these. The others decide nothing.
+  for (const MeasureId each :
+       {kPodsPlaced, kPodsMoved, kNodesEmpty, kLargestPod, kMemoryLimits, kDownIfNodeFails,
+        kDownIfZoneFails, kQuorumsOnOneNode, kQuorumsInOneZone, kLongestWaitSeconds}) {
+    if (measure.id == each) return false;
+  }
+  if (measure.id == kStranded && (measure.resource() == kCpu || is_in_bytes(measure.resource())))
+    return false;
+  if (measure.name.starts_with("nodes") || measure.id == kPodsWaiting) return true;
   return std::any_of(columns.begin(), columns.end(), [&](const MeasureColumn& column) {
     return column.values[row] != 0 || (!column.highest.empty() && column.highest[row] != 0);
   });
@@ -117,12 +123,15 @@ void add_measures(const std::vector<Measure>& measures, const std::vector<Measur
           cells.emplace_back(Cell{"", is_worse ? CellStyle::kBad : CellStyle::kPlain}).text;
       cell = text(column.values[i]);
       if (column.lowest.empty() || column.lowest[i] == column.highest[i]) continue;
+      // The ranges of several configurations would not fit beside one another.
+      if (format == OutputFormat::kTable && columns.size() > 2 &&
+          (measure.unit != MeasureUnit::kCount || (columns.size() > 4 && !is_harm(measure))))
+        continue;
       cell += " (" + text(column.lowest[i]) + "-" + text(column.highest[i]) + ")";
     }
     table.add(std::move(cells));
   }
   out.add(std::move(table));
-  if (!note.empty()) out.put("\n");
   out.say(note);
 }
 

@@ -81,6 +81,10 @@ class MapWriter {
     for (std::size_t i = 0; i < NodeFill::kBands; ++i) {
       legend += legend_item(fmt::format("f{}", i), "M.5 .5h9v9h-9z", band_name(i));
     }
+    if (std::ranges::any_of(map_.nodes, [](const NodeFill& each) { return each.gpus > 0; })) {
+      legend += legend_item("gpu", "M.5 3h9v4h-9z", "GPUs in use") +
+                legend_item("free", "M.5 3h9v4h-9z", "free GPUs");
+    }
     if (has_gone_) legend += legend_item("gone", "M1 1l8 8m0 -8l-8 8", map_.gone);
     return fmt::format("<ul class=legend>{}</ul>\n<div class=figures>\n{}</div>\n", legend, out_);
   }
@@ -129,6 +133,15 @@ class MapWriter {
     std::string caption = fmt::format("{} used, {} empty", used, std::ssize(present) - used);
     if (gone > 0) caption += fmt::format(", {} {}", gone, map_.gone);
     caption += added > 0 ? fmt::format(". New nodes: {}.", added) : ".";
+    std::int64_t free = 0;
+    std::int64_t whole = 0;
+    for (const NodeFill& each : present) {
+      free = saturating_add(free, each.gpus - each.used_gpus);
+      whole += each.gpus > 0 && each.used_gpus == 0 ? 1 : 0;
+    }
+    if (free > 0) {
+      caption += fmt::format(" Free GPUs: {}. Nodes with all GPUs free: {}.", free, whole);
+    }
     if (!picture.remark.empty()) caption += " " + picture.remark;
     out_ += fmt::format("<figure><figcaption>{}: {}</figcaption>\n", element("b", picture.name),
                         xml_text(caption));
@@ -150,6 +163,7 @@ class MapWriter {
     const std::size_t rows = (pool.nodes.size() + row - 1) / row;
     std::array<std::string, NodeFill::kBands> paths;
     std::string crosses;
+    std::string gpus;
     std::size_t present = 0;
     for (std::size_t i = 0; i < pool.nodes.size(); ++i) {
       const std::size_t x = i % row * step;
@@ -160,6 +174,11 @@ class MapWriter {
         paths[band] += fmt::format("M{0}{2} {1}{2}h{3}v{3}h-{3}z", x, y, band == 0 ? ".5" : "",
                                    band == 0 ? size - 1 : size);
         ++present;
+        if (fill->gpus == 0) continue;
+        gpus += fmt::format(
+            R"(<path class=free d="M{0}.5 {1}.5h{2}v{3}h-{2}z"/><path class=gpu d="M{0}.5 {1}.5h{4}v{3}h-{4}z"/>)",
+            x, y + size - size / 3 - 1, size - 1, size / 3,
+            saturated(Int128{fill->used_gpus} * (size - 1) / fill->gpus));
       } else if (is_of_today(pool.nodes[i])) {
         const std::size_t inset = size / 5;
         crosses +=
@@ -179,7 +198,7 @@ class MapWriter {
       if (!paths[i].empty()) out_ += fmt::format("<path class=f{} d=\"{}\"/>", i, paths[i]);
     }
     if (!crosses.empty()) out_ += fmt::format("<path class=gone d=\"{}\"/>", crosses);
-    out_ += "</svg>\n";
+    out_ += gpus + "</svg>\n";
   }
 
   // Draws how many nodes are how full.
@@ -214,11 +233,17 @@ class MapWriter {
 
 }  // namespace
 
-NodeMap::NodeMap(const Scene& scene, const std::vector<NodeFill>& now) {
-  for (schedule::NodeId id = 0; id < scene.node_count(); ++id) {
-    nodes.push_back({scene.node(id).name, &scene.node(id)});
+void NodeMap::add(std::string name, const std::vector<NodeFill>& fill, std::string caption) {
+  // Runs reuse the names of added nodes, also for another instance type or zone.
+  std::map<std::pair<std::string, const SnapshotNode*>, std::size_t> places;
+  for (std::size_t i = 0; i < nodes.size(); ++i) places[{nodes[i].name, nodes[i].source}] = i;
+  pictures.push_back({std::move(name), {}, std::move(caption)});
+  for (const NodeFill& node : fill) {
+    const auto [place, is_new] = places.try_emplace({node.name, node.source}, nodes.size());
+    if (is_new) nodes.push_back(node);
+    pictures.back().fill.resize(nodes.size());
+    pictures.back().fill[place->second] = node;
   }
-  pictures.push_back({"Now", {now.begin(), now.end()}});
 }
 
 void add_node_map(const NodeMap& map, Answer& out) {

@@ -20,15 +20,10 @@ struct MapPicture {
 };
 
 struct NodeMap {
-  struct Node {
-    std::string name;
-    const SnapshotNode* source = nullptr;  // It has the labels.
-  };
+  // Adds a picture of the nodes that exist. The first one is of the cluster as it is.
+  void add(std::string name, const std::vector<NodeFill>& fill, std::string caption = "");
 
-  // Takes the scene's nodes, and their fill as the first picture.
-  NodeMap(const Scene& scene, const std::vector<NodeFill>& now);
-
-  std::vector<Node> nodes;  // Added nodes follow those of the scene.
+  std::vector<NodeFill> nodes;  // as they first appear
   std::vector<MapPicture> pictures;
   bool by_zone = false;          // Otherwise the nodes are grouped by their instance type.
   std::string gone = "removed";  // This word says what happened to a node that is missing.

@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <cstdint>
 #include <map>
@@ -78,7 +80,11 @@ class NodeTable {
     }
     for (const std::string& resource : resources_) {
       const ResourceUse& amounts = use_of(use, resource);
-      const auto text = [&](std::int64_t amount) { return amount_text(resource, amount, format); };
+      const auto text = [&](std::int64_t amount) {
+        return resource == kCpu && format == OutputFormat::kTable
+                   ? in_units(resource, amount)
+                   : amount_text(resource, amount, format);
+      };
       const auto with_shares = [&](std::int64_t amount, std::int64_t thousandths) {
         return thousandths == 0 ? text(amount)
                                 : device_share_text(in_thousandths(amount, thousandths));
@@ -215,6 +221,15 @@ Answer node_report(const Snapshot& snapshot, std::vector<NodeUse> uses,
   out.add(table.take());
   const std::string left_out = resources.left_out_text(format);
   out.put((pools ? "" : names.legend()) + left_out + (left_out.empty() ? "" : "\n"));
+  for (const FreeGpus& each : listing.gpus) {
+    out.say(fmt::format(
+        "Of {} free, {} can use {}. No node has more than {} free.{}",
+        spelled_amount(each.resource, each.free),
+        each.has_pending ? "the Pending pods" : "pods like today's", each.usable, each.most_on_node,
+        each.usable == each.free
+            ? ""
+            : " The rest are scattered, or lack cpu or memory. tightfit suggest tries packing."));
+  }
   return out;
 }
 
@@ -265,8 +280,8 @@ std::string bound_text(const Capacity& capacity, const Caveats& caveats) {
 
 // "57 more of shop/web-7f fit; then cpu runs out.", or "12 more pods fit, one of each in turn: a,
 // b; then b lacks nvidia.com/gpu."
-std::string count_sentence(const Capacity& capacity, const std::vector<std::string>& shapes,
-                           const Caveats& caveats) {
+Statement count_sentence(const Capacity& capacity, const std::vector<std::string>& shapes,
+                         const Caveats& caveats) {
   const bool several = shapes.size() > 1;
   std::string text = bound_text(capacity, caveats);
   text += capacity.pods == 0 ? "No" : std::to_string(capacity.pods);
@@ -275,21 +290,21 @@ std::string count_sentence(const Capacity& capacity, const std::vector<std::stri
   for (std::size_t i = 0; several && i < shapes.size(); ++i) {
     text += (i == 0 ? ", one of each in turn: " : ", ") + shapes[i];
   }
-  if (capacity.short_of.empty()) return text + ".";
+  if (capacity.short_of.empty()) return {text + "."};
   const std::string resource =
       capacity.short_of == kPods ? "the number of pods on a node" : capacity.short_of;
-  if (!several && capacity.pods == 0) return with_clause(text, "it lacks " + resource).text();
+  if (!several && capacity.pods == 0) return with_clause(text, "it lacks " + resource);
   const std::string end =
       several ? shapes[capacity.stopper] + " lacks " + resource
               : resource + (capacity.short_of == kPods ? " is at its limit" : " runs out");
-  return with_clause(text, "then " + end, "; ").text();
+  return with_clause(text, "then " + end, "; ");
 }
 
 std::string stop_sentence(const Capacity& capacity, const std::vector<std::string>& shapes) {
   if (!capacity.complete) return "The search stopped there.";
   const std::string next = "The next " + (shapes.size() == 1 ? "one" : shapes[capacity.stopper]);
   if (capacity.creation) {
-    return next + " would not be created: " + capacity.message + ". " + capacity.creation->change;
+    return next + " would not be created: " + capacity.message + ".";
   }
   if (capacity.rejected) return next + " has spec.nodeName, and " + capacity.message + ".";
   return (shapes.size() == 1
@@ -359,8 +374,15 @@ Answer capacity_report(const SnapshotCluster& cluster, const Capacity& capacity,
     table.add(std::move(cells));
   }
 
-  out.say(count_sentence(capacity, listing.shapes, listing.caveats));
-  out.say(stop_sentence(capacity, listing.shapes));
+  out.verdict = count_sentence(capacity, listing.shapes, listing.caveats);
+  out.keeps_rows = true;
+  const DecidingCause& cause = capacity.cause;
+  if (!cause.clause.empty()) out.why = {"For the next pod, " + cause.clause + "."};
+  (out.why.empty() ? out.why : out.remarks).push_back(stop_sentence(capacity, listing.shapes));
+  out.fixes = {{capacity.creation  ? capacity.creation->change
+                : cause.lacks_room ? "For more copies, add such nodes or lower the requests."
+                                   : cause.change,
+                true}};
   out.add_section(std::move(table));
   if (!pools) out.put(names.legend());
   if (shown < rows.size()) {

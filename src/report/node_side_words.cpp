@@ -5,20 +5,22 @@
 
 namespace tightfit {
 
-std::string pod_state_text(const SnapshotPod& pod) {
+Statement pod_state_text(const std::string& subject, const SnapshotPod& pod) {
   const std::string& reason = pod.status_reason;
-  const std::string why = reason.empty() ? "" : " (" + reason + ")";
+  const std::string end = reason.empty() ? "." : " (" + reason + ").";
   if (reason.starts_with("OutOf") || reason == "UnexpectedAdmissionError") {
-    return fmt::format(" has failed{}. The kubelet of {} has rejected it.", why, pod.node_name);
+    return {subject + " has failed" + end, false,
+            fmt::format("The kubelet of {} has rejected it.", pod.node_name)};
   }
-  if (pod.pod.status.phase == PodPhase::kFailed) return " has failed" + why + ".";
-  if (pod.state == PodState::kTerminal) return " has finished.";
+  if (pod.pod.status.phase == PodPhase::kFailed) return {subject + " has failed" + end};
+  if (pod.state == PodState::kTerminal) return {subject + " has finished."};
   const bool has_started = pod.pod.status.phase != PodPhase::kPending;
-  if (has_started && reason.empty()) return " is on " + pod.node_name + ".";
-  return fmt::format(
-      " {}{}. It is on {}, so it waits for the kubelet and not for a scheduler. Its events say why "
-      "(kubectl describe pod).",
-      has_started ? "has a container that does not run" : "has not started", why, pod.node_name);
+  if (has_started && reason.empty()) return {subject + " is on " + pod.node_name + "."};
+  return {subject + (has_started ? " has a container that does not run" : " has not started") + end,
+          false,
+          fmt::format("It is on {}, so it waits for the kubelet and not for a scheduler. Its "
+                      "events say why (kubectl describe pod).",
+                      pod.node_name)};
 }
 
 std::vector<std::string> offer_sentences(const PodAnswer& answer) {

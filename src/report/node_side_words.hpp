@@ -6,11 +6,12 @@
 #include <vector>
 
 #include "explain/pod_answer.hpp"
+#include "report/render/statement.hpp"
 
 namespace tightfit {
 
-// Returns what follows the name of a pod that has a node or has ended, up to the last full stop.
-std::string pod_state_text(const SnapshotPod& pod);
+// Returns the state of a pod that has a node or has ended.
+Statement pod_state_text(const std::string& subject, const SnapshotPod& pod);
 
 // Returns a few sentences about PodAnswer::offers.
 std::vector<std::string> offer_sentences(const PodAnswer& answer);

@@ -17,43 +17,25 @@
 namespace tightfit {
 namespace {
 
-// What refuses the nodes that need the fewest changes, or else most nodes.
-std::string refusal_cause(const PodAnswer& answer) {
-  if (const auto& refused = answer.placement.account.refused_pod) return reasons_text(*refused);
-  if (answer.hidden.fixes.empty()) {
-    return answer.refused.empty() ? "no node takes it"
-                                  : short_reasons_text(answer.refused.front().refusal);
-  }
-  std::vector<std::string> reasons;
-  for (const schedule::Refusal& each : answer.hidden.fixes.front().refusals) {
-    reasons.push_back(short_reasons_text(each));
-  }
-  return listed_names(reasons);
-}
-
 std::string unplaced_cause(const PodAnswer& answer) {
   if (answer.departure) return "waits for pods that are being deleted";
   if (answer.victims) return "has to preempt other pods";
   if (std::holds_alternative<OutdatedPod>(answer.workload_cause)) {
     return "differs from its StatefulSet's template";
   }
-  if (!answer.hidden.missing_labels.empty()) {
-    const schedule::Label& label = answer.hidden.missing_labels.front();
-    return fmt::format("no node has the label {}={}", label.key, label.value);
-  }
-  if (!answer.oversize) return refusal_cause(answer);
-  return answer.oversize->largest == 0
-             ? "no node has any " + answer.oversize->resource
-             : fmt::format("requests more {} than any node has", answer.oversize->resource);
+  if (!answer.cause.clause.empty()) return answer.cause.clause;
+  if (const auto& refused = answer.placement.account.refused_pod) return reasons_text(*refused);
+  return answer.refused.empty() ? "no node takes it"
+                                : short_reasons_text(answer.refused.front().refusal);
 }
 
-// In few words and without amounts, so that pods with the same trouble share a row.
 std::string pending_cause(const PodAnswer& answer) {
   const SnapshotPod& pod = *answer.placement.pod;
   if (answer.creation) {
     return fmt::format("{} {} keeps it from being created", answer.creation->kind,
                        answer.creation->name);
   }
+  if (pod.state == PodState::kBound) return "its ReadWriteOnce volume is in use on another node";
   if (pod.gated) return "schedulingGates " + listed_names(pod.gates);
   if (answer.idle && answer.idle->pod != nullptr && !answer.idle->is_ready) {
     return fmt::format("the scheduler {} is not Ready", pod.scheduler_name);
@@ -79,7 +61,7 @@ std::string pending_headline(const std::vector<const SnapshotPod*>& pods,
   std::size_t fitting = 0;
   for (const PendingGroup& group : groups) fitting += group.fits ? group.pods : 0;
   const bool all_exist = std::ranges::all_of(
-      pods, [](const SnapshotPod* pod) { return pod->state == PodState::kPending; });
+      pods, [](const SnapshotPod* pod) { return pod->state != PodState::kTemplate; });
   return fmt::format("{} {}.{}", pods.size(),
                      all_exist ? "pods are Pending" : "pods and new workloads have no node",
                      fitting == 0 ? ""
@@ -90,16 +72,15 @@ std::string pending_headline(const std::vector<const SnapshotPod*>& pods,
 }  // namespace
 
 Answer pending_report(SnapshotCluster& cluster, const std::vector<const SnapshotPod*>& pods,
-                      const Configuration& configuration, const OutputStyle& style) {
+                      const Configuration& configuration) {
   TIGHTFIT_REQUIRE(!pods.empty());
-  constexpr std::size_t kCausesInTable = 10;
   Answer out;
   std::vector<PendingGroup> groups;
   const auto add = [&](const PodAnswer& answer, std::size_t replicas) {
     const SnapshotPod& pod = *answer.placement.pod;
     const bool fits = answer.placement.placed() && !answer.creation && !pod.gated && !answer.idle &&
                       !answer.unserved && answer.rejection.empty() &&
-                      unconsidered_reason(answer).empty();
+                      unconsidered_reason(answer).empty() && pod.state != PodState::kBound;
     const std::string cause = pending_cause(answer);
     auto group = std::ranges::find(groups, cause, &PendingGroup::cause);
     if (group == groups.end()) group = groups.insert(group, {cause, &pod, 0, fits});
@@ -116,21 +97,17 @@ Answer pending_report(SnapshotCluster& cluster, const std::vector<const Snapshot
     return std::pair(group.fits, SIZE_MAX - group.pods);
   });
 
-  out.say(pending_headline(pods, groups));
+  out.verdict = {pending_headline(pods, groups)};
   Table table({{"PODS", true}, {"CAUSE"}, {"FOR EXAMPLE"}});
   for (const PendingGroup& group : groups) {
     table.add({{std::to_string(group.pods)}, {group.cause}, {pod_title(*group.example)}});
   }
-  const std::size_t more =
-      table.keep_first(style.format == OutputFormat::kWide ? 0 : kCausesInTable);
-  out.add_section(std::move(table));
-  if (more > 0) out.put(fmt::format("{} more with -o wide.\n", more));
+  out.add(std::move(table));
   if (left_out > 0) {
     out.say(fmt::format("{} of the pods were not examined. Select them with -n or -l.", left_out));
   }
-  out.put("\nFor the details and what to change, name a pod:\n");
-  out.put(visible_text("tightfit explain " + shell_word(pod_title(*groups.front().example))) +
-          "\n");
+  out.fixes = {{"For the details and what to change, name a pod:", false,
+                "tightfit explain " + shell_word(pod_title(*groups.front().example))}};
   return out;
 }
 

@@ -12,6 +12,6 @@ namespace tightfit {
 // The pods without a node, grouped by cause, for kTable and kWide.
 // REQUIRES: there is at least one pod, and the cluster was made for placing these.
 Answer pending_report(SnapshotCluster& cluster, const std::vector<const SnapshotPod*>& pods,
-                      const Configuration& configuration, const OutputStyle& style);
+                      const Configuration& configuration);
 
 }  // namespace tightfit

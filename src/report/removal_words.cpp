@@ -126,7 +126,10 @@ std::string CauseWords::text() const {
 }
 
 Breakdown resource_breakdown(const std::string& resource, std::int64_t whole) {
-  return {{}, whole, [resource](std::int64_t amount) { return amount_text(resource, amount); }};
+  return {{},
+          whole,
+          [resource](std::int64_t amount) { return in_units(resource, amount); },
+          unit_of(resource, whole)};
 }
 
 CauseWords budget_words(const BudgetCause& cause) {
@@ -174,13 +177,11 @@ CauseWords threshold_words(const ThresholdCause& cause) {
 std::string free_room_text(const FreeRoom& room) {
   if (room.nodes.empty() || room.resource == kPods) return "";
   const FreeRoom::OnNode& best = room.nodes.front();
-  const std::string requested = amount_text(room.resource, room.requested);
   if (!room.stranded.empty()) {
-    return fmt::format("{} has enough {} free, but only {} of the {} {} that the pod requests.",
-                       best.name, room.stranded, amount_text(room.resource, best.free), requested,
-                       room.resource);
+    return fmt::format("{} has enough {} free, but only {}.", best.name, room.stranded,
+                       part_of_amount(room.resource, best.free, room.requested));
   }
-  const std::string start = fmt::format("The pod requests {} {}", room.resource, requested);
+  const std::string start = "The pod requests " + spelled_amount(room.resource, room.requested);
   if (best.free == 0) return start + ", and none is free on the nodes that suit it.";
   Breakdown free = resource_breakdown(room.resource, 0);
   for (const FreeRoom::OnNode& node : room.nodes) free.parts.push_back({node.name, node.free});
@@ -210,9 +211,9 @@ CauseWords no_place_words(const FreeRoom& room) {
   }
   // The node's next pod may be stuck then, so this promises no more than a place for this one.
   return {free_room_text(room),
-          fmt::format("To place this pod, free {} more {} on {}, or lower its request.",
-                      amount_text(room.resource, room.requested - large_enough->free),
-                      room.resource, large_enough->name)};
+          fmt::format("To place this pod, free {} more on {}, or lower its request.",
+                      spelled_amount(room.resource, room.requested - large_enough->free),
+                      large_enough->name)};
 }
 
 CauseWords blocker_words(const Blocker& blocker) {

@@ -19,16 +19,6 @@
 namespace tightfit {
 namespace {
 
-// How many of `all` blockers or workloads the format shows.
-std::size_t blockers_shown(std::size_t all, const OutputStyle& style) {
-  constexpr std::size_t kInTable = 10;
-  return style.format == OutputFormat::kTable ? std::min(kInTable, all) : all;
-}
-
-std::string more_with_wide(std::size_t more) {
-  return more == 0 ? "" : fmt::format("{} more with -o wide.\n", more);
-}
-
 std::string blocker_text(const Blocker& blocker) {
   return blocker.pod == nullptr ? blocker.message : pod_title(*blocker.pod) + " " + blocker.message;
 }
@@ -89,89 +79,65 @@ Json replacement_json(const NodeReplacement& replacement) {
            replacement.saving ? Json::parse(money_text(monthly(*replacement.saving))) : Json()}};
 }
 
-// "" unless Karpenter replaces the node.
-std::string replacement_headline(const NodeAnswer& answer, const Prices& prices) {
-  const std::string& node = answer.node->name;
-  if (answer.drifts && !answer.blockers.empty()) {
-    return fmt::format("Karpenter will replace {}, because its NodeClaim has drifted.", node);
-  }
-  if (!answer.replacement) return "";
-  const std::optional<Money> saving = answer.replacement->saving;
-  return fmt::format(
-      "Karpenter can replace {} by a cheaper node of the type {}.{}", node,
-      type_text(*answer.replacement),
-      saving ? fmt::format(" That saves {} a month.", money_text(monthly(*saving), prices.currency))
-             : "");
-}
-
-std::string node_headline(const NodeAnswer& answer, const Prices& prices) {
-  if (const std::string replaces = replacement_headline(answer, prices); !replaces.empty()) {
-    return fmt::format("{} {}: {}", replaces,
-                       answer.replacement ? "It cannot remove the node without a new one"
-                                          : "Consolidation would keep the node",
-                       blocker_groups(answer.blockers).front().text());
-  }
+Statement node_headline(const NodeAnswer& answer, const Prices& prices) {
   const std::string_view who = answer.autoscaler->name;
   const std::string& node = answer.node->name;
-  if (answer.being_deleted && answer.blockers.empty()) return node + " is being deleted.";
-  if (!answer.blockers.empty()) {
-    const std::string blocker = blocker_groups(answer.blockers).front().text();
-    if (!answer.being_deleted) {
-      return with_reason(fmt::format("{} keeps {}", who, node), blocker).text();
-    }
-    const std::string whole = fmt::format("{} is being deleted, but {}", node, blocker);
-    return is_short(whole) ? whole : fmt::format("{} is being deleted. But {}", node, blocker);
+  if (answer.blockers.empty()) {
+    if (answer.being_deleted) return {node + " is being deleted."};
+    std::string pods = fmt::format("its {} pods fit on other nodes", answer.moves.size());
+    if (answer.moves.size() == 1) pods = "its pod fits on another node";
+    if (answer.moves.empty()) pods = "no pod has to move";
+    return {fmt::format("{} can remove {}: nothing blocks it, and {}.", who, node, pods)};
   }
-  std::string pods = fmt::format("its {} pods fit on other nodes", answer.moves.size());
-  if (answer.moves.size() == 1) pods = "its pod fits on another node";
-  if (answer.moves.empty()) pods = "no pod has to move";
-  return fmt::format("{} can remove {}: nothing blocks it, and {}.", who, node, pods);
+  const std::string blocker = blocker_groups(answer.blockers).front().text();
+  const Statement stays{(answer.replacement ? "It cannot remove the node without a new one: "
+                                            : "Consolidation would keep the node: ") +
+                        blocker};
+  if (answer.drifts) {
+    return Statement{
+               fmt::format("Karpenter will replace {}, because its NodeClaim has drifted.", node)} +
+           stays;
+  }
+  if (answer.replacement) {
+    Statement told{fmt::format("Karpenter can replace {} by a cheaper node of the type {}.", node,
+                               type_text(*answer.replacement))};
+    if (const std::optional<Money> saving = answer.replacement->saving) {
+      told.add(
+          fmt::format("That saves {} a month.", money_text(monthly(*saving), prices.currency)));
+    }
+    return told + stays;
+  }
+  if (!answer.being_deleted) return with_reason(fmt::format("{} keeps {}", who, node), blocker);
+  const std::string whole = fmt::format("{} is being deleted, but {}", node, blocker);
+  return is_short(whole) ? Statement{whole}
+                         : Statement{node + " is being deleted.", false, "But " + blocker};
 }
 
 Answer node_answer_text(const NodeAnswer& answer, const NodeAutoscaling& autoscaling,
-                        const Prices& prices, const OutputStyle& style) {
+                        const Prices& prices) {
   const std::vector<BlockerGroup> blockers = blocker_groups(answer.blockers);
-  Answer out;
-  out.say(node_headline(answer, prices));
-  if (!blockers.empty() && !answer.replacement && !answer.drifts) {
-    const CauseWords words = blocker_words(*blockers.front().first);
-    out.say(words.cause);
-    out.say(words.change);
+  Answer out{.verdict = node_headline(answer, prices), .remarks = answer.remarks};
+  for (std::size_t i = answer.replacement || answer.drifts ? 1 : 0; i < blockers.size(); ++i) {
+    const CauseWords words = blocker_words(*blockers[i].first);
+    out.why.push_back(i == 0 ? words.cause
+                             : CauseWords{"Also: " + blockers[i].text(), words.cause}.text());
+    out.fixes.push_back({words.change, true});
   }
-  if (blockers.empty() && !answer.being_deleted) {
-    out.say(std::string(answer.autoscaler->waiting));
+  if (blockers.size() > 1) {
+    out.verdict.add(
+        fmt::format("It has {} blockers, and each one is enough to keep it.", blockers.size()));
   }
-  for (const std::string& remark : answer.remarks) out.say(remark);
-  if (!answer.competition.empty()) {
-    out.put("\n");
-    out.say("Other nodes can go, too. If they are tried first, it waits or stays:");
-    const std::vector<BlockerGroup> rivalries = blocker_groups(answer.competition);
-    const std::size_t told = blockers_shown(rivalries.size(), style);
-    for (std::size_t i = 0; i < told; ++i) out.say(rivalries[i].text(), "- ");
-    out.put(more_with_wide(rivalries.size() - told));
+  if (blockers.empty() && !answer.being_deleted) out.why.emplace_back(answer.autoscaler->waiting);
+  std::string lead = "Other nodes can go, too. If they are tried first, it waits or stays: ";
+  for (const BlockerGroup& each : blocker_groups(answer.competition)) {
+    out.why.push_back(std::exchange(lead, "Likewise: ") + each.text());
   }
-  if (blockers.size() > 1) out.put("\nAlso:\n");
-  const std::size_t shown = blockers_shown(blockers.size(), style);
-  std::set<std::string> advised;
-  for (std::size_t i = 1; i < shown; ++i) {
-    CauseWords words = blocker_words(*blockers[i].first);
-    // The advice about a budget is long, and often the same for several pods.
-    if (std::holds_alternative<BudgetCause>(blockers[i].first->cause) &&
-        !advised.insert(words.change).second) {
-      words.change.clear();
-    }
-    const std::string more = words.text();
-    out.say(blockers[i].text() + (more.empty() ? "" : " ") + more, "- ");
-  }
-  out.put(more_with_wide(blockers.size() - shown));
-  if (style.format == OutputFormat::kWide && !answer.moves.empty()) {
-    Table table({{"POD"}, {"FITS ON"}});
-    for (const auto& [pod, node] : answer.moves) table.add({{pod_title(*pod)}, {node->name}});
-    out.add_section(std::move(table));
-  }
+  out.begin_details();
+  Table table({{"POD"}, {"FITS ON"}});
+  for (const auto& [pod, node] : answer.moves) table.add({{pod_title(*pod)}, {node->name}});
+  out.add_section(std::move(table));
   if (!answer.utilization) return out;
-  out.put("\n");
-  out.say(fmt::format(
+  out.remarks.push_back(fmt::format(
       "Utilization: {:.4g}% of {}, threshold {:.4g}%. Rules: cluster-autoscaler 1.{}{}.",
       answer.utilization->share * 100, answer.utilization->resource, answer.threshold * 100,
       std::max(autoscaling.minor_version, kOldestAutoscaler),
@@ -184,7 +150,7 @@ Json node_answer_json(const NodeAnswer& answer, const NodeAutoscaling& autoscali
   Json json = make_document("NodeExplanation");
   json["certain"] = true;
   json["caveats"] = caveat_sentences(answer.caveats);
-  json["answer"] = node_headline(answer, prices);
+  json["answer"] = node_headline(answer, prices).text();
   json["node"] = answer.node->name;
   json["autoscaler"] = lower_case(answer.autoscaler->name);
   json["flagsFrom"] =
@@ -280,8 +246,7 @@ std::string oversized_clause(const ScaleDownAnswer& answer, bool as_spot) {
       counted(std::ssize(names), "oversized node"), listed_names(names, kNamedNodes));
 }
 
-void add_workloads(std::vector<BlockingWorkload> workloads, const Prices& prices,
-                   const OutputStyle& style, Answer& out) {
+void add_workloads(std::vector<BlockingWorkload> workloads, const Prices& prices, Answer& out) {
   std::stable_sort(workloads.begin(), workloads.end(),
                    [&](const BlockingWorkload& a, const BlockingWorkload& b) {
                      return monthly_price_of(a.nodes, prices).value_or(0) >
@@ -296,9 +261,7 @@ void add_workloads(std::vector<BlockingWorkload> workloads, const Prices& prices
                {"A MONTH", true, false, true},
                {"RULE"},
                {"FOR EXAMPLE", false, true}});
-  const std::size_t shown = blockers_shown(workloads.size(), style);
-  for (std::size_t i = 0; i < shown; ++i) {
-    const BlockingWorkload& workload = workloads[i];
+  for (const BlockingWorkload& workload : workloads) {
     const std::optional<Money> price = monthly_price_of(workload.nodes, prices);
     table.add({{workload.name},
                {std::to_string(workload.nodes.size())},
@@ -309,7 +272,6 @@ void add_workloads(std::vector<BlockingWorkload> workloads, const Prices& prices
   }
   const BlockingWorkload& first = workloads.front();
   out.add_section(std::move(table));
-  out.put(more_with_wide(workloads.size() - shown));
   if (overlap) out.say("A node counts for each workload that blocks it. ALONE: no other one does.");
   out.say(fmt::format("For example, {}. For what to change, run:", blocker_text(first.example)));
   out.put(visible_text("tightfit explain " + shell_word("node/" + first.nodes.front()->name)) +
@@ -320,7 +282,7 @@ void add_workloads(std::vector<BlockingWorkload> workloads, const Prices& prices
 
 Answer node_answer_report(const NodeAnswer& answer, const NodeAutoscaling& autoscaling,
                           const Prices& prices, const OutputStyle& style) {
-  if (style.is_text()) return node_answer_text(answer, autoscaling, prices, style);
+  if (style.is_text()) return node_answer_text(answer, autoscaling, prices);
   if (style.is_document()) return Answer{.document = node_answer_json(answer, autoscaling, prices)};
   if (style.format == OutputFormat::kCsv) {
     Table table({{"NODE"}, {"RULE"}, {"POD"}, {"MESSAGE"}, {"CHANGE"}});
@@ -395,6 +357,7 @@ void add_scale_down(const ScaleDownAnswer& answer, const Prices& prices, const O
     summary += fmt::format(" Workloads block {} more{}.", answer.blocked.size(),
                            price_remark(answer.blocked, prices));
   }
+  if (style.format == OutputFormat::kTable) out.remarks.push_back(summary);
   std::vector<std::string> others;
   others.reserve(answer.others.size());
   for (const auto& [rule, nodes] : answer.others) {
@@ -408,8 +371,10 @@ void add_scale_down(const ScaleDownAnswer& answer, const Prices& prices, const O
   // They are about this section, and not about what can be drained.
   add_caveats(out.caveats, answer.caveats, 0);
   out.say(summary);
-  for (const std::string& each : replacement_sentences(answer, &prices)) out.say(each);
-  out.say(overlap_sentence(answer));
+  for (const std::string& each : replacement_sentences(answer, &prices)) {
+    out.remarks.push_back(each);
+  }
+  out.remarks.push_back(overlap_sentence(answer));
   if (answer.at_higher_threshold) {
     out.say(fmt::format("--scale-down-utilization-threshold={} instead of {} would free {}{}.",
                         kHigherThreshold, answer.threshold, counted(std::ssize(freed), "more node"),
@@ -419,7 +384,7 @@ void add_scale_down(const ScaleDownAnswer& answer, const Prices& prices, const O
     }
   }
   if (!answer.workloads.empty()) {
-    add_workloads(answer.workloads, prices, style, out);
+    add_workloads(answer.workloads, prices, out);
   } else if (!others.empty()) {
     out.say("For why a node stays, run: tightfit explain node/NAME");
   }
@@ -492,13 +457,8 @@ Json limits_json(const std::vector<ExceededLimit>& limits) {
 void add_limits(const std::vector<ExceededLimit>& limits, const OutputStyle& style, Answer& out) {
   if (limits.empty()) return;
   if (style.is_document()) out.document["exceededLimits"] = limits_json(limits);
-  if (!style.is_text()) return;
-  std::string text = "No new node comes for it.";
-  for (const ExceededLimit& limit : limits) text.append(" ").append(limit_text(limit));
-  const auto is_paragraph = [](const Block& block) {
-    return std::holds_alternative<Paragraph>(block);
-  };
-  out.blocks.insert(std::ranges::find_if_not(out.blocks, is_paragraph), Paragraph{std::move(text)});
+  out.why.insert(out.why.begin(), "No new node comes for it.");
+  for (const ExceededLimit& each : limits) out.why.front() += " " + limit_text(each);
 }
 
 }  // namespace tightfit

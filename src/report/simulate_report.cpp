@@ -111,13 +111,23 @@ Answer simulation_text(const StudyView& study) {
   add_detail(study, 0, "", std::move(placed), out);
   if (has_placed) out.put(names.legend());
   add_preempted(study, 0, out);
-  add_waiting(study, 0, out);
+  const std::vector<PendingCause>& causes = study.outcomes.front()->causes;
+  tell_causes(causes, "",
+              std::ranges::none_of(
+                  scene.pods(), [](const ScenePod& pod) { return is_to_be_created(*pod.source); }),
+              out);
+  if (const auto lost = study.comparison.configurations.front().highest(
+          study.measurer.place(MeasureId::kPodsLost))) {
+    out.risks = {counted(lost, "running pod") + " would have no node."};
+  }
+  out.keeps_rows = study.listing.has_all_rows;
+  if (!out.keeps_rows && study.measurer.prices().empty()) out.begin_details();
   out.put("\n");
   add_compared_measures(study, price_note(study.measurer, study.comparison), out);
+  if (!out.keeps_rows) out.begin_details();
+  add_waiting(study, 0, out);
   out.add_section(fill_table(study.fill_now, study.outcomes.front()->fill));
-  const std::string ties = ties_text(study.outcomes.front()->ties);
-  if (!ties.empty()) out.put("\n");
-  out.say(ties);
+  out.details.push_back(ties_text(study.outcomes.front()->ties));
   return out;
 }
 
@@ -169,17 +179,17 @@ std::vector<WaitGroup> wait_groups(const Timeline& timeline) {
 }
 
 // "From 7 to 12 of 12 nodes would be used within 20h. 3 pods would wait for one, up to 5m."
-std::string headline(const Measurer& measurer, const Timeline& timeline,
-                     const MeasureColumn& column) {
+Statement headline(const Measurer& measurer, const Timeline& timeline,
+                   const MeasureColumn& column) {
   const std::size_t used = measurer.place(MeasureId::kNodesUsed);
   const std::int64_t span = timeline.steps.back().time - timeline.steps.front().time;
   const std::string most = std::to_string(column.highest[used]);
-  std::string text = (column.lowest[used] == column.highest[used]
-                          ? most
-                          : "From " + std::to_string(column.lowest[used]) + " to " + most) +
-                     " of " +
-                     counted(static_cast<std::int64_t>(measurer.scene().node_count()), "node") +
-                     " would be used within " + hpa::span_text(span) + ".";
+  const std::string first =
+      (column.lowest[used] == column.highest[used]
+           ? most
+           : "From " + std::to_string(column.lowest[used]) + " to " + most) +
+      " of " + counted(static_cast<std::int64_t>(measurer.scene().node_count()), "node") +
+      " would be used within " + hpa::span_text(span) + ".";
 
   std::int64_t longest = 0;
   std::int64_t waiting = 0;
@@ -187,17 +197,15 @@ std::string headline(const Measurer& measurer, const Timeline& timeline,
     waiting += wait.pods;
     longest = std::max(longest, wait.to - wait.from);
   }
-  if (timeline.waits.empty()) {
-    text += " No pod would have to wait for a node.";
-  } else {
-    text += " " + counted(waiting, "pod") + " would wait for a node, for up to " +
-            hpa::span_text(longest) + ".";
-  }
+  std::string text = timeline.waits.empty()
+                         ? "No pod would have to wait for a node."
+                         : counted(waiting, "pod") + " would wait for a node, for up to " +
+                               hpa::span_text(longest) + ".";
   if (timeline.preempted > 0) {
     text += " " + counted(static_cast<std::int64_t>(timeline.preempted), "pod") +
             " would be preempted.";
   }
-  return text;
+  return {first, false, text};
 }
 
 Table waits_table(const Timeline& timeline) {
@@ -284,13 +292,13 @@ Answer timeline_report(const Measurer& measurer, const Timeline& timeline,
   if (style.format == OutputFormat::kSvg) return Answer::of(timeline_figure(measurer, timeline));
   if (style.format == OutputFormat::kName) return {};
   const MeasureColumn column = summary(measurer, timeline.steps);
-  Answer out;
-  out.say(headline(measurer, timeline, column));
-  out.put("\n");
-  out.add(timeline_figure(measurer, timeline));
+  Answer out{.verdict = headline(measurer, timeline, column)};
   out.add_section(waits_table(timeline));
   out.put("\n");
   add_measures(measurer.measures(), {column}, style.format, price_note(measurer, {}), out);
+  if (!timeline.waits.empty()) out.begin_details();
+  out.put("\n");
+  out.add(timeline_figure(measurer, timeline));
   return out;
 }
 

@@ -63,41 +63,38 @@ std::size_t best_alternative(const StudyView& study) {
                                   all.begin());
 }
 
-Statement main_verdict(const StudyView& study) {
-  return comparison_verdict(study.measurer, study.comparison, best_alternative(study));
-}
-
-std::vector<std::string> further_verdicts(const StudyView& study) {
+Answer compared_placements(const StudyView& study) {
+  Answer out{.keeps_rows = true};
   const std::size_t best = best_alternative(study);
-  std::vector<std::string> paragraphs;
+  tell_comparison(study.measurer, study.comparison, best, out);
   for (std::size_t i = 1; i < study.outcomes.size(); ++i) {
-    if (i == best) continue;
-    paragraphs.push_back(comparison_verdict(study.measurer, study.comparison, i).text());
+    if (i != best) tell_comparison(study.measurer, study.comparison, i, out);
   }
-  paragraphs.emplace_back(kNotAForecast);
-  return paragraphs;
+  tell_causes(study.outcomes[best]->causes,
+              "With " + study.comparison.configurations[best].name + ", ", false, out);
+  out.remarks.insert(out.remarks.begin(), kNotAForecast);
+  out.fixes = {{"Before you decide, make a forecast with --rollouts 3 or --duration 7d."}};
+  return out;
 }
 
 Answer placement_page(const StudyView& study) {
-  const Scene& scene = study.measurer.scene();
   const std::vector<ComparedConfiguration>& all = study.comparison.configurations;
-  Answer out;
+  Answer out = study.listing.compares ? compared_placements(study) : Answer();
   PageParts& page = out.page;
   page.facts = fmt::format("{} and {} to place", counted(std::ssize(study.fill_now), "node"),
                            counted(static_cast<std::int64_t>(study.pods), "pod"));
-  page.assumptions = {
+  out.assumptions = {
       fmt::format("Pods are placed by the rules of {}.", semantics_name(study.listing.semantics))};
   if (study.listing.compares) {
-    out.verdict = main_verdict(study);
     page.title = compared_names(study.comparison) + ": all pods placed again";
-    page.lead = further_verdicts(study);
   } else {
     out.verdict = simulation_verdict(study.measurer, study.comparison);
     page.title = "Where the pods would go";
   }
-  NodeMap map(scene, study.fill_now);
+  NodeMap map;
+  map.add("Now", study.fill_now);
   if (const std::size_t orders = all.front().runs.size(); orders > 1) {
-    page.assumptions.push_back(
+    out.assumptions.push_back(
         fmt::format("The figures are the medians of {} runs, with their range in brackets. In each "
                     "run, the pods arrive in another order.",
                     orders));
@@ -113,9 +110,7 @@ Answer placement_page(const StudyView& study) {
     add_waiting(study, i, out);
     add_preempted(study, i, out);
     const Outcomes& then = *study.outcomes[i];
-    map.pictures.push_back({study.listing.compares ? all[i].name : "Then",
-                            {then.fill.begin(), then.fill.end()},
-                            ties_text(then.ties)});
+    map.add(study.listing.compares ? all[i].name : "Then", then.fill, ties_text(then.ties));
   }
   add_node_map(map, out);
   return out;
@@ -197,10 +192,9 @@ void add_detail(const StudyView& study, std::size_t configuration, const std::st
   } else {
     out.put("\n" + (has_others ? visible_text(name) + ":\n" : ""));
   }
-  const std::size_t more = table.keep_first(is_page ? kMostPageRows : study.listing.top);
+  const std::size_t more = table.keep_first(is_page ? kMostPageRows : 0);
   out.add(std::move(table));
-  const char* flag = is_page || study.listing.compares ? "-o wide" : "--all";
-  if (more > 0) out.put(fmt::format("{} more rows with {}.\n", more, flag));
+  if (more > 0) out.put(fmt::format("{} more rows with -o wide.\n", more));
 }
 
 void add_preempted(const StudyView& study, std::size_t configuration, Answer& out) {
@@ -210,6 +204,25 @@ void add_preempted(const StudyView& study, std::size_t configuration, Answer& ou
     table.add({{each.pod}, {names.shown(each.node)}, {each.by}});
   }
   add_detail(study, configuration, "Preempted pods", std::move(table), out);
+}
+
+void tell_causes(const std::vector<PendingCause>& causes, const std::string& start,
+                 bool asks_about_old, Answer& out) {
+  std::int64_t old = 0;
+  for (const PendingCause& each : causes) {
+    old += each.is_old && !asks_about_old ? each.pods : 0;
+    if (each.is_old && !asks_about_old) continue;
+    const std::string others = each.workloads.size() > 2 ? "others" : each.workloads.back();
+    out.why.push_back(with_capital(fmt::format(
+        "{}{} of {}{} waits: {}.", start,
+        each.pods == 1 ? "a pod" : fmt::format("each of {} pods", each.pods),
+        each.workloads.front(), each.workloads.size() > 1 ? " and " + others : "", each.clause)));
+    out.fixes.push_back(each.lacks_room ? ProposedFix{kFindNodes} : ProposedFix{each.change, true});
+  }
+  if (old == 0) return;
+  out.remarks.push_back(
+      fmt::format("{} {} Pending already, and still {}. tightfit explain says why.",
+                  counted(old, "pod"), old == 1 ? "is" : "are", old == 1 ? "waits" : "wait"));
 }
 
 void add_waiting(const StudyView& study, std::size_t configuration, Answer& out) {
@@ -255,10 +268,9 @@ Answer placement_report(const Measurer& measurer, const Comparison& comparison,
   }
   if (!style.is_text()) return study_rows(study);
   if (!listing.compares) return simulation_text(study);
-  out.verdict = main_verdict(study);
-  for (const std::string& each : further_verdicts(study)) out.say(each);
-  out.put("\n");
+  out = compared_placements(study);
   add_compared_measures(study, price_note(measurer, comparison), out);
+  out.begin_details();
   for (std::size_t i = 0; i < outcomes.size(); ++i) add_waiting(study, i, out);
   return out;
 }

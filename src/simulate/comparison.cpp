@@ -103,8 +103,8 @@ Comparison compare(const Measurer& measurer, const std::vector<Configuration>& c
   const std::vector<std::int64_t> baseline = measurer.measure(nodes_now(scene));
   const std::size_t waiting = measurer.place(MeasureId::kPodsWaiting);
   const auto run = [&](std::size_t place, std::size_t number) {
-    SimulationRun result =
-        run_simulation(scene, configurations[place], options.seed + number, options.progress);
+    SimulationRun result = run_simulation(scene, configurations[place], options.seed + number,
+                                          options.progress, number == 0);
     std::vector<std::int64_t> values = measurer.measure(result.nodes);
     own[place][number] =
         own_waiting(measurer, result, first.size() > 1, values[waiting], baseline[waiting]);

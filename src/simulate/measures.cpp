@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "base/text.hpp"
+#include "explain/device_offers.hpp"
 
 namespace tightfit {
 
@@ -194,15 +195,31 @@ std::vector<NodeFill> Measurer::fill(const std::vector<NodeId>& nodes) const {
   const std::vector<std::vector<std::int64_t>> amounts = requested(nodes);
   std::vector<NodeFill> all;
   for (NodeId node = 0; node < in_use.size(); ++node) {
-    NodeFill& fill = all.emplace_back();
-    fill.used = in_use[node];
-    for (std::size_t i = 0; i < fill.percent.size(); ++i) {
-      const std::int64_t capacity = scene_.cluster().allocatable(node, resources_[i]);
-      if (capacity <= 0) continue;
-      fill.percent[i] = saturated(Int128{amounts[i][node]} * 100 / capacity);
-    }
+    all.push_back(node_fill(scene_.cluster(), node, scene_.node(node), in_use[node], [&](auto id) {
+      const auto found = std::ranges::find(resources_, id);
+      return found != resources_.end() ? amounts[found - resources_.begin()][node] : 0;
+    }));
   }
   return all;
+}
+
+NodeFill node_fill(const schedule::Cluster& cluster, NodeId node, const SnapshotNode& source,
+                   bool used, const std::function<Int128(schedule::ResourceId)>& requested) {
+  NodeFill fill{.used = used, .name = std::string(cluster.node_name(node)), .source = &source};
+  for (const schedule::ResourceId id : {schedule::kMilliCpu, schedule::kMemory}) {
+    const std::int64_t capacity = cluster.allocatable(node, id);
+    if (capacity > 0) fill.percent[id] = saturated(requested(id) * 100 / capacity);
+  }
+  const auto& scalars = source.allocatable.scalars;
+  const auto gpu = std::ranges::find_if(
+      scalars, [](const auto& each) { return each.amount > 0 && form_of_gpu(each.name); });
+  if (gpu == scalars.end()) return fill;
+  fill.gpus = gpu->amount;
+  for (schedule::ResourceId id = 0; id < cluster.facts().resource_count(); ++id) {
+    if (cluster.facts().resource_name(id) == gpu->name)
+      fill.used_gpus = std::min(fill.gpus, saturated(requested(id)));
+  }
+  return fill;
 }
 
 std::array<std::int64_t, NodeFill::kBands> histogram(const std::vector<NodeFill>& nodes) {

@@ -5,6 +5,7 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <limits>
 #include <map>
 #include <optional>
@@ -105,6 +106,10 @@ struct NodeFill {
   bool used = false;
   // Percent of its cpu and of its memory that pods request.
   std::array<std::int64_t, 2> percent = {};
+  std::int64_t gpus = 0;  // allocatable
+  std::int64_t used_gpus = 0;
+  std::string name{};
+  const SnapshotNode* source = nullptr;  // For an added node, this is the template of its group.
 
   // Nodes that are not used, then five groups by the larger percentage.
   static constexpr std::size_t kBands = 6;
@@ -113,6 +118,11 @@ struct NodeFill {
     return used ? std::min(kBands - 1, fullest * (kBands - 1) / 100 + 1) : 0;
   }
 };
+
+// Returns the fill of a node whose pods request these amounts, by resource. Thread-safe.
+NodeFill node_fill(const schedule::Cluster& cluster, schedule::NodeId node,
+                   const SnapshotNode& source, bool used,
+                   const std::function<Int128(schedule::ResourceId)>& requested);
 
 // How many nodes each band has.
 std::array<std::int64_t, NodeFill::kBands> histogram(const std::vector<NodeFill>& nodes);

@@ -68,10 +68,24 @@ class Reasons {
   std::map<std::uint32_t, std::vector<std::pair<const ScenePod*, std::size_t>>> known_;
 };
 
+std::vector<PendingCause> causes_of(const Scene& scene, schedule::Cluster& cluster,
+                                    const Configuration& configuration,
+                                    const std::vector<Refused>& refused) {
+  PendingCauses causes(cluster, configuration);
+  for (const Refused& each : refused) {
+    for (const std::size_t place : each.pods) {
+      const SnapshotPod& pod = *scene.pods()[place].source;
+      causes.add(*scene.pods()[place].asked, workload_title(workload_name(pod)), each.message,
+                 pod.state == PodState::kPending);
+    }
+  }
+  return causes.take();
+}
+
 }  // namespace
 
 SimulationRun run_simulation(const Scene& scene, const Configuration& configuration,
-                             std::uint64_t seed, Progress* progress) {
+                             std::uint64_t seed, Progress* progress, bool finds_causes) {
   schedule::Cluster cluster = scene.cluster();
   schedule::Schedulers schedulers(cluster, configuration.profiles, {0, seed});
   schedule::PodRun run(schedulers, scene.pods().size());
@@ -128,6 +142,7 @@ SimulationRun run_simulation(const Scene& scene, const Configuration& configurat
     reasons.add(place, "no profile for schedulerName " + scene.pods()[place].asked->scheduler_name);
   }
   result.refused = reasons.take();
+  if (finds_causes) result.causes = causes_of(scene, cluster, configuration, result.refused);
   for (const schedule::PreemptedPod& preempted : run.preempted()) {
     result.preempted.push_back({places[preempted.pod], places[preempted.by], preempted.node});
   }
@@ -194,7 +209,7 @@ Outcomes outcomes_of(const Measurer& measurer, const SimulationRun& run, bool li
   const auto name = [&](schedule::NodeId node) {
     return node == schedule::kNoNode ? "" : scene.node(node).name;
   };
-  Outcomes all{{}, {}, {}, measurer.fill(run.nodes), tie_width(run)};
+  Outcomes all{{}, {}, {}, measurer.fill(run.nodes), tie_width(run), run.causes};
   std::vector<std::string_view> reasons(run.nodes.size());
   for (const Refused& refused : run.refused) {
     all.waiting.push_back({refused.message, std::ssize(refused.pods), title(refused.pods.front())});

@@ -12,6 +12,7 @@
 #include "base/status.hpp"
 #include "cluster/configuration.hpp"
 #include "cluster/scene.hpp"
+#include "explain/deciding_cause.hpp"
 #include "explain/not_considered.hpp"
 #include "simulate/measures.hpp"
 
@@ -41,6 +42,7 @@ struct SimulationRun {
   std::vector<Preempted> preempted;  // in the order in which they are removed
   // Pods whose schedulerName has no profile. Running ones stay where they are.
   std::size_t others = 0;
+  std::vector<PendingCause> causes;  // only if they were asked for
 };
 
 // How much of a placement is chance: kube-scheduler may take any of the nodes that share the
@@ -95,6 +97,7 @@ struct Outcomes {
   std::vector<PreemptionOutcome> preempted;
   std::vector<NodeFill> fill;
   TieWidth ties;
+  std::vector<PendingCause> causes{};
 };
 // Leaves `pods` empty unless `lists_pods`.
 Outcomes outcomes_of(const Measurer& measurer, const SimulationRun& run, bool lists_pods);
@@ -107,6 +110,7 @@ inline bool is_asked(const Scene& scene, const SimulationRun& run, std::size_t p
 // With `seed` 0 the pods are placed in the order of the scene. Any other number shuffles them
 // first; the same seed gives the same result. Progress counts pods.
 SimulationRun run_simulation(const Scene& scene, const Configuration& configuration,
-                             std::uint64_t seed, Progress* progress = nullptr);
+                             std::uint64_t seed, Progress* progress = nullptr,
+                             bool finds_causes = false);
 
 }  // namespace tightfit

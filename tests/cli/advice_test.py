@@ -163,8 +163,8 @@ class EveryChange(InputCase):
             "--prices",
             str(SHOP / "prices.csv"),
         ).stdout
-        self.assertLessEqual(text.count("\n"), 40)
-        self.assertRegex(text, r"(?s)threshold 0\.7 [^\n]*\(does harm\).*Risks of .*tightfit-suggestion")
+        self.assertLessEqual(text.split("\nRisk ")[0].count("\n"), 30)
+        self.assertRegex(text, r"(?s)tightfit-suggestion.*threshold 0\.7 [^\n]*\(does harm\).*\nRisk ")
         steps, undo = (self.folder / "tightfit-suggestion/steps.md").read_text().split("\n## ")[3:5]
         self.assertLess(steps.index("helm install"), steps.index("the flag --scale-down-utilization-threshold=0.7"))
         self.assertLess(undo.index("threshold=0.5"), undo.index("unroute.sh"))

@@ -47,7 +47,7 @@ def clusters():
     placed = [pod(f"p{i}", f"n{i % 1000}", {f"k{i % 50}": "v"}) for i in range(2000)]
     yield ("10,000 affinity terms of the pod",
            [*nodes, *placed, pod("asked", affinity={"podAntiAffinity": {required: terms}})],
-           "fits nowhere: 0/1000 nodes are available: 1000 node(s) didn't match pod anti-affinity rules.")
+           "kube-scheduler: 0/1000 nodes are available: 1000 node(s) didn't match pod anti-affinity rules.")
     others = [pod(f"p{i}", f"n{i}", affinity={"podAntiAffinity": {required: terms[i * 10:i * 10 + 10]}}) for i in range(1000)]
     yield ("10,000 affinity terms of others",
            [*nodes, *others, pod("asked", labels={f"k{i}": "v" for i in range(10000)})],

@@ -225,7 +225,7 @@ class Advice(unittest.TestCase):
             text = said([gpu, node("w-2", {"pool": "batch"}), pod("p", nodeSelector=selector)], "explain", "p")
             self.assertRegex(
                 text,
-                r"What to change: - For gpu-1, all of these: Tolerate the taint dedicated.* Correct pooll?=gpuu? to"
+                r"Fix For gpu-1, all of these: Tolerate the taint dedicated.* Correct pooll?=gpuu? to"
                 r" pool=gpu in the pod's nodeSelector",
             )
             self.assertNotRegex(text, "label a node")
@@ -242,13 +242,8 @@ class Advice(unittest.TestCase):
         }]
         items = [self.PLANE, self.CORDONED, node("w-2"), waiting]
         text = said(items, "explain", "p", "--assume-complete")
-        self.assertIn("unschedulable. No node has the label storage=fast. Its status", text)
-        self.assertTrue(
-            text.endswith(
-                "What to change: - For w-2: Change the pod's nodeSelector, or label a node with storage=fast."
-            ),
-            text,
-        )
+        self.assertIn("fits nowhere: no node has the label storage=fast.", text)
+        self.assertIn("Fix For w-2: Change the pod's nodeSelector, or label a node with storage=fast. (not", text)
         self.assertNotIn("no longer", text)
         self.assertEqual(
             [each["node"] for each in document(items, "explain", "p")["causes"] if each["change"]], ["w-2"]
@@ -261,7 +256,7 @@ class Advice(unittest.TestCase):
             node("w-2"),
             pod("p", affinity={"nodeAffinity": {REQUIRED: in_zone("north")}}),
         ]
-        self.assertIn("On every node: node(s) didn't match Pod's node affinity", said(items, "explain", "p"))
+        self.assertIn("its node affinity rules out every node", said(items, "explain", "p"))
         self.assertEqual(self.fixes(*items), [(["w-2"], ["Change"])])
         self.assertEqual(
             self.fixes(self.PLANE, self.CORDONED, node("w-2"), pod("p", cpu="20")), [(["w-2"], ["Request"])]

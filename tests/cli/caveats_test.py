@@ -46,7 +46,8 @@ class Places(unittest.TestCase):
         items = cluster("v1.33.5")
         for command in "nodes", "explain web-1", "explain node/b", "compare default pack-nodes":
             text = run(items, *command.split()).stdout
-            self.assertRegex(text, r"\n\nnote: rules of Kubernetes 1.34; the cluster runs 1.33 \(by its kubelet\)\n\Z")
+            note = r"note: rules of Kubernetes 1.34; the cluster runs 1.33 \(by its kubelet\)"
+            self.assertRegex(text, rf"\n\n{note}\n(-o wide adds .*\n)?\Z")
             self.assertEqual((text.count("1.33"), "Not sure" in text), (1, "node/" in command), text)
         answer = document(items, "explain", "web-1")
         self.assertEqual((answer["certain"], answer["input"]["unsupportedRelease"]), (True, "1.33"))
@@ -140,8 +141,8 @@ class Noise(unittest.TestCase):
         text = said(items, "explain", "node/b")
         self.assertRegex(
             text,
-            "10 pods of team/replicaset/worker-5c8d7 has the hostPath volume logs.*pod template.*team/zz has no"
-            " controller",
+            "10 pods of team/replicaset/worker-5c8d7 has the hostPath volume logs.*team/zz has no"
+            " controller.*pod template",
         )
         self.assertEqual(text.count("hostPath"), 1)
         self.assertEqual(len(document(items, "explain", "node/b")["blockers"]), 11)

@@ -87,7 +87,8 @@ class StatefulSets(unittest.TestCase):
     def test_a_pending_pod_of_the_old_template_has_to_be_deleted(self):
         items = [*map(node, "abc"), member("db-0", "a"), member("db-1", "b"), member("db-2", cpu="40")]
         text = update(items, workload("db", 3, "StatefulSet", cpu="2"))
-        self.assertIn("stalls at 0 of 3 pods. Reason: it waits for pod db-2, which is Pending with the old template. "
+        self.assertIn("stalls at 0 of 3 pods. Why team/statefulset/db stalls: "
+                      "it waits for pod db-2, which is Pending with the old template. Fix "
                       "Delete pod db-2 after applying, and it finishes.", text)
         self.assertNotIn("--add-nodes", text)
         self.assertIn("Deleting that pod is not enough: 0/3 nodes are available: 3 Insufficient memory.",
@@ -316,7 +317,7 @@ class SharedVolumes(unittest.TestCase):
             self.assertEqual(outcome(items, "--remove-nodes=a")["highest"]["podsLost"], 0)
 
     def test_another_workload_holds_it_in_an_update(self):
-        self.assertIn("stalls at 0 of 1 pod. Reason: the volume of claim data is ReadWriteOnce",
+        self.assertIn("at 0 of 1 pod. Why team/statefulset/app stalls: the volume of claim data is ReadWriteOnce",
                       update(self.cluster(), workload("app", 1, "StatefulSet", cpu="2", volumes=DATA)))
 
 
@@ -333,7 +334,8 @@ class NextRollout(unittest.TestCase):
         self.assertEqual(drained(self.api()), {name: (False, ["RolloutStalls"]) for name in "abcd"})
         self.assertEqual(len(listed(self.api("def"))), 2)
         self.assertIn(
-            "d the next rollout would stall: team/deployment/api: 0/4 nodes are available", said(self.api(), "drain")
+            "d the next rollout would stall: team/deployment/api: 0/4 nodes are available",
+            said(self.api(), "drain", "-owide"),
         )
         self.assertIn("With maxUnavailable: 1 it needs no spare room.", json.dumps(document(self.api(), "drain")))
 

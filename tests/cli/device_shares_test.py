@@ -124,7 +124,7 @@ class Shares(unittest.TestCase):
             (total["requested"], total["free"]), ({"value": 2, "quantity": "1250m"}, {"value": 2, "quantity": "2750m"})
         )
         self.assertRegex(
-            said(items, "simulate", "--assume-complete"), f"{RESOURCE} requested on used nodes 31.2% 37.5%"
+            said(items, "simulate", "--assume-complete", "-owide"), f"{RESOURCE} requested on used nodes 31.2% 37.5%"
         )
 
     def test_a_share_of_nothing_is_a_device_in_use(self):

@@ -100,7 +100,7 @@ class Explain(unittest.TestCase):
         self.assertEqual(causes(items), {"a": "8 match, 7 are in use by team/train-0 and 6 more, 2 are needed",
                                          "b": f"no device of class {GPU}"})
         self.assertIn(
-            "fits nowhere: 0/3 nodes are available: 3 cannot allocate all claims.", said(items, "explain", "new-1")
+            "kube-scheduler: 0/3 nodes are available: 3 cannot allocate all claims.", said(items, "explain", "new-1")
         )
 
     def test_other_causes(self):
@@ -190,7 +190,7 @@ class ManyPods(unittest.TestCase):
         answer = said(
             items, "simulate", "--pods", "more", more=json.dumps(workload("job", 5, cpu="100m", **WITH_TEMPLATE))
         )
-        self.assertRegex(answer, r"^3 of 6 .*cannot allocate all claims")
+        self.assertRegex(answer, r"^3 of 6 .*no node has the devices free that it claims")
 
     def test_drain(self):
         others = [pod("web-1", "b"), pod("web-2", "c")]

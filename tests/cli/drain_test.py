@@ -362,7 +362,8 @@ class PendingPods(unittest.TestCase):
 
 class Compare(unittest.TestCase):
     def headline(self, items):
-        return " ".join(run(items, "compare", "default", "pack-nodes", "--price", "1").stdout.split("\n\n")[0].split())
+        parts = run(items, "compare", "default", "pack-nodes", "--price", "1").stdout.split("\n\n")
+        return " ".join(" ".join(part for part in parts if "nodes used" not in part).split())
 
     def test_says_what_a_saving_rests_on(self):
         items = [node("a"), node("b"), pod("x", "a", 0.5)]

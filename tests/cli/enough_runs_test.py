@@ -27,7 +27,7 @@ class EnoughRuns(unittest.TestCase):
     def test_the_same_harm_in_three_runs_is_enough(self):
         self.assertEqual(runs(FULL), 3)
         self.assertIn(
-            "--runs 101 may give wider ranges", " ".join(said(FULL, "simulate", "--remove-nodes", "a").split())
+            "--runs 101 may give wider ranges", said(FULL, "simulate", "--remove-nodes", "a", "-owide")
         )
         self.assertEqual(said(FULL, *PACK), said(FULL, *PACK, "--orders", "3"))
 

@@ -200,7 +200,7 @@ class Commands(unittest.TestCase):
                 pod("scratch", name, owner="", cpu="100m"),
                 pod("web-1", "other", cpu="2500m"),
             ]
-            lines = [line for line in run(items, "drain").stdout.splitlines() if line.startswith("tightfit ")]
+            lines = [line for line in run(items, "drain", "-owide").stdout.splitlines() if line.startswith("tightfit ")]
             words = subprocess.run(
                 ["sh", "-c", "printf '%s\\n' " + lines[0]], capture_output=True, text=True, check=True
             ).stdout

@@ -104,8 +104,8 @@ class Updates(unittest.TestCase):
         new = json.dumps(manifest("web", 5, cpu="2500m"))
         self.assertRegex(
             said(items, "simulate", "--pods", "new", new=new),
-            "^The update of team/deployment/web stalls at 3 of 5 pods: 0/3 nodes are available: 3 Insufficient cpu."
-            " --add-nodes auto",
+            "^The update of team/deployment/web stalls at 3 of 5 pods. Why .* no node has 2.5 cores free."
+            " Fix --add-nodes auto",
         )
         self.assertEqual(
             run(items, "simulate", "--pods", "new", "--fail-on", "rolloutsStalled > 0", new=new).returncode, 1
@@ -162,7 +162,7 @@ class Updates(unittest.TestCase):
         )
         self.assertIn(
             "as if something else",
-            said(items, "simulate", "--pods", "new", new=json.dumps(manifest("api", 1, image="app:1"))),
+            said(items, "simulate", "--pods", "new", "-owide", new=json.dumps(manifest("api", 1, image="app:1"))),
         )
 
     def test_a_gate_also_holds_for_changes_that_do_not_show(self):

@@ -121,10 +121,10 @@ class Usage(Case):
         self.check(
             items,
             "",
-            r"Over 3 pods, cpu adds up to 3600m of 3: web-2 \(1400m\), web-1 \(1200m\) and web-0 \(1\)\. 100 % is a"
+            r"Over 3 pods, cpu adds up to 3.6 of 3 cores: web-2 \(1.4\), web-1 \(1.2\) and web-0 \(1\)\. 100 % is a"
             r" pod's request \(1\), not its limit \(2\)",
         )
-        self.assertIn("3600m of 6", self.explain(items, "--basis", "Limit"))
+        self.assertIn("3.6 of 6", self.explain(items, "--basis", "Limit"))
         pods = document(items, "hpa", "explain")["autoscalers"][0]["winnerPods"]
         self.assertEqual(pods[2], {"name": "web-2", "usageMilli": 1400, "baseMilli": 1000, "limitMilli": 2000})
 
@@ -147,7 +147,7 @@ class Usage(Case):
     def test_memory_without_load(self):
         scaler = autoscaler(resource("memory", 90), resource(), maxReplicas=3)
         self.check([scaler, *web("10m", "10m", "10m", memory="1308Mi")], "MemoryHoldsReplicas",
-                   r"127 %.*request \(1Gi\).*remove spec.metrics\[0\]: the other metrics ask for 1.*with 1454Mi")
+                   r"127 %.*remove spec.metrics\[0\]: the other metrics ask for 1.*with 1454Mi.*request \(1Gi\)")
         self.assertIn(
             "memory: 89 %",
             self.explain([scaler, *web("10m", "10m", "10m", memory="1308Mi", more={"memory": "1454Mi"})]),
@@ -202,7 +202,7 @@ class Usage(Case):
             "external": {"metric": {"name": "queue"}, "target": {"type": "Value", "value": "10"}},
         }
         self.check(
-            [autoscaler(value), *web("", ""), queue(30)], "ValueMultiplies", "asks for 6.*AverageValue.*asks for 3"
+            [autoscaler(value), *web("", ""), queue(30)], "ValueMultiplies", "ask for 6.*AverageValue.*asks for 3"
         )
 
     def test_a_window(self):
@@ -235,8 +235,8 @@ class Failures(Case):
         self.check(
             [autoscaler(QUEUE, resource(), failure=self.NO_VALUE), *web("20m", "20m")],
             "NoSuchValue ScaleDownBlocked",
-            r"web: stays at 2: nothing scales down while external metric queue fails.*cpu: 2 %.*its status.*remove"
-            r" spec.metrics\[0\]",
+            r"web: stays at 2: nothing scales down while external metric queue fails.*remove"
+            r" spec.metrics\[0\].*cpu: 2 %.*its status",
         )
 
     def test_values_that_were_not_saved_get_no_remedy(self):
@@ -316,7 +316,7 @@ class Sweep(unittest.TestCase):
         self.assertEqual(self.best(20, "--target", "70"), ["70"])
         self.assertRegex(
             self.ask(said, 20, "sweep"),
-            r"Take averageUtilization: [7-9]0 for cpu\. It needs [\d.]+ replica hours \(now",
+            r"Take averageUtilization: [7-9]0 for cpu\. Why It needs [\d.]+ replica hours \(now.* It is safer with",
         )
 
     def test_a_cheap_target_that_leaves_demand_unmet_is_not_best(self):

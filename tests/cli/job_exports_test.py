@@ -174,7 +174,7 @@ class Exports(unittest.TestCase):
         }.items():
             with self.subTest(slurm):
                 self.assertEqual(
-                    outcome(f"{heading}7|2026-11-30T05:01:00|01:00:00|{slurm}\n"),
+                    outcome(f"{heading}7|2026-11-30T05:01:00|01:00:00|{slurm}\n8|Unknown|00:00:00|1|1G|1|0|\n"),
                     outcome(f"name,start,duration,cpu,memory,gpu,count\n7,2026-11-30T05:01:00,1h,{plain}\n"),
                 )
 

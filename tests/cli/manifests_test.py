@@ -216,7 +216,7 @@ class HelmAndKustomize(Case):
                 thing("v1", "Pod", "check", spec=web()["spec"]["template"]["spec"]), annotations={"helm.sh/hook": hook}
             )
             del hooked["spec"]["affinity"]
-            answer = self.apply([workload("cart", 2), hooked])
+            answer = self.apply([workload("cart", 2), hooked], "-owide")
             self.assertIn("before the rest is applied, if they can start: check." if runs else "All 2 pods", answer)
             self.assertEqual("note: skipped Pod team/check" in answer, not runs)
 

@@ -169,8 +169,8 @@ class Compare(unittest.TestCase):
             files = {"pack": PACK, "part": json.dumps(part)}
             self.assertIsNone(document(items, *merge, **files)["configurations"][1]["runs"][1]["quorumsOnOneNode"])
             self.assertRegex(
-                said(items, *merge, "--fail-on", "podsLost > 0", **files),
-                "are not judged.* on one node 0 unknown unknown",
+                said(items, *merge, "--fail-on", "podsLost > 0", "-owide", **files),
+                "(?=.*are not judged).* on one node 0 unknown unknown",
             )
             done = run(items, *merge, "--fail-on", "quorumsOnOneNode > 5", **files)
             self.assertEqual(done.returncode, 1)

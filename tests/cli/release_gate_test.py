@@ -41,7 +41,7 @@ class Gate(Case):
     def test_names_the_new_workload_that_stalls_in_an_upgrade(self):
         for kind in "Deployment", "StatefulSet", "DaemonSet":
             answer = self.apply([workload("web", cpu="2"), workload("cart", kind=kind, cpu="9")], *GATE, status=1)
-            self.assertRegex(answer, f"STALLED REASON team/{kind.lower()}/cart .*Insufficient cpu")
+            self.assertRegex(answer, f"^The rollout of team/{kind.lower()}/cart stalls.* has 9 cores")
 
     def test_a_job_counts_unless_it_is_suspended(self):
         cron = thing(
@@ -226,7 +226,7 @@ class RolloutAntiAffinity(Case):
         rule = {"antiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": {}}}
         for strategy in {"blueGreen": {"activeService": "web", **rule}}, {"canary": {"maxUnavailable": 0, **rule}}:
             answer = self.apply([self.rollout(strategy)], *GATE, status=1, items=self.cluster("ab"))
-            self.assertRegex(answer, "stalls at 0 of 2 pods.*anti-affinity.*antiAffinity in spec.strategy")
+            self.assertRegex(answer, "stalls at 0 of 2 pods.*podAntiAffinity.*antiAffinity in spec.strategy")
             self.apply([self.rollout(strategy)], *GATE, "--assume-complete", items=self.cluster("abc"))
             self.apply([self.rollout(strategy)], *GATE, "--assume-complete", items=[node("a")])
             self.apply([meta(self.rollout(strategy), name="renamed")], *GATE, items=self.cluster("ab"))

@@ -77,7 +77,7 @@ class Requests(Releases):
         self.check([node("a"), pinned, pod("next-1", cpu="901m")], fits, True, False)
         self.check([node("a"), pinned, pod("next-1", cpu="900m")], fits, True, True)
         items = of_release([node("a"), pinned], 38)
-        self.assertRegex(said(items, "requests", "pinned-1"), r"uses cpu 3100m.* devices added \(spec\) 3 ")
+        self.assertRegex(said(items, "requests", "pinned-1"), r"uses cpu 3.1,.* devices added \(spec\) 3 ")
         on_node = document(items, "requests", "pinned-1")["items"][0]["onNode"]["requested"]
         self.assertEqual(on_node["candidates"][0]["extraNodeAllocatableResources"]["cpu"]["value"], 3000)
 

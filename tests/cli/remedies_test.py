@@ -50,8 +50,8 @@ class Threshold(unittest.TestCase):
         cause, change = self.words(*pods)
         self.assertEqual(
             cause,
-            "The requests for cpu are 2400m of 4: team/w1-1 (1200m), team/w3-1 (500m), team/w4-1 (400m) and 2 more"
-            " (300m).",
+            "The requests for cpu are 2.4 of 4 cores: team/w1-1 (1.2), team/w3-1 (0.5), team/w4-1 (0.4) and 2 more"
+            " (0.3).",
         )
         self.assertIn("Raise --scale-down-utilization-threshold to 0.61,", change)
         self.assertTrue(self.goes("scale-down-utilization-threshold=0.61", *pods))
@@ -90,7 +90,8 @@ class Budgets(unittest.TestCase):
             holds = json.loads(run(each, "drain", "a", "--force", "-o", "json").stdout)["nodes"][0]["holds"]
             self.assertEqual((holds[0]["cause"], holds[0]["change"]), (found["cause"], found["change"]))
         text = f"{found['cause']} {found['change']}"
-        self.assertIn(text, " ".join(run(items, "drain", "a", "--force").stdout.split()))
+        shown = " ".join(run(items, "drain", "a", "--force").stdout.split())
+        self.assertIn(f"{found['cause']} Fix {found['change']}", shown)
         return text
 
     def test_one_replica(self):
@@ -242,7 +243,7 @@ class Room(unittest.TestCase):
             pod("train-1", cpu="2", more={GPU: "1"}),
         ]
         text = said(items, "explain")
-        self.assertIn(f"a has enough {GPU} free, but only 500m of the 2 cpu that the pod requests.", text)
+        self.assertIn(f"a has enough {GPU} free, but only 0.5 of 2 cores.", text)
         self.assertIn("It would go to a if team/web-1 moved from there to plain.", text)
         self.assertLessEqual(len(run(items, "explain").stdout.splitlines()), 24)
 
@@ -255,16 +256,16 @@ class Room(unittest.TestCase):
             pod("x-1", "b", cpu="2500m"),
             pod("y-1", "c", cpu="3"),
         ]
-        change = "To place this pod, free 500m more cpu on b, or lower its request."
+        change = "To place this pod, free 0.5 cores more on b, or lower its request."
         self.assertEqual(blocker(items, "NoPlaceToMovePods")["change"], change)
-        self.assertIn("2500m: b (1500m) and c (1). " + change, " ".join(run(items, "drain", "a").stdout.split()))
+        self.assertIn("2.5 cores: b (1.5) and c (1). Fix " + change, " ".join(run(items, "drain", "a").stdout.split()))
         picky = [node("a", {"disk": "ssd"}), node("b"), pod("web-1", "a", nodeSelector={"disk": "ssd"})]
         self.assertIn("More room would not help", blocker(picky, "NoPlaceToMovePods")["cause"])
 
     def test_the_limit_of_drain(self):
         items = [node("a"), node("b"), pod("web-1", "a", cpu="1900m"), pod("db-1", "b", cpu="1850m")]
         hold = document(items, "drain")["nodes"][0]["holds"][0]
-        self.assertIn("3750m of the 4 cpu", hold["cause"])
+        self.assertIn("3.75 of 4 cores", hold["cause"])
         self.assertIn("--max-utilization 94.", hold["change"])
         self.assertNotIn("MaxUtilization", said(items, "drain", "--max-utilization", "94", "-o", "csv"))
 
@@ -289,7 +290,7 @@ class Room(unittest.TestCase):
         )
         sidecar = container("proxy", "4", restartPolicy="Always")
         self.assertIn(
-            "add up to 5: sidecar proxy (4) and container main (1).",
+            "add up to 5 cores: sidecar proxy (4) and container main (1).",
             said([node("a"), pod("p", initContainers=[sidecar])], "explain"),
         )
 
@@ -309,7 +310,7 @@ class Fixes(unittest.TestCase):
         train = pod("p", cpu="9", more={GPU: "4"})
         items = [node("large", has={"cpu": "16"}), node("gpu", has={GPU: "1"}), train]
         self.assertEqual([fix[0] for fix in self.fixes(*items)], [["gpu"]])
-        self.assertIn(f"gpu has 4 cpu and 1 {GPU} free.", said(items, "explain"))
+        self.assertIn("gpu has 4 cores and 1 GPU free.", said(items, "explain"))
         self.assertEqual(
             self.fixes(items[0], train),
             [(["large"], f"Provide a node that has {GPU}, or remove that request from the pod.")],
@@ -341,7 +342,7 @@ class Schedulers(unittest.TestCase):
         old["status"]["nodeInfo"] = {"kubeletVersion": "v1.34.2"}
         text = said([old, self.own(), self.WAITING], "explain")
         self.assertIn(
-            "No scheduler has tried it for 45 minutes. The scheduler's pod ops/my-scheduler-1 is Ready. Look in"
+            "No scheduler has tried it for 45 minutes. Fix 1. The scheduler's pod ops/my-scheduler-1 is Ready. Look in"
             " its log",
             text,
         )
@@ -398,7 +399,7 @@ class Schedulers(unittest.TestCase):
         plane = node("cp", {"node-role.kubernetes.io/control-plane": ""})
         self.assertIn(
             "no scheduler is left",
-            said([plane, node("a"), pod("web-1", "cp"), pod("late-1")], "simulate", "--remove-nodes", "cp"),
+            said([plane, node("a"), pod("web-1", "cp"), pod("late-1")], "simulate", "--remove-nodes", "cp", "-owide"),
         )
 
 
@@ -443,10 +444,11 @@ class WithoutNames(unittest.TestCase):
         ]
         self.assertEqual(
             said(items, "explain"),
-            "8 pods are Pending. 1 of them would fit now. PODS CAUSE FOR EXAMPLE 4 Insufficient cpu team/web-0 1 no"
-            " node has the label disk=ssd team/db-1 1 no scheduler answers to other team/job-1 1 requests more cpu than"
-            " any node has team/huge-1 1 none: it fits now team/small-1 For the details and what to change, name a pod:"
-            " tightfit explain team/web-0",
+            "8 pods are Pending. 1 of them would fit now. Fix For the details and what to change, name a pod:"
+            " tightfit explain team/web-0 PODS CAUSE FOR EXAMPLE 3 no node has 3 cores free team/web-0 1 no node has"
+            " 2 cores free team/api-1 1 no node has"
+            " the label disk=ssd team/db-1 1 no scheduler answers to other team/job-1 1 no node has 9 cores, even if"
+            " it is empty team/huge-1 1 none: it fits now team/small-1",
         )
         self.assertEqual(run(items, "explain", "-o", "json").returncode, 2)
 

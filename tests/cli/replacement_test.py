@@ -92,7 +92,7 @@ class Admission(Replacing):
         self.check([], web, listed, priority_class("high"))
         self.check([], web, priority_class("other"))
         text = update([node("a"), pod("web-1", "a"), listed], workload("web", priorityClassName="hihg"))
-        self.assertIn("stalls at 0 of 1 pod: not created: PriorityClass hihg does not exist", text)
+        self.assertIn("Why team/deployment/web stalls: not created: PriorityClass hihg does not exist", text)
         self.assertNotIn("hihg, which is not in the input", text)
 
     def test_a_replacement_requests_the_defaults_of_a_newer_limit_range(self):
@@ -286,7 +286,8 @@ class Start(unittest.TestCase):
 
     def test_a_volume_on_another_node_stalls_an_update_that_surges(self):
         self.assertIn(
-            "stalls at 0 of 1 pod. Reason: the volume of claim data is ReadWriteOnce, and attached to another node",
+            "stalls at 0 of 1 pod. Why team/deployment/chat stalls: "
+            "the volume of claim data is ReadWriteOnce, and attached to another node",
             self.outcome(),
         )
 

@@ -14,7 +14,7 @@ def test_a_list_of_pod_metrics_may_have_sorted_keys():
              hpa(maxReplicas=9, metrics=[{"type": "Resource", "resource": target}])]
     plain, by_key = (said(items, "hpa", "explain", "-f", "m", m=json.dumps(clean, sort_keys=each)) for each in (0, 1))
     assert plain == by_key
-    assert "900m" in plain
+    assert "0.9 of 1 core" in plain
 
 
 def test_the_heading_of_a_series_may_have_another_case():

@@ -108,7 +108,7 @@ class Unserved(unittest.TestCase):
         items = [*cluster("tightfit"), pod("web-1", schedulerName="tightfti")]
         self.assertRegex(
             said(items, "explain"),
-            '^team/web-1 waits for the scheduler "tightfti", .* No scheduler has tried it. Did you mean tightfit',
+            '^team/web-1 waits for the scheduler "tightfti", .* No scheduler has tried it. Fix Did you mean tightfit',
         )
         answer = document(items, "explain")
         self.assertEqual((answer["node"], answer["message"]), (None, "no profile for schedulerName tightfti"))

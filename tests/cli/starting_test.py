@@ -63,7 +63,8 @@ class Case(unittest.TestCase):
 class SharedClaims(Case):
     def test_the_driver_tells_whether_an_update_stalls(self):
         manifests = [claim(), workload("web", 2, cpu="2500m", volumes=DATA)]
-        self.assertIn("stalls at 1 of 2 pods. Reason: " + STUCK, self.apply(cluster(), manifests, *STALLED, status=1))
+        self.assertIn("stalls at 1 of 2 pods. Why team/deployment/web stalls: " + STUCK,
+                      self.apply(cluster(), manifests, *STALLED, status=1))
         self.assertIn(
             "cannot pass: a pod of team/deployment/web does not start",
             self.apply(cluster(), manifests, *WAITING, status=3),
@@ -111,7 +112,7 @@ class SharedClaims(Case):
                 done,
             )
         self.assertIn("0 of 1 node could be drained", run([*unknown, SYSTEM], "drain", "b").stdout)
-        self.assertRegex(run([*unknown, SYSTEM], "drain").stdout, r"BLOCKED(.*\n)+b +cannot be judged")
+        self.assertRegex(run([*unknown, SYSTEM], "drain").stdout, r"STAY(.*\n)+ +1 +b +cannot be judged")
 
     def test_a_driver_attaches_by_default(self):
         manifests = [claim(), workload("web", 2, cpu="2500m", volumes=DATA)]
@@ -211,7 +212,7 @@ class Hooks(Case):
         for hook in self.hook("pre-upgrade", "9"), self.hook("PreSync", "9", key=ARGO):
             answer = self.apply(ONE_NODE, [hook, workload("web", cpu="2")], *STALLED, status=1)
             self.assertIn(
-                "stalls at 0 of 1 pod. Reason: it waits for the hook team/job/migrate: 0/1 nodes are available", answer
+                "web waits: the hook team/job/migrate cannot start, because no node has 9 cores", answer
             )
             self.assertNotIn("it finishes", answer)
         self.assertIn(
@@ -235,7 +236,7 @@ class Hooks(Case):
     def test_other_events_do_not_hold_an_upgrade_back(self):
         self.assertIn(
             "do not run, since this is an upgrade",
-            self.apply(ONE_NODE, [self.hook("pre-install", "9"), workload("web", cpu="2")], *WAITING),
+            self.apply(ONE_NODE, [self.hook("pre-install", "9"), workload("web", cpu="2")], *WAITING, "-owide"),
         )
         self.assertIn(
             "web finishes",

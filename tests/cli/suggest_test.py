@@ -119,7 +119,7 @@ class Suggest(unittest.TestCase):
             self.assertEqual(chosen(text), "pack-nodes + addedAffinity")
             self.assertIn("key: disk operator: NotIn values: [ssd]", " ".join(text.split()))
         self.assertRegex(
-            said(items, "compare", "config", "--orders", "11", config=suggest(items)), "pods without a node 0 0 pods"
+            said(items, "compare", "config", "--orders", "11", config=suggest(items)), "pods without a node 0 0 cpu"
         )
 
     def test_every_target_accepts_its_suggestion(self):
@@ -457,7 +457,7 @@ class Options(unittest.TestCase):
         )
         marks = ["&lt;b&gt;prod: 12 nodes", "<h1>Schedule with", "<svg", "<h2>Route 1", "<h2>Assumptions"]
         self.assertRegex(page, ".*".join(map(re.escape, marks)))
-        self.assertNotRegex(page.replace("<dd><b>", "<dd>"), "<b>|<i>")  # Key figures are bold.
+        self.assertNotRegex(re.sub("<(dd|figcaption)><b>", "", page), "<b>|<i>")  # Key figures and captions are bold.
 
 
 class Idle(unittest.TestCase):
@@ -508,7 +508,7 @@ class Idle(unittest.TestCase):
         )
 
     def test_it_says_what_the_input_lacks(self):
-        answer = said([*self.PODS, usage("web-0", "100m")], "suggest")
+        answer = said([*self.PODS, usage("web-0", "100m")], "suggest", "-owide")
         self.assertIn("(1 of 3 pods have metrics)", answer)
         self.assertIn("not in input", answer)
         done = run([*self.PODS, usage("web-0", "much")], "suggest")
@@ -583,7 +583,7 @@ class Files(InputCase):
             ' cluster.json;;\n*) exit 1;;\nesac\n'
         )
         self.write("bin/kubectl", script).chmod(0o755)
-        self.assertIn("800m -> 20m", self.tightfit("suggest --fixed-nodes --assume-complete").stdout)
+        self.assertIn("800m -> 20m", self.tightfit("suggest --fixed-nodes --assume-complete -owide").stdout)
         for error, line in ("NotFound", "With PodMetrics, this also shows"), (
             "Forbidden",
             "because listing PodMetrics is forbidden. Ask",
@@ -592,7 +592,7 @@ class Files(InputCase):
                 "bin/kubectl",
                 script.replace("/bin/cat usage.json", f"echo 'Error from server ({error}): no' >&2; exit 1"),
             )
-            self.assertIn(line, self.unwrapped("suggest --fixed-nodes --assume-complete"))
+            self.assertIn(line, self.unwrapped("suggest --fixed-nodes --assume-complete -owide"))
 
 
 class Cause(unittest.TestCase):

@@ -94,7 +94,7 @@ class Verdicts(unittest.TestCase):
         )
 
     def test_the_ranges_of_the_worst_zones_are_not_those_of_one_zone(self):
-        self.assertRegex(first_sentence(f"simulate --remove-nodes worst-zone {SHOP}"), "^The loss of the worst zone ")
+        self.assertRegex(first_sentence(f"simulate --remove-nodes worst-zone {SHOP}"), "if a zone fails, but up to")
 
     def test_a_comparison_names_pods_that_few_runs_lose(self):
         self.assertIn(

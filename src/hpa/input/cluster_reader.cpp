@@ -14,6 +14,7 @@
 #include "base/text.hpp"
 #include "base/time.hpp"
 #include "hpa/input/scale_target.hpp"
+#include "hpa/input/status_metrics.hpp"
 #include "hpa/sync.hpp"
 #include "kube/objects/snapshot.hpp"
 
@@ -295,6 +296,7 @@ bool ClusterReader::read_autoscaler(const TextObject& object) {
   ValueReport report(errors, object.value.offset);
   Fields fields(semantics(), report);
   read_status(ValueNode(&object.value, object.document.json), object.path, fields, result);
+  result.current_metrics = read_current_metrics(object.value, semantics());
   const ApiAutoscaler& api = result.loaded.object;
   result.namespace_name = api.name_space.value.value_or(default_namespace());
   result.name = api.name.value.value_or("");

@@ -15,6 +15,7 @@
 #include "hpa/autoscaler_loader.hpp"
 #include "hpa/autoscaler_model.hpp"
 #include "hpa/keda_operator.hpp"
+#include "hpa/sync.hpp"
 #include "kube/objects/snapshot.hpp"
 #include "kube/source/object_reader.hpp"
 #include "kube/source/object_stream.hpp"
@@ -68,6 +69,7 @@ struct AutoscalerObject {
   std::optional<ScaledObject> keda{};  // that it belongs to
   bool failed_get_scale = false;       // the reason of the condition AbleToScale
   std::optional<StatusFailure> failure{};
+  std::vector<MetricStatus> current_metrics{};  // Each identity is the name of the metric.
 
   // The position of a field with that offset.
   FilePosition place(std::size_t offset) const {

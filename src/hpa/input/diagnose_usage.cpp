@@ -48,10 +48,11 @@ class DecidingMetric {
     const std::size_t before = diagnosis_.causes.size();
     find_missing_samples();
     find_foreign_pods();
+    const bool surges = find_surge();
     if (!find_starting_pods()) find_busy_pod();
     if (is_utilization()) find_other_containers();
     const bool is_plain = diagnosis_.causes.size() == before;
-    find_memory();
+    if (!surges) find_memory();
     if (is_utilization() && !find_low_limit() && is_plain) find_steps();
     diagnosis_.pods = std::move(usage_);
   }
@@ -180,6 +181,17 @@ class DecidingMetric {
     }
   }
 
+  // Below its target, a metric asks for more only because it multiplies by too many pods.
+  bool find_surge() {
+    const double ratio = outcome_.proposal.ratio;
+    if (asked_ <= current_ || all_.pods <= current_ || ratio >= 1 || !view_.foreign.empty()) {
+      return false;
+    }
+    diagnosis_.causes.emplace_back(
+        cause::SurgePods{saturate_int32(all_.pods), saturate_int32(std::ceil(ratio * current_))});
+    return true;
+  }
+
   // Only for cpu does the controller leave out the samples of pods that are not Ready.
   bool find_starting_pods() {
     constexpr double kTimesTheOthers = 2;
@@ -252,7 +264,8 @@ class DecidingMetric {
     // If another metric needs the replicas too, then there is load.
     if (others ? *others > current_ || *others >= asked_ : asked_ < current_) return;
     cause::MemoryHolds holds{index_, others};
-    if (is_utilization() && asked_ > current_ && view_.basis == UtilizationBasis::kRequest) {
+    if (is_utilization() && asked_ > current_ && outcome_.proposal.ratio > 1 &&
+        view_.basis == UtilizationBasis::kRequest) {
       holds.request_at_target = saturate_int64(std::ceil(all_.mean() * 100 / target_percent()));
     }
     diagnosis_.causes.emplace_back(holds);

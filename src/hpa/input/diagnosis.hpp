@@ -102,6 +102,12 @@ struct StartingPods {
   std::int32_t percent = 0;  // of the usage
   std::int32_t asks_for = 0;
 };
+// More pods run than the target wants, as in a rollout, and the metric counts them all.
+struct SurgePods {
+  std::int32_t pods = 0;
+  std::int32_t asks_for = 0;
+};
+
 // One pod is above the target, and has many times the usage of the others.
 struct BusyPod {
   std::string pod;
@@ -153,7 +159,7 @@ using DiagnosedCause =
                  DownServer, cause::ApiFails, cause::NoSuchValue, cause::MissingAmount,
                  cause::NoSuchContainer, cause::NoPodCounts, cause::InvalidMetric,
                  cause::ScaleDownBlocked, cause::MissingSamples, cause::StartingPods,
-                 cause::BusyPod, cause::OtherContainers, cause::MemoryHolds,
+                 cause::SurgePods, cause::BusyPod, cause::OtherContainers, cause::MemoryHolds,
                  cause::LimitBelowTarget, cause::ValueMultiplies, cause::PendingPods,
                  cause::AtMaximum, cause::Stabilized, cause::BetweenSteps>;
 

@@ -6,6 +6,7 @@
 #include "hpa/controller_config.hpp"
 #include "hpa/input/diagnose.hpp"
 #include "hpa/input/explain_keda.hpp"
+#include "hpa/input/status_metrics.hpp"
 #include "hpa/input/sync_view.hpp"
 #include "hpa/sync.hpp"
 #include "threads/for_each_index.hpp"
@@ -158,10 +159,13 @@ std::vector<Explanation> explain_cluster(const Cluster& cluster, const Controlle
                                          const ExplainOptions& options, Millis now) {
   const ClusterViews views(cluster, options.view);
   const MetricsServers servers(cluster.objects);
+  const bool needs_status =
+      !latest_sample(cluster) && !cluster.read_at && !options.view.basis && !options.view.replicas;
   std::vector<Explanation> results(cluster.autoscalers.size());
   for_each_index(results.size(), 1, options.threads, [&](std::size_t i) {
     const AutoscalerObject& autoscaler = cluster.autoscalers[i];
     SyncView view = views.view(i);
+    const bool is_from_status = needs_status && take_status_metrics(autoscaler, now, view);
     ControllerMemory memory = memory_before(autoscaler, view, options, now);
     AutoscalerStatus status = status_before(autoscaler, now);
     const SyncInput input = view.input(autoscaler);
@@ -171,7 +175,7 @@ std::vector<Explanation> explain_cluster(const Cluster& cluster, const Controlle
     if (!cluster.read_at && !paused && !autoscaler.failure)
       note_missing_values(autoscaler, decision, view);
     name_missing_containers(autoscaler, view, decision);
-    if (!options.what_if) {
+    if (!options.what_if && !is_from_status) {
       if (auto note = last_scale_note(autoscaler, decision)) view.notes.push_back(std::move(*note));
     }
     if (decision.rescale) complete_rescale(decision, input, config, "", memory, status, now);
@@ -187,6 +191,7 @@ std::vector<Explanation> explain_cluster(const Cluster& cluster, const Controlle
     explain_keda(autoscaler, view, results[i]);
     results[i].diagnosis = diagnose(
         {cluster, config, servers, autoscaler, views.find_target(autoscaler), view, results[i]});
+    if (is_from_status) forget_pod_usage(autoscaler, results[i]);
   });
   return results;
 }

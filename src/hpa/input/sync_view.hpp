@@ -168,6 +168,7 @@ struct Explanation {
   std::map<std::string, double> foreign_usage{};
   std::optional<StatusFailure> failure{};  // as in the autoscaler's status
   Diagnosis diagnosis{};
+  bool is_from_status = false;  // The metrics are those of status.currentMetrics.
 };
 
 // Runs a sync of each autoscaler at `now`. The scale is assumed to be written successfully.

@@ -63,6 +63,19 @@ std::optional<SweepChoice> choose_setting(const std::vector<SweepRow>& rows) {
       choice.safer = row;
     }
   }
+  if (choice.safer || !rows[chosen].setting.target) return choice;
+  // A lower target leaves room for a peak that the series does not have.
+  constexpr double kWithHeadroom = 0.85;
+  const auto target = [&](std::size_t row) {
+    return static_cast<double>(*rows[row].setting.target);
+  };
+  std::erase_if(candidates, [&](std::size_t row) {
+    return target(row) >= target(chosen) || unmet(row) > unmet(chosen);
+  });
+  if (candidates.empty()) return choice;
+  choice.safer = std::ranges::min(candidates, {}, [&](std::size_t row) {
+    return std::pair(std::max(target(row), kWithHeadroom * target(chosen)), hours(row));
+  });
   return choice;
 }
 

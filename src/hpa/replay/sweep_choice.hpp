@@ -20,7 +20,7 @@ struct SweepChoice {
   std::size_t current = 0;
   // Of the settings that are clearly cheaper than the chosen one, the one that serves most.
   std::optional<std::size_t> cheaper{};
-  // Of those that serve clearly more, the cheapest one.
+  // Of those that serve clearly more, or else have a lower target, the cheapest one.
   std::optional<std::size_t> safer{};
 };
 

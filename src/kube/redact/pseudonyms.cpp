@@ -85,7 +85,8 @@ void Pseudonyms::assign_words() {
   for (auto& [word, made_up] : words_) {
     made_up = letters_at_place_of(word, staying) + letter_code(number++, words_.size());
     if (const auto kept = kept_parts_.find(word); kept != kept_parts_.end()) {
-      made_up = kept->second == word ? word : made_up + kept->second;
+      if (kept->second == word) made_up.clear();
+      made_up += kept->second;
       continue;
     }
     // The end of a controller's kind tells workers from replicas.

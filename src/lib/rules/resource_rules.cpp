@@ -150,7 +150,8 @@ class ResourceChecker {
   void report_unmatchable(const Value& name, const ResourceName& at) {
     const std::string nearest = nearest_resource(name.text, input_.options);
     std::string message =
-        "no node has a resource " + quoted(name.text) + ", " + std::string(at.effect);
+        (name.text == "pods" ? "only the filter counts the resource " : "no node has a resource ") +
+        quoted(name.text) + ", " + std::string(at.effect);
     std::vector<Edit> fix;
     if (!nearest.empty()) {
       message += "; did you mean " + quoted(nearest) + "?";

@@ -98,7 +98,7 @@ Json outcome_json(const ForecastView& view, std::size_t configuration) {
   for (const SnapshotNode& node : forecaster.measurer().scene().snapshot().nodes) {
     removed.insert(node.name);
   }
-  for (const NamedNode& node : result.details.nodes) removed.erase(node.name);
+  for (const NodeFill& node : result.details.fill) removed.erase(node.name);
   if (forecaster.scenario().period) json["removedNodes"] = removed;
   json["nodesByGroup"] = result.details.group_sizes;
   json["exceededLimits"] = limits_json(result.details.limits);

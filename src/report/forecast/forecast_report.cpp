@@ -10,6 +10,7 @@
 #include "base/time.hpp"
 #include "core/policy.hpp"
 #include "report/explain_words.hpp"
+#include "report/forecast/loss_words.hpp"
 #include "report/node_map.hpp"
 #include "simulate/loop/live_measures.hpp"
 
@@ -17,11 +18,16 @@ namespace tightfit {
 namespace {
 
 constexpr std::size_t kForecastChartRows = 8;
+constexpr std::size_t kTitleLength = 100;  // So many characters fit above a picture.
 
 bool tells_little(const ForecastView& view, const Measure& measure, std::size_t place) {
   if (measure.id == MeasureId::kNodes) {
     return view.compared(0).highest(place) == view.forecast.comparison.now[place] &&
            !view.forecaster.scenario().period;
+  }
+  if (view.forecaster.scenario().period && view.listing.style.is_text() &&
+      (measure.id == MeasureId::kNodesUsed || measure.id == MeasureId::kRequested)) {
+    return true;
   }
   return measure.id == MeasureId::kStranded || measure.id == MeasureId::kLargestPod ||
          measure.id == MeasureId::kPodsMoved || measure.id == MeasureId::kPodsPlaced ||
@@ -61,6 +67,7 @@ void add_details(const ForecastView& view, const StudyView& study, std::size_t c
     stalled.add({{title, CellStyle::kBad}, {without_long_end(stall.cause)}});
   }
   add_detail(study, configuration, "Workloads that lose pods", std::move(hit), out);
+  if (!view.listing.has_all_rows) out.begin_details();
   add_detail(study, configuration, "Rollouts that stall", std::move(stalled), out);
   add_waiting(study, configuration, out);
 }
@@ -111,27 +118,61 @@ std::vector<Chart> forecast_charts(const ForecastView& view) {
   return charts;
 }
 
-Answer forecast_text(const ForecastView& view, const StudyView& study) {
-  Answer out;
-  const std::vector<Statement> summary = forecast_summary(view);
-  out.verdict = summary.front();
-  for (std::size_t i = 1; i < summary.size(); ++i) {
-    if (view.count() > 1) {
-      out.say(summary[i].text());
-    } else {
-      out.verdict.add(summary[i].text());
+// The parts that text and pages share.
+Answer shaped_forecast(const ForecastView& view) {
+  Answer out{.assumptions = forecast_assumptions(view), .keeps_rows = view.listing.has_all_rows};
+  std::vector<Statement> summary = forecast_summary(view);
+  const bool zones_lead = tells_zones(view) && summary.front().is_detail;
+  if (zones_lead) tell_zones(view.details(0).loss.zones, out);
+  // That an update finishes is no verdict while a new workload of the same release stalls.
+  if (const auto& stalled = view.details(0).stalled_restarts;
+      view.count() == 1 && !stalled.empty() && !summary.front().is_risk &&
+      !moves_all_pods(view.forecaster.scenario())) {
+    out.tell({fmt::format("The rollout of {} stalls.", stalled.front().first)});
+  }
+  for (const Statement& each : summary) out.tell(each);
+  if (tells_zones(view) && !zones_lead) tell_zones(view.details(0).loss.zones, out);
+  for (std::size_t i = 0; i < view.count(); ++i) {
+    const std::string start = view.count() > 1 ? "With " + view.compared(i).name + ": " : "";
+    const RunDetails& details = view.details(i);
+    std::vector<PendingCause> causes = details.causes;
+    std::erase_if(causes, [&](const PendingCause& each) {
+      const auto tells_it = [&](const Stall& stall) {
+        return stall.deciding.clause == each.clause || stall.cause == each.clause;
+      };
+      return each.is_old ? i > 0
+                         : tells_zones(view) ||
+                               (view.count() == 1 && std::ranges::any_of(details.stalls, tells_it));
+    });
+    tell_causes(causes, start, asks_about_pending(view.forecaster), out);
+    for (const auto& [title, stall] : details.stalled_restarts) {
+      if (!stall.pending) out.why.push_back(start + stall_text(title, stall));
     }
   }
-  out.say(forecast_caveat(view.forecaster));
-  if (view.forecaster.scenario().period) {
-    out.put("\n");
-    out.add(Figure{{forecast_charts(view).front()}, kForecastChartRows});
+  const Scenario& scenario = view.forecaster.scenario();
+  if (view.count() > 1) out.fixes = summary.front().fixes;
+  if (scenario.finds_additions || scenario.period) {
+    std::erase_if(out.fixes, [](const ProposedFix& each) { return each.text == kFindNodes; });
   }
+  out.assumptions.insert(out.assumptions.begin(), forecast_caveat(view.forecaster));
+  return out;
+}
+
+Answer forecast_text(const ForecastView& view, const StudyView& study) {
+  Answer out = shaped_forecast(view);
+  out.remarks.insert(out.remarks.begin(), forecast_caveat(view.forecaster));
+  const bool measures_lead =
+      !tells_zones(view) && (view.count() > 1 || !study.measurer.prices().empty() ||
+                             moves_all_pods(view.forecaster.scenario()));
+  if (measures_lead) add_forecast_measures(view, study, out);
+  out.keeps_rows |= measures_lead;
+  if (!out.blocks.empty() && !view.listing.has_all_rows) out.begin_details();
   for (std::size_t i = 0; i < view.count(); ++i) add_details(view, study, i, out);
   out.put("\n");
-  add_forecast_measures(view, study, out);
-  out.put("\nAssumptions:\n");
-  for (const std::string& each : forecast_assumptions(view)) out.say(each, "- ");
+  if (!measures_lead) add_forecast_measures(view, study, out);
+  if (view.forecaster.scenario().period) {
+    out.add(Figure{{forecast_charts(view).front()}, kForecastChartRows});
+  }
   return out;
 }
 
@@ -178,7 +219,7 @@ std::vector<MeasureId> key_measures(const Scenario& scenario) {
 
 NodeMap forecast_map(const ForecastView& view, const StudyView& study) {
   const Scenario& scenario = view.forecaster.scenario();
-  NodeMap map(study.measurer.scene(), study.fill_now);
+  NodeMap map;
   if (scenario.loss.kind != NodeLoss::Kind::kNone) {
     map.by_zone = true;
     map.gone = scenario.period ? "lost or removed" : "lost";
@@ -190,43 +231,19 @@ NodeMap forecast_map(const ForecastView& view, const StudyView& study) {
   if (map.by_zone && adds_nodes(scenario)) {
     map.remark += " It leaves out added nodes that are lost too.";
   }
-  // Runs reuse the names of added nodes, also for another instance type or zone.
-  std::map<std::pair<std::string, const SnapshotNode*>, std::size_t> places;
-  for (std::size_t i = 0; i < map.nodes.size(); ++i) {
-    places[{map.nodes[i].name, map.nodes[i].source}] = i;
-  }
+  map.add("Now", study.fill_now);
   for (std::size_t i = 0; i < view.count(); ++i) {
-    const RunDetails& details = view.details(i);
-    MapPicture picture{view.listing.compares ? view.compared(i).name : "Then", {}};
-    for (std::size_t at = 0; at < details.nodes.size(); ++at) {
-      const NamedNode& node = details.nodes[at];
-      const auto [place, is_new] = places.try_emplace({node.name, node.source}, map.nodes.size());
-      if (is_new) map.nodes.push_back({node.name, node.source});
-      picture.fill.resize(map.nodes.size());
-      picture.fill[place->second] = details.fill[at];
-    }
-    map.pictures.push_back(std::move(picture));
+    map.add(view.listing.compares ? view.compared(i).name : "Then", view.details(i).fill);
   }
   return map;
 }
 
 // A page to decide by.
 Answer forecast_page(const ForecastView& view, const StudyView& study) {
-  const std::vector<Statement> summary = forecast_summary(view);
-  Answer out{.verdict = summary.front(),
-             .page = {.title = page_title(view),
-                      .facts = facts_line(view),
-                      .assumptions = forecast_assumptions(view)}};
-  out.page.assumptions.insert(out.page.assumptions.begin(), forecast_caveat(view.forecaster));
+  Answer out = shaped_forecast(view);
+  out.page = {page_title(view), facts_line(view)};
+  if (tells_zones(view)) out.blocks.insert(out.blocks.begin(), Heading{"Zones"});
   add_key_figures(study, key_measures(view.forecaster.scenario()), out);
-  for (const bool is_risk : {true, false}) {
-    bool has_heading = false;
-    for (std::size_t i = 1; i < summary.size(); ++i) {
-      if (summary[i].is_risk != is_risk) continue;
-      if (!std::exchange(has_heading, true)) out.add(Heading{is_risk ? "Risks" : "What happens"});
-      out.add(Paragraph{summary[i].text(), is_risk ? Tone::kRisk : Tone::kPlain});
-    }
-  }
   out.add(Heading{"Side by side"});
   out.add(Paragraph{"The median of the runs, and their range.", Tone::kAside});
   add_forecast_measures(view, study, out);
@@ -240,6 +257,11 @@ Answer forecast_page(const ForecastView& view, const StudyView& study) {
 }
 
 }  // namespace
+
+bool asks_about_pending(const Forecaster& forecaster) {
+  return adds_nodes(forecaster.scenario()) && forecaster.changes().empty() &&
+         forecaster.scenario().loss.kind == NodeLoss::Kind::kNone;
+}
 
 StudyView ForecastView::study() const {
   const loop::ClusterState& state = forecaster.cluster().state;
@@ -270,8 +292,11 @@ Answer forecast_report(const ForecastView& view) {
   if (listing.style.is_document()) return forecast_document(view);
   if (format == OutputFormat::kHtml) return forecast_page(view, view.study());
   if (format == OutputFormat::kSvg) {
-    return Answer::of(
-        Figure{.charts = forecast_charts(view), .heading = forecast_caveat(view.forecaster)});
+    const std::string verdict = forecast_summary(view).front().sentence;
+    return Answer::of(Figure{.charts = forecast_charts(view),
+                             .heading = verdict.size() <= kTitleLength ? verdict : page_title(view),
+                             .captions = {verdict.size() <= kTitleLength ? "" : verdict,
+                                          forecast_caveat(view.forecaster)}});
   }
   return listing.style.is_text() ? forecast_text(view, view.study()) : study_rows(view.study());
 }

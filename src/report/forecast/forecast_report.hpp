@@ -54,6 +54,16 @@ std::vector<Statement> forecast_summary(const ForecastView& view);
 // What the answer rests on, with the flags that change it.
 std::vector<std::string> forecast_assumptions(const ForecastView& view);
 
+// Whether the answer has a row for each zone. A period would change the outcome after the loss.
+inline bool tells_zones(const ForecastView& view) {
+  return view.count() == 1 && !view.forecaster.scenario().period &&
+         !view.details(0).loss.zones.empty();
+}
+// Whether the question is what becomes of the pods that are Pending in the input.
+bool asks_about_pending(const Forecaster& forecaster);
+// Why a workload's rollout stalls, as a sentence.
+std::string stall_text(const std::string& workload, const Stall& stall);
+
 // How an update ends: "Finishes", "Stalls" or "DependsOnTiming".
 std::string_view update_verdict(const ForecastView& view, std::size_t configuration,
                                 std::size_t update);

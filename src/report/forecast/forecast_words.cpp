@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <span>
 
 #include "base/text.hpp"
 #include "hpa/autoscaler_model.hpp"
@@ -63,7 +64,13 @@ class Story {
     if (scenario_.finds_additions) tell_additions();
     tell_updates();
     if (!scenario_.pays_empty_nodes()) tell_restarts();  // later steps change the number
-    if (scenario_.loss.kind != NodeLoss::Kind::kNone) tell_loss();
+    if (scenario_.loss.kind != NodeLoss::Kind::kNone) {
+      const std::size_t first = sentences_.size();
+      tell_loss();
+      for (Statement& each : std::span(sentences_).subspan(first)) {
+        each.is_detail = tells_zones(view_);
+      }
+    }
     if (scenario_.period) tell_period();
     tell_pods();
     for (const ExceededLimit& limit : details_.limits) say(limit_text(limit), true);
@@ -110,7 +117,17 @@ class Story {
     }
     if (range(MeasureId::kNodesAdded).highest > 0) {
       say_additions("The cheapest addition found is");
+      if (!asks_about_pending(forecaster_) &&
+          range(MeasureId::kPodsWaiting).lowest < now(MeasureId::kPodsWaiting)) {
+        sentences_.back().why =
+            "That includes room for pods that are Pending already. Leave out --add-nodes to see "
+            "whether the change itself needs a node.";
+      }
       if (!details_.missing_nodes.empty()) say("That is not enough" + need + ".", true);
+      // What is Pending already has nothing to do with a manifest or a loss.
+      sentences_.back().is_detail = !details_.missing_nodes.empty() &&
+                                    !asks_about_pending(forecaster_) &&
+                                    std::ranges::all_of(details_.causes, &PendingCause::is_old);
     } else if (range(MeasureId::kPodsWaiting).highest + range(MeasureId::kPodsLost).highest == 0) {
       say("No node needs to be added.");
     } else if (pool_with_unknown_type(forecaster_) != nullptr) {
@@ -170,12 +187,23 @@ class Story {
           .sentence = fmt::format("Whether the update of {} finishes depends on timing.", title),
           .rest = told.text()};
     }
-    const std::string& settings = view_.forecast.configurations[configuration_].settings[update];
-    if (!settings.empty()) told.add("With " + settings + " it finishes.");
-    told.add(stall.remedy);
-    if (settings.empty() && stall.needs_room && !scenario_.finds_additions) {
-      told.add("--add-nodes auto looks for nodes that would help.");
+    told.claim = stalled == runs.size() ? fmt::format("The update of {} {}.", title, where)
+                                        : fmt::format("{} In {} of {} runs it {}.", told.sentence,
+                                                      stalled, runs.size(), where);
+    told.why = stall_text(title, stall);
+    if (forecaster_.updates()[update].kind == ChangeKind::kAssumed) {
+      told.why +=
+          " The manifest looks unchanged, and is rolled out as if something else such as env had "
+          "changed.";
     }
+    const std::string& settings = view_.forecast.configurations[configuration_].settings[update];
+    if (!settings.empty()) told.fixes.push_back({"With " + settings + " it finishes."});
+    told.fixes.push_back({stall.remedy, !stall.is_tried});
+    if (settings.empty() && stall.needs_room && !scenario_.finds_additions) {
+      told.fixes.push_back({kFindNodes});
+    }
+    for (const ProposedFix& each : told.fixes) told.add(each.text);
+    if (settings.empty()) told.fixes.insert(told.fixes.begin() + 1, {stall.deciding.change, true});
     say(std::move(told), true);
   }
 
@@ -315,6 +343,9 @@ class Story {
     }
     say(fmt::format("{} {} {} a new node.", text, counted(loss.displaced, "pod"),
                     loss.displaced == 1 ? "needs" : "need"));
+    if (scenario_.loss.kind != NodeLoss::Kind::kChosen) {
+      sentences_.back().why = sentences_.back().sentence;
+    }
     Range down = range(MeasureId::kWorkloadsDown);
     if (loss.control_plane) down = {down.lowest - 1, down.highest - 1};
     if (down.highest == 0) {
@@ -377,6 +408,7 @@ class Story {
       say(fmt::format("{} {} no node ({} now).", waiting.of("pod"), waiting.verb("has", "have"),
                       now(MeasureId::kPodsWaiting)),
           waiting.highest > now(MeasureId::kPodsWaiting));
+      sentences_.back().is_detail = tells_zones(view_) || !sentences_.back().is_risk;
     } else if (lost.highest == 0 && !details_.loss.control_plane &&
                (is_plain || forecaster_.updates().empty())) {
       say("Every pod has a node.");
@@ -478,6 +510,13 @@ void add_period_assumptions(const Forecaster& forecaster, std::vector<std::strin
 
 }  // namespace
 
+std::string stall_text(const std::string& workload, const Stall& stall) {
+  const std::string cause =
+      without_long_end(stall.deciding.clause.empty() ? stall.cause : stall.deciding.clause);
+  return fmt::format("{}{}{}: {}{}", stall.pending ? "A pod of " : "", workload,
+                     stall.pending ? " waits" : " stalls", cause, cause.ends_with('.') ? "" : ".");
+}
+
 std::size_t stalled_runs(const ForecastView& view, std::size_t configuration, std::size_t update) {
   const std::size_t finished = view.forecaster.place(update, UpdateValue::kFinished);
   return static_cast<std::size_t>(std::ranges::count_if(
@@ -513,7 +552,10 @@ std::vector<Statement> forecast_summary(const ForecastView& view) {
       for (const Statement& each : story) {
         if (each.is_risk == is_risk) text += " " + each.text();
       }
-      if (!text.empty()) sentences.push_back({view.compared(i).name + ":" + text, is_risk});
+      if (text.empty()) continue;
+      sentences.push_back({.sentence = view.compared(i).name + ":" + text,
+                           .is_risk = is_risk,
+                           .is_detail = !is_risk});
     }
   }
   if (view.forecaster.scenario().loss.kind == NodeLoss::Kind::kNone) tell_exposure(view, sentences);

@@ -7,6 +7,7 @@
 
 #include "base/require.hpp"
 #include "base/text.hpp"
+#include "report/cluster_report.hpp"
 #include "report/explain_words.hpp"
 
 namespace tightfit {
@@ -63,6 +64,72 @@ std::vector<std::string> delay_texts(const LossResult& loss) {
                                 counted(pods, "pod"), words.reason, words.remedy));
   }
   return texts;
+}
+
+void tell_zones(std::vector<ZoneLoss> zones, Answer& out) {
+  const auto is_lasting = [](const ZoneLoss& zone) {
+    return zone.stops_control_plane || !zone.stays_down.empty();
+  };
+  std::ranges::stable_sort(zones, std::greater<>(), [](const ZoneLoss& zone) {
+    return std::tuple(zone.stops_control_plane, zone.stays_down.size(), zone.most_missing,
+                      zone.down.size());
+  });
+  std::vector<std::string> names;
+  for (const ZoneLoss& zone : zones) {
+    if (is_lasting(zone)) names.push_back(zone.name);
+  }
+  const std::size_t lasting = names.size();
+  const ZoneLoss& worst = zones.front();
+  out.tell({lasting > 0 ? fmt::format("{} of {} zones cannot fail without a lasting outage: {}.",
+                                      lasting, zones.size(), listed_names(names, 3))
+            : worst.most_missing > 0
+                ? fmt::format(
+                      "No workload stays down if a zone fails, but up to {} would not come back.",
+                      counted(worst.most_missing, "pod"))
+            : worst.down.empty()
+                ? "Any zone can fail: every workload keeps a replica, and all pods come back."
+                : "All pods come back if a zone fails, but some workloads are down until then.",
+            lasting > 0 || worst.most_missing > 0});
+  Table table({{"ZONE LOST"},
+               {"NODES", true},
+               {"STAYS DOWN"},
+               {"DOWN BRIEFLY", true},
+               {"PODS LOST", true}});
+  for (const ZoneLoss& zone : zones) {
+    const std::string stays = listed_names({zone.stays_down.begin(), zone.stays_down.end()}, 3);
+    const auto is_brief = [&](const std::string& title) {
+      return !zone.stays_down.contains(title);
+    };
+    table.add(
+        {{zone.name},
+         {std::to_string(zone.nodes)},
+         {zone.stops_control_plane ? "the control plane"
+          : stays.empty()          ? "-"
+                                   : stays,
+          is_lasting(zone) ? CellStyle::kBad : CellStyle::kPlain},
+         {std::to_string(std::ranges::count_if(zone.down, is_brief))},
+         {(zone.fewest_missing < zone.most_missing ? fmt::format("{} to ", zone.fewest_missing)
+                                                   : "") +
+          std::to_string(zone.most_missing)}});
+    if (zone.down.empty()) continue;
+    out.risks.push_back(fmt::format("The loss of {} takes all replicas of {}.", zone.name,
+                                    listed_names({zone.down.begin(), zone.down.end()}, 5)));
+  }
+  for (const bool of_outage : {true, false}) {
+    for (const ZoneLoss& zone : zones) {
+      std::vector<PendingCause> causes = zone.causes;
+      for (PendingCause& each : causes) {
+        std::ranges::stable_partition(
+            each.workloads, [&](const auto& title) { return zone.stays_down.contains(title); });
+      }
+      std::erase_if(causes, [&](const auto& each) {
+        return zone.stays_down.contains(each.workloads.front()) != of_outage;
+      });
+      tell_causes(causes, "Without " + zone.name + ", ", false, out);
+    }
+  }
+  out.add(std::move(table));
+  out.keeps_rows = true;
 }
 
 std::string_view cause_name(ControlPlaneFailure::Cause cause) {

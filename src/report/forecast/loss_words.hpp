@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "report/render/statement.hpp"
+#include "report/render/answer.hpp"
 #include "simulate/forecast/node_loss.hpp"
 
 namespace tightfit {
@@ -17,6 +17,9 @@ Statement control_plane_text(const LossResult& loss);
 
 // Returns the delayed workloads and the remedy, for each cause.
 std::vector<std::string> delay_texts(const LossResult& loss);
+
+// Adds a verdict on all zones, its causes and risks, and a table with a row for each zone.
+void tell_zones(std::vector<ZoneLoss> zones, Answer& out);
 
 // The names in documents.
 std::string_view cause_name(ControlPlaneFailure::Cause cause);

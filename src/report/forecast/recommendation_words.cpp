@@ -196,8 +196,24 @@ std::vector<Statement> recommendation_sentences(const ForecastView& view) {
     sentences.push_back(with_reason("Keep " + first.name, why));
     sentences.back().is_risk = verdict.is_harmful() || verdict.harm.exists();
     if (verdict.risks_quorums()) {
-      sentences.back().add(spread_advice("such a workload", verdict.harmed));
+      Statement& keep = sentences.back();
+      keep.claim = fmt::format("Keep {}: {} risks a quorum.", first.name, name);
+      keep.why = with_capital(why) + ".";
+      keep.fixes = {{spread_advice("each StatefulSet with a quorum", verdict.harmed), true}};
+      keep.add(spread_advice("such a workload", verdict.harmed));
     }
+  }
+  for (std::size_t i = 1; i < view.count(); ++i) {
+    if (i == best) continue;
+    const Recommendation& own = verdicts[i];
+    sentences.front().why += fmt::format(
+        "{}{} {}.", sentences.front().why.empty() ? "" : " ", view.compared(i).name,
+        own.reason == Reason::kCrowdsOut ? loss_text(placements[i])
+        : own.reason == Reason::kSaves   ? "saves " + estimate_text(own.saving.share)
+        : own.is_chosen()                ? "gains less"
+        : own.harm.exists() || cost_place(forecaster)
+            ? refusal_text(own, placements[i], !forecaster.scenario().pays_empty_nodes())
+            : "is not safer");
   }
   for (std::size_t i = 1; i < view.count(); ++i) {
     if (!placements[i].loses_pods || !placements[i].crowding) continue;

@@ -13,6 +13,7 @@
 namespace tightfit {
 
 std::string amount_text(std::string_view resource, std::int64_t amount) {
+  if (resource == kCpu && (amount >= 1000 || amount <= -1000)) return in_units(resource, amount);
   if (!is_in_bytes(resource)) return quantity_text(resource, amount);
   if (amount < 0) return "-" + amount_text(resource, amount == INT64_MIN ? INT64_MAX : -amount);
   constexpr std::string_view kUnits[] = {"", "Ki", "Mi", "Gi", "Ti", "Pi", "Ei"};
@@ -35,13 +36,7 @@ std::string amount_text(std::string_view resource, std::int64_t amount, OutputFo
                                        : amount_text(resource, amount);
 }
 
-std::string device_share_text(std::int64_t thousandths) {
-  std::string text = fmt::format("{}{}.{:03}", thousandths < 0 ? "-" : "",
-                                 std::abs(thousandths / 1000), std::abs(thousandths % 1000));
-  text.erase(text.find_last_not_of('0') + 1);
-  if (text.ends_with('.')) text.pop_back();
-  return text;
-}
+std::string device_share_text(std::int64_t thousandths) { return in_units(kCpu, thousandths); }
 
 std::string exact_text(std::string_view resource, std::int64_t amount) {
   constexpr std::size_t kReadable = 8;

@@ -4,29 +4,15 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <set>
+
 #include "base/text.hpp"
 #include "kube/source/input_gaps.hpp"
+#include "report/render/answer_text.hpp"
 #include "report/render/page.hpp"
 
 namespace tightfit {
 namespace {
-
-struct BlockText {
-  const OutputStyle& style;
-
-  std::string operator()(const Paragraph& paragraph) const {
-    return wrapped(paragraph.mark, paragraph.text, style.width, paragraph.hangs);
-  }
-  std::string operator()(const Heading& heading) const {
-    return heading_text(heading.text, style.color) + "\n";
-  }
-  std::string operator()(const Lines& lines) const { return lines.text; }
-  std::string operator()(const Table& table) const { return table.text(style); }
-  std::string operator()(const Figure& figure) const {
-    return terminal_charts(figure.charts, style, figure.rows);
-  }
-  std::string operator()(const Markup& /*markup*/) const { return ""; }
-};
 
 // In the order of CaveatKind.
 constexpr std::string_view kCaveatNames[] = {"IncompleteInput", "Release",        "NoPrice",
@@ -72,17 +58,6 @@ Json qualified_document(Answer& answer) {
   return document;
 }
 
-std::string blocks_text(const std::vector<std::string>& above, const std::vector<Block>& blocks,
-                        const OutputStyle& style) {
-  std::string text;
-  for (const std::string& each : above) text += wrapped("", each, style.width);
-  for (const Block& block : blocks) {
-    if (style.format == OutputFormat::kCsv && !std::holds_alternative<Table>(block)) continue;
-    text += std::visit(BlockText{style}, block);
-  }
-  return text;
-}
-
 std::string as_comments(std::string_view lines) {
   std::string text;
   for (const char c : lines) {
@@ -110,6 +85,19 @@ void Answer::add_section(Table table) {
   add(std::move(table));
 }
 
+void Answer::tell(const Statement& statement) {
+  const Statement brief = statement.claim.empty() ? statement : Statement{statement.claim};
+  const bool opens = verdict.sentence.empty();
+  if (!statement.claim.empty() || (statement.is_detail && !opens)) {
+    details.push_back(statement.text());
+  }
+  if (statement.is_detail && !opens) return;
+  if (opens) verdict = brief;
+  if (!opens) (statement.is_risk ? risks : remarks).push_back(brief.text());
+  why.push_back(statement.why);
+  fixes.insert(fixes.end(), statement.fixes.begin(), statement.fixes.end());
+}
+
 void Answer::name(const std::string& name) { put(visible_text(name) + "\n"); }
 
 std::vector<std::string> caveat_sentences(const Caveats& caveats) {
@@ -132,6 +120,13 @@ std::vector<std::string> caveat_sentences(const Caveats& caveats) {
 }
 
 Rendered render(Answer answer, const OutputStyle& style) {
+  std::set<std::string> told = {""};
+  const auto is_told = [&](const std::string& text) { return !told.insert(text).second; };
+  std::erase_if(answer.fixes, [&](const ProposedFix& fix) { return is_told(fix.text); });
+  for (auto* each :
+       {&answer.risks, &answer.why, &answer.remarks, &answer.details, &answer.assumptions}) {
+    std::erase_if(*each, is_told);
+  }
   Rendered rendered;
   const bool for_people = style.is_text() && style.headers && !answer.file;
   std::vector<std::string> above;
@@ -145,7 +140,7 @@ Rendered render(Answer answer, const OutputStyle& style) {
       caveat_sentences(only_those(answer.caveats, std::not_fn(&Caveat::decides)));
   std::string& out = rendered.out;
   if (answer.file) {
-    if (!answer.blocks.empty()) out = as_comments(blocks_text(above, answer.blocks, {.width = 78}));
+    if (!answer.blocks.empty()) out = as_comments(answer_text(answer, {.width = 78}, above, {}));
     out += *answer.file;
     rendered.notes = std::move(notes);
   } else if (!answer.document.is_null()) {
@@ -159,22 +154,16 @@ Rendered render(Answer answer, const OutputStyle& style) {
     for (const std::string& each : answer.warnings) above.push_back("Warning: " + each);
     out = page_html(answer, above, notes);
   } else if (style.format == OutputFormat::kSvg) {
-    const Figure& figure = std::get<Figure>(answer.blocks.front());
-    out = figure.bars.empty() ? svg_charts(figure.charts, figure.heading, above, notes)
-                              : svg_bars(figure.bars, figure.heading, above, notes);
+    auto& figure = std::get<Figure>(answer.blocks.front());
+    for (const std::string& each : notes) figure.captions.push_back("note: " + each);
+    std::erase(figure.captions, "");
+    out = figure.bars.empty() ? svg_charts(figure.charts, figure.heading, above, figure.captions)
+                              : svg_bars(figure.bars, figure.heading, above, figure.captions);
+  } else if (for_people) {
+    out = answer_text(std::move(answer), style, above, notes);
   } else {
-    if (!for_people) above.clear();
-    std::vector<Block> opening;
-    opening.reserve(answer.warnings.size() + 1);
-    for (const std::string& each : answer.warnings) {
-      opening.emplace_back(Paragraph{each, Tone::kRisk, "Warning: "});
-    }
-    if (!answer.verdict.sentence.empty()) opening.emplace_back(Paragraph{answer.verdict.text()});
-    answer.blocks.insert(answer.blocks.begin(), opening.begin(), opening.end());
-    out = blocks_text(above, answer.blocks, style);
-    if (!for_people) rendered.notes.swap(notes);
-    if (!notes.empty() && !out.empty()) out += '\n';
-    for (const std::string& each : notes) out += wrapped("note: ", each, style.width);
+    out = answer_text(std::move(answer), style, {}, {});
+    rendered.notes = std::move(notes);
   }
   return rendered;
 }

@@ -3,6 +3,7 @@
 // shows: the document for JSON and YAML, and blocks for all others.
 #pragma once
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
@@ -52,9 +53,10 @@ struct Lines {
 
 struct Figure {
   std::vector<Chart> charts;
-  std::size_t rows = 12;    // of each chart in a terminal
-  std::string heading{};    // in SVG
-  std::vector<Bar> bars{};  // in place of charts; only for pages and SVG
+  std::size_t rows = 12;                // of each chart in a terminal
+  std::string heading{};                // in SVG
+  std::vector<std::string> captions{};  // in SVG
+  std::vector<Bar> bars{};              // in place of charts; only for pages and SVG
 };
 
 // A part of a page that no other format has. Whoever makes it escapes its texts.
@@ -79,11 +81,9 @@ struct KeyFigure {
 // parts in this order, with the verdict after the facts and the details after the picture.
 struct PageParts {
   std::string title{};
-  std::string facts{};              // They say in one line which cluster this is about.
-  std::vector<std::string> lead{};  // These paragraphs qualify the verdict.
+  std::string facts{};  // They say in one line which cluster this is about.
   std::vector<KeyFigure> key_figures{};
   std::vector<Block> picture{};
-  std::vector<std::string> assumptions{};
 };
 
 struct Answer {
@@ -96,19 +96,34 @@ struct Answer {
   void put(std::string lines) { add(Lines{std::move(lines)}); }
   // Adds a table after an empty line, unless it has no rows.
   void add_section(Table table);
+  // Makes the first statement the verdict, and a later one a risk or a remark.
+  void tell(const Statement& statement);
+  // Only -o wide and pages show the blocks that are added from here on.
+  void begin_details() { first_detail = std::min(first_detail, blocks.size()); }
   // Adds a line of -o name.
   void name(const std::string& name);
 
   Caveats caveats{};
-  InputRecord
-      input{};  // with a version only if its rules are not known
-                // In text and on a page, these stand above the verdict, because they can change it.
+  InputRecord input{};  // with a version only if its rules are not known
+
+  // In text and on a page, these stand above the verdict, because they can change it.
   std::vector<std::string> warnings{};
   // Text opens with the verdict, and its first sentence is the heading of a page. Listings have
   // none.
   Statement verdict{};
   PageParts page{};
+  // The renderer keeps this order, and skips empty texts. Each list has its weightiest item first,
+  // because the default answer leaves to -o wide what does not fit a screen. Risks always stay.
+  std::vector<std::string> why{};
+  std::vector<ProposedFix> fixes{};
   std::vector<Block> blocks{};
+  std::vector<std::string> remarks{};
+  std::vector<std::string> risks{};
+  std::vector<std::string> details{};  // These are for -o wide and pages, as are the assumptions.
+  std::vector<std::string> assumptions{};
+  std::size_t first_detail = SIZE_MAX;  // in blocks
+  bool keeps_rows = false;              // The user has asked for every row of the tables.
+
   // If it has the members certain and notConsidered, render() sets them by the caveats.
   Json document{};
   // Fills the list `items`, which ends the document, while it is written: each call returns the

@@ -67,7 +67,7 @@ std::string svg_bars(const std::vector<Bar>& bars, const std::string& heading,
     y += kBarHeight + 4;
     label += fmt::format("{}{}: {}.", label.empty() ? "" : " ", bar.name, bar.value);
   }
-  for (const std::string& each : notes) write("note: " + each, "faint");
+  for (const std::string& each : notes) write(each, "faint");
   return fmt::format(
       "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"bars\" width=\"{0}\" height=\"{1}\" "
       "viewBox=\"0 0 {0} {1}\" role=\"img\">\n<title>{2}</title>\n<style>{3}</style>\n"

@@ -13,7 +13,6 @@ namespace {
 // Sizes in pixels.
 constexpr double kWidth = 960;
 constexpr double kNarrowWidth = 390;
-constexpr double kHeading = 36;
 constexpr double kPanel = 326;  // height of a chart with its title and legend
 constexpr double kLeft = 60;
 constexpr double kRight = 24;
@@ -207,8 +206,8 @@ std::string svg_charts(const std::vector<Chart>& charts, const std::string& head
     }
   };
   for (const std::string& each : warnings) write(each, "font-weight=\"600\"");
-  if (!heading.empty()) body += text_at(kLeft, y + 26, "class=\"title\"", heading);
-  y += heading.empty() ? 0 : kHeading;
+  if (!heading.empty()) write(heading, R"(class="title" dy="8")");
+  y += heading.empty() ? 0 : kLine;
   for (std::size_t i = 0; i < charts.size(); ++i) {
     const std::size_t row = i / columns;
     body += "<g transform=\"translate(" +
@@ -217,7 +216,7 @@ std::string svg_charts(const std::vector<Chart>& charts, const std::string& head
             Panel(charts[i], panel).svg() + "</g>\n";
   }
   y += kPanel * static_cast<double>(rows);
-  for (const std::string& each : notes) write("note: " + each, "class=\"faint\"");
+  for (const std::string& each : notes) write(each, "class=\"faint\"");
   const std::string width = decimal_text(wide, 0);
   const std::string height = decimal_text(notes.empty() ? y : y + kLine, 0);
   std::string out = "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"" + width + "\" height=\"" +

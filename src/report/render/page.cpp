@@ -60,6 +60,7 @@ svg text { fill: var(--soft); font: 11px system-ui, sans-serif; }
 .f1, .f2, .f3, .f4, .f5 { stroke: none; }
 .f0, .gone { fill: none; stroke: var(--soft); stroke-width: 1; stroke-opacity: .55; }
 .gone { stroke: var(--ink); stroke-opacity: .8; }
+.gpu { fill: #e8830c; } .free { fill: var(--page); stroke: #e8830c; stroke-width: 1; }
 .dense .f0 { stroke-opacity: .15; }
 .f1 { fill: var(--f1); } .f2 { fill: var(--f2); } .f3 { fill: var(--f3); }
 .f4 { fill: var(--f4); } .f5 { fill: var(--f5); }
@@ -225,11 +226,8 @@ std::string key_figures_html(const std::vector<KeyFigure>& figures) {
   return html.empty() ? "" : "<dl>\n" + html + "</dl>\n";
 }
 
-std::string assumptions_html(const std::vector<std::string>& assumptions,
-                             const std::vector<std::string>& notes) {
-  std::string items = elements("li", assumptions);
-  for (const std::string& each : notes) items += element("li", "note: " + each) + "\n";
-  return items.empty() ? "" : "<h2>Assumptions</h2>\n<ul>\n" + items + "</ul>\n";
+std::string list_html(const std::string& heading, const std::string& items) {
+  return items.empty() ? "" : element("h2", heading) + "\n<ul>\n" + items + "</ul>\n";
 }
 
 std::string section_html(std::string_view id, const std::string& html) {
@@ -245,15 +243,27 @@ std::string element(std::string_view tag, const std::string& text) {
 std::string page_html(const Answer& answer, const std::vector<std::string>& warnings,
                       const std::vector<std::string>& notes) {
   const PageParts& page = answer.page;
-  const std::string opening = elements("p role=alert", warnings) +
-                              elements("p class=soft", {page.facts}) +
-                              elements("h1", {answer.verdict.sentence}) +
-                              elements("p", {answer.verdict.rest}) + elements("p", page.lead);
+  // The picture has to stand near the top, so further causes are details.
+  const auto further = answer.why.begin() + (answer.why.empty() ? 0 : 1);
+  std::string opening =
+      elements("p role=alert", warnings) + elements("p class=soft", {page.facts}) +
+      elements("h1", {answer.verdict.sentence}) + elements("p", {answer.verdict.rest}) +
+      elements("p", {answer.why.begin(), further});
+  for (const ProposedFix& fix : answer.fixes) {
+    opening += element("p", "Fix: " + fix.shown()) + elements("pre", {fix.command});
+  }
+  const std::string risks =
+      answer.risks.empty() ? "" : "<h2>Risks</h2>\n" + elements("p class=risk", answer.risks);
+  const std::string remarks =
+      list_html("Details", elements("li", {further, answer.why.end()}) +
+                               elements("li", answer.remarks) + elements("li", answer.details));
+  std::string assumptions = elements("li", answer.assumptions);
+  for (const std::string& each : notes) assumptions += elements("li", {"note: " + each});
   const std::string body = section_html("verdict", opening) +
                            section_html("figures", key_figures_html(page.key_figures)) +
                            section_html("picture", blocks_html(page.picture)) +
-                           section_html("details", blocks_html(answer.blocks)) +
-                           section_html("assumptions", assumptions_html(page.assumptions, notes));
+                           section_html("details", risks + remarks + blocks_html(answer.blocks)) +
+                           section_html("assumptions", list_html("Assumptions", assumptions));
   return fmt::format(
       "<!doctype html>\n<html lang=en>\n<meta charset=utf-8>\n"
       "<meta name=viewport content=\"width=device-width, "

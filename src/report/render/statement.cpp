@@ -5,6 +5,8 @@
 #include <cctype>
 #include <utility>
 
+#include "report/render/table.hpp"
+
 namespace tightfit {
 
 void Statement::add(const std::string& sentences) {
@@ -12,9 +14,15 @@ void Statement::add(const std::string& sentences) {
   rest += sentences;
 }
 
+Statement operator+(Statement first, const Statement& second) {
+  first.add(second.text());
+  return first.sentence.empty() ? second : first;
+}
+
 bool is_short(std::string_view sentence) {
   constexpr int kMostWords = 20;
-  return std::ranges::count(sentence, ' ') < kMostWords;
+  return std::ranges::count(sentence, ' ') < kMostWords &&
+         folded(std::string(sentence), 80, " ").size() <= 2;
 }
 
 Statement with_reason(const std::string& claim, std::string reason) {

@@ -5,20 +5,38 @@
 
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace tightfit {
+
+struct ProposedFix {
+  std::string text;
+  bool is_untried = false;  // It promises an outcome that the engine has not confirmed.
+  std::string command{};    // It gets a line of its own.
+
+  std::string shown() const { return is_untried ? text + " (not tried)" : text; }
+};
 
 struct Statement {
   std::string sentence{};
   bool is_risk = false;  // It tells of harm, such as lost pods or a stalled rollout.
   std::string rest{};    // These sentences follow the first one.
 
+  // Documents have the members above. If there is a claim, the default answer has these instead.
+  std::string claim{};
+  std::string why{};
+  std::vector<ProposedFix> fixes{};
+  bool is_detail = false;  // A table says as much.
+
   // Appends sentences to the rest, unless they are empty.
   void add(const std::string& sentences);
   std::string text() const { return rest.empty() ? sentence : sentence + " " + rest; }
 };
 
-// Returns whether the sentence has at most 20 words, which is the limit for a verdict.
+// Returns the sentences of both. The first statement may be empty.
+Statement operator+(Statement first, const Statement& second);
+
+// Returns whether the sentence has at most 20 words and two lines, as a verdict must.
 bool is_short(std::string_view sentence);
 
 // Returns "CLAIM: REASON." if that is short, and otherwise "CLAIM. Reason: REASON."

@@ -211,7 +211,7 @@ std::size_t Table::cells_width(std::size_t column, std::string_view breaks) cons
   return width;
 }
 
-Table::Layout Table::layout(const OutputStyle& style) const {
+Table::Layout Table::layout(const OutputStyle& style, std::size_t least_gap) const {
   Layout layout;
   layout.breaks = kCellBreaks;
   std::vector<std::size_t> folded_headings;  // the width of a column with its heading folded
@@ -231,24 +231,34 @@ Table::Layout Table::layout(const OutputStyle& style) const {
   if (style.width <= 0 || layout.columns.empty()) return layout;
   const auto room = static_cast<std::size_t>(style.width);
   const std::size_t gaps = layout.columns.size() - 1;
-  while (layout.gap > 1 && total + gaps * layout.gap > room) --layout.gap;
-  if (total + gaps <= room) return layout;
+  if (total + gaps * layout.gap > room) layout.gap = least_gap;
+  if (total + gaps * layout.gap <= room) return layout;
   std::vector<std::size_t> widths = layout.widths;
-  std::size_t excess = total + gaps - room;
+  std::size_t excess = total + gaps * layout.gap - room;
   narrow_down(widths, folded_headings, excess);
   narrow_down(widths, folded_cells, excess);
   if (excess > 0) {
     for (std::size_t i = 0; i < widths.size(); ++i) {
       const TableColumn& column = columns_[layout.columns[i]];
-      if (is_whole(column)) continue;
+      if (column.whole) continue;
       const std::size_t heading = folded_width(style.headers ? column.heading : "", kHeadingBreaks);
-      folded_cells[i] = std::max(heading, cells_width(layout.columns[i], kNameBreaks));
+      folded_cells[i] =
+          std::max(heading, cells_width(layout.columns[i], column.right ? " " : kNameBreaks));
     }
     layout.breaks = kNameBreaks;
     narrow_down(widths, folded_cells, excess);
   }
-  if (excess == 0) layout.widths = std::move(widths);
+  layout.fits = excess == 0;
+  if (layout.fits) layout.widths = std::move(widths);
   return layout;
+}
+
+std::int64_t Table::hide_overflow(const OutputStyle& style) {
+  for (std::int64_t hidden = 0;; ++hidden) {
+    const Layout tried = layout(style, 2);
+    if (tried.fits || tried.columns.size() <= 3) return hidden;
+    columns_[tried.columns.back()].wide_only = true;
+  }
 }
 
 void Table::put_row(std::string& out, const Layout& layout, const std::vector<Line>& cells) const {
@@ -272,13 +282,15 @@ void Table::put_row(std::string& out, const Layout& layout, const std::vector<Li
 
 std::string Table::text(const OutputStyle& style) const {
   if (style.format == OutputFormat::kCsv) return csv(style.headers);
-  const Layout layout = this->layout(style);
+  Layout layout = this->layout(style, 2);
+  if (!layout.fits) layout = this->layout(style, 1);
   std::string out;
   const auto put = [&](std::string_view breaks, const auto& text_of, const auto& escape_at) {
     std::vector<Line> cells;
     for (std::size_t i = 0; i < layout.columns.size(); ++i) {
       const std::size_t column = layout.columns[i];
-      cells.push_back({folded(text_of(column), layout.widths[i], breaks),
+      cells.push_back({folded(text_of(column), layout.widths[i],
+                              columns_[column].right && breaks == kNameBreaks ? " " : breaks),
                        style.color ? escape_at(column) : std::string_view()});
     }
     put_row(out, layout, cells);

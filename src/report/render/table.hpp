@@ -85,6 +85,8 @@ class Table {
   bool empty() const { return rows_.empty(); }
   // Drops the rows after the first `most` (0: none), and returns how many these were.
   std::size_t keep_first(std::size_t most);
+  // Leaves the last columns to -o wide until the others fit, and returns how many these were.
+  std::int64_t hide_overflow(const OutputStyle& style);
   const std::vector<TableColumn>& columns() const { return columns_; }
   const std::vector<std::vector<Cell>>& rows() const { return rows_; }
   bool shown(std::size_t column, OutputFormat format) const;
@@ -102,6 +104,7 @@ class Table {
     std::vector<std::size_t> widths;   // of these
     std::size_t gap = 3;               // between them
     std::string_view breaks;           // cells are folded after these characters
+    bool fits = true;
   };
   // The text of one column in a line.
   struct Line {
@@ -109,7 +112,7 @@ class Table {
     std::string_view escape;  // "": no style
   };
 
-  Layout layout(const OutputStyle& style) const;
+  Layout layout(const OutputStyle& style, std::size_t least_gap) const;
   void put_row(std::string& out, const Layout& layout, const std::vector<Line>& cells) const;
   std::string csv(bool headers) const;
 

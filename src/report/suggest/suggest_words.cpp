@@ -379,6 +379,7 @@ void OptionWriter::write_details() {
       if (view_.option(option).verdict.is_harmful() != harms) continue;
       details.push_back(words_.row_details[option]);
     }
+    if (harms) words_.refusals = details;
   }
   if (!view_.advice.chart_problem.empty()) {
     details.push_back(
@@ -507,7 +508,8 @@ void describe_idle_requests(const IdleRequests& idle, SuggestWords& words) {
     words.scale_outs.push_back(fmt::format(
         "The HPA of {} would scale out: {} would be at {}% of a {}% target. Request {} or more.",
         each.title, out.resource, out.then, out.target,
-        amount_text(out.resource, out.safe_request)));
+        out.resource == kCpu ? quantity_text(kCpu, out.safe_request)
+                             : amount_text(out.resource, out.safe_request)));
   }
   if (!idle.unavailable.empty()) {
     words.idle_notes.push_back(idle.unavailable);

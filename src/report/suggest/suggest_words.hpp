@@ -31,7 +31,8 @@ struct SuggestWords {
   std::vector<OptionRow> rows;          // by option, as are the next two
   std::vector<std::string> row_details;
   std::vector<std::vector<std::string>> risks;
-  std::vector<std::string> details;  // all that explains the table
+  std::vector<std::string> details;   // all that explains the table
+  std::vector<std::string> refusals;  // those of them that say why an option is ruled out
   std::vector<SavingBound> bounds;
   std::vector<std::string> idle_notes;  // on what the table of idle requests leaves out
   std::vector<std::string> scale_outs;  // of HPAs, if requests are lowered
@@ -59,7 +60,8 @@ std::string mean_text(double mean);
 // What the option gains, as a clause.
 std::string option_gain(const SuggestView& view, const std::vector<OptionRow>& rows,
                         std::size_t place);
-// How the saving changes with time and with rollouts, and what `drain` can free. Some may be "".
+// How the saving changes with time and with rollouts, and last what `drain` can free. Some may be
+// "".
 std::vector<std::string> gain_qualifiers(const SuggestView& view,
                                          const std::vector<OptionRow>& rows);
 // How "change nothing" differs from today; may be "".

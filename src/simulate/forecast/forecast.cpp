@@ -41,6 +41,7 @@ class ConfigurationRuns {
     }
     if (result_.shown != 0) result_.details = details_of(result_.shown);
     find_unattached();
+    widen_zones();
     constexpr int kMostExplained = 10;
     int explained = 0;
     result_.settings.resize(forecaster_.updates().size());
@@ -66,6 +67,16 @@ class ConfigurationRuns {
     ScenarioRun run = start(number);
     run.run(/*for_details=*/true);
     return run.details();
+  }
+
+  // The values of a run are those of its worst zone alone, so some runs are made again.
+  void widen_zones() const {
+    std::vector<ZoneLoss>& zones = result_.details.loss.zones;
+    if (zones.empty() || forecaster_.scenario().period) return;
+    for (std::size_t number = 1; number <= runs_.size() / 5; ++number) {
+      const std::vector<ZoneLoss> more = details_of(number).loss.zones;
+      for (std::size_t i = 0; i < zones.size(); ++i) zones[i].add_run(more[i]);
+    }
   }
 
   // No value tells in which runs the new pods of a manifest do not start.

@@ -88,12 +88,6 @@ Status check_scenario(const Forecaster& forecaster);
 
 ScenarioKey scenario_key(const Forecaster& forecaster);
 
-// A node of the input, or an added one, whose source is the template of its group.
-struct NamedNode {
-  std::string name;
-  const SnapshotNode* source = nullptr;
-};
-
 // What one run shows besides its values. Its pods are those that are new or have no node.
 struct RunDetails : Outcomes {
   std::vector<Stall> stalls;  // by update; empty texts for one that finishes
@@ -106,7 +100,6 @@ struct RunDetails : Outcomes {
   // Those that the added nodes exceed, and in a period those for which pods stay Pending.
   std::vector<ExceededLimit> limits;
   std::map<std::string, std::int64_t> group_sizes;  // in the end
-  std::vector<NamedNode> nodes;  // These exist in the end, in the order of `fill`.
   LossResult loss;
   std::vector<Sample> samples;  // of the period, or else of the restarts
 };

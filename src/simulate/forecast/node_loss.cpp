@@ -208,7 +208,38 @@ std::vector<std::vector<NodeId>> loss_candidates(const loop::ClusterState& state
   return candidates;
 }
 
+// REQUIRES: the cluster is as the loss has left it.
+void describe_zone(loop::EventLoop& events, const LossResult& loss, ZoneLoss& zone) {
+  zone = {zone.name, loss.nodes.size(), loss.control_plane.has_value(), loss.missing, loss.missing};
+  for (const HitWorkload& hit : loss.workloads) {
+    if (hit.survivors == 0) zone.down.insert(hit.title);
+    if (hit.after == 0) zone.stays_down.insert(hit.title);
+  }
+  loop::ClusterState& state = events.state();
+  PendingCauses causes(state.cluster(), events.configuration());
+  std::map<const schedule::Pod*, std::string> messages;
+  for (loop::PodIndex index = 0; index < state.pods().size() && !loss.control_plane; ++index) {
+    const loop::LivePod& pod = state.pod(index);
+    if (!pod.is_waiting() || pod.in_input) continue;
+    std::string& message = messages[pod.spec];
+    if (message.empty()) message = events.why_waiting(index);
+    causes.add(*pod.spec, state.workload(pod.workload).facts->title, message, false);
+  }
+  zone.causes = causes.take();
+}
+
 }  // namespace
+
+void ZoneLoss::add_run(const ZoneLoss& other) {
+  if (std::pair(other.stays_down.size(), other.most_missing) >
+      std::pair(stays_down.size(), most_missing)) {
+    causes = other.causes;
+  }
+  fewest_missing = std::min(fewest_missing, other.fewest_missing);
+  most_missing = std::max(most_missing, other.most_missing);
+  down.insert(other.down.begin(), other.down.end());
+  stays_down.insert(other.stays_down.begin(), other.stays_down.end());
+}
 
 std::size_t most_nodes_tried(std::size_t pods) {
   return std::max<std::size_t>(10, 3'000'000 / std::max<std::size_t>(1, pods));
@@ -236,7 +267,14 @@ LossResult lose_nodes(loop::EventLoop& events, const NodeLoss& loss, bool finds_
   std::vector<Harm> harms(candidates.size());
   std::size_t most_down = 0;
   std::vector<std::string> down_there;
+  const bool by_zone = loss.kind == NodeLoss::Kind::kWorstZone;
+  std::vector<ZoneLoss> zones(by_zone && finds_delays && candidates.size() > 1 ? candidates.size()
+                                                                               : 0);
+  for (std::size_t i = 0; i < zones.size(); ++i) {
+    zones[i].name = zone_name(*state.nodes()[candidates[i].front()].source);
+  }
   const auto note = [&](std::size_t i, const LossResult& tried) {
+    if (!zones.empty()) describe_zone(events, tried, zones[i]);
     if (observer) observer(static_cast<double>(i) / static_cast<double>(candidates.size()));
     harms[i] = {tried.control_plane.has_value(), tried.missing, tried.down, tried.displaced};
     if (!tried.control_plane && tried.down > std::ssize(down_there)) {
@@ -248,7 +286,6 @@ LossResult lose_nodes(loop::EventLoop& events, const NodeLoss& loss, bool finds_
     }
   };
   if (candidates.size() > 1) try_losses(events, candidates, note);
-  const bool by_zone = loss.kind == NodeLoss::Kind::kWorstZone;
   const auto nodes_of = [&](auto harm) -> const auto& { return candidates[harm - harms.begin()]; };
   const auto name_of = [&](const std::vector<NodeId>& nodes) {
     return std::string(by_zone ? zone_name(*state.nodes()[nodes.front()].source)
@@ -266,6 +303,7 @@ LossResult lose_nodes(loop::EventLoop& events, const NodeLoss& loss, bool finds_
   if (finds_delays && !control_plane.without(worst)) fail_nodes(outage.emplace(events), worst);
   LossResult result = delete_nodes(events, control_plane, worst);
   result.zone = std::move(zone);
+  result.zones = std::move(zones);
   result.next_worst = std::move(next_worst);
   if (std::ssize(down_there) > result.down) {
     result.most_down = std::move(down_name);

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "cluster/control_plane.hpp"
+#include "explain/deciding_cause.hpp"
 #include "simulate/forecast/scenario.hpp"
 #include "simulate/loop/event_loop.hpp"
 
@@ -36,6 +37,20 @@ struct DelayedWorkload {
   std::int64_t pods = 0;  // how many fewer
 };
 
+// What the loss of one zone does, in one run or in several. Workloads are given by their titles.
+struct ZoneLoss {
+  std::string name;
+  std::size_t nodes = 0;
+  bool stops_control_plane = false;
+  std::int64_t fewest_missing = 0;  // as LossResult::missing
+  std::int64_t most_missing = 0;
+  std::set<std::string> down{};        // They lose all replicas.
+  std::set<std::string> stays_down{};  // None of their pods comes back.
+  std::vector<PendingCause> causes{};  // of the worst run
+
+  void add_run(const ZoneLoss& other);
+};
+
 struct LossResult {
   std::vector<std::string> nodes;
   std::string zone;                    // of kWorstZone
@@ -49,6 +64,7 @@ struct LossResult {
   // Another node or zone whose loss takes more workloads down, and these workloads; "": none.
   std::string most_down;
   std::vector<std::string> down_there;
+  std::vector<ZoneLoss> zones;  // of kWorstZone, by name
 };
 
 // Reads names of nodes, label selectors, "worst-node" or "worst-zone". An error is one line.
@@ -64,7 +80,8 @@ std::size_t most_nodes_tried(std::size_t pods);
 
 // Deletes the nodes and lets the cluster come to rest. The worst node or zone is one that stops
 // the control plane, then leaves most pods missing, then takes most workloads down, then has most
-// pods. `finds_delays`: fill in LossResult::delayed, which takes as long again. Not thread-safe.
+// pods. `finds_delays`: fill in LossResult::delayed and zones, which takes as long again. Not
+// thread-safe.
 LossResult lose_nodes(loop::EventLoop& events, const NodeLoss& loss, bool finds_delays,
                       const RunObserver& observer);
 

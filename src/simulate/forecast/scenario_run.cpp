@@ -99,6 +99,7 @@ void list_pods(loop::EventLoop& events, RunDetails& details) {
   std::map<std::string, std::size_t> reasons;
   std::vector<WaitingPods>& waiting = details.waiting;
   SimulationRun tied;
+  PendingCauses causes(events.state().cluster(), events.configuration());
   for (const loop::PodIndex index : order) {
     const loop::LivePod& pod = state.pod(index);
     PodOutcome& outcome = details.pods.emplace_back();
@@ -119,7 +120,10 @@ void list_pods(loop::EventLoop& events, RunDetails& details) {
     }
     outcome.reason = waiting[same->second].message;
     ++waiting[same->second].pods;
+    causes.add(*pod.spec, workload, outcome.reason,
+               pod.in_input && pod.source->state == PodState::kPending);
   }
+  details.causes = causes.take();
   details.ties = tie_width(tied);
   std::ranges::stable_sort(waiting, std::greater(), &WaitingPods::pods);
 }
@@ -350,7 +354,6 @@ RunDetails ScenarioRun::details() {
   for (schedule::NodeId id = 0; id < state.nodes().size(); ++id) {
     const loop::LiveNode& node = state.nodes()[id];
     if (node.source == nullptr) continue;
-    details.nodes.push_back({std::string(state.cluster().node_name(id)), node.source});
     const std::string& group = forecaster_.groups().group_of(id, node);
     if (!group.empty()) ++details.group_sizes[group];
   }

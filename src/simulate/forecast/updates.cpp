@@ -111,7 +111,10 @@ Stall find_obstacle(loop::EventLoop& events, loop::WorkloadIndex index) {
     return {events.why_waiting(*first), state.refusal(*first).change};
   }
   if (pod.is_waiting()) {
-    return {events.why_waiting(*first), "", new_nodes_may_help(events, *pod.spec), first};
+    const std::string message = events.why_waiting(*first);
+    PendingCauses causes(events.state().cluster(), events.configuration());
+    causes.add(*pod.spec, "", message, false);
+    return {message, "", new_nodes_may_help(events, *pod.spec), first, causes.take().front()};
   }
   if (const SnapshotNode& node = *state.nodes()[pod.node].source; node.not_ready) {
     return {fmt::format("it waits for a pod on node {}, which is not ready", node.name),
@@ -195,6 +198,10 @@ Stall explain_hook(loop::EventLoop& events, loop::WorkloadIndex hook) {
   Stall stall = find_obstacle(events, hook);
   stall.cause = fmt::format("it waits for the hook {}: {}",
                             events.state().workload(hook).facts->title, stall.cause);
+  if (std::string& clause = stall.deciding.clause; !clause.empty()) {
+    clause = fmt::format("the hook {} cannot start, because {}",
+                         events.state().workload(hook).facts->title, clause);
+  }
   return stall;
 }
 
@@ -227,10 +234,11 @@ Stall explain_stall(loop::EventLoop& events, loop::WorkloadIndex index) {
   const Stall next = helps ? Stall() : find_obstacle(trial, index);
   if (next.cause == stall.cause) return stall;
   const std::string& name = state.pod(stuck).spec->name;
-  return {fmt::format("it waits for pod {}, which is Pending with the old template", name),
-          helps ? fmt::format("Delete pod {} after applying, and it finishes.", name)
-                : fmt::format("Deleting that pod is not enough: {}{}", next.cause,
-                              next.cause.ends_with('.') ? "" : ".")};
+  return {.cause = fmt::format("it waits for pod {}, which is Pending with the old template", name),
+          .remedy = helps ? fmt::format("Delete pod {} after applying, and it finishes.", name)
+                          : fmt::format("Deleting that pod is not enough: {}{}", next.cause,
+                                        next.cause.ends_with('.') ? "" : "."),
+          .is_tried = true};
 }
 
 std::optional<std::size_t> exceeded_spread(loop::EventLoop& events, loop::WorkloadIndex index) {

@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "explain/deciding_cause.hpp"
 #include "simulate/forecast/timeline.hpp"
 #include "simulate/loop/controllers.hpp"
 #include "simulate/loop/event_loop.hpp"
@@ -56,6 +57,8 @@ struct Stall {
   std::string remedy;                       // a sentence; "" if none is known without trying
   bool needs_room = false;                  // the nodes refuse a new pod, so new ones may help
   std::optional<loop::PodIndex> pending{};  // the Pending pod that it waits for, in this run
+  DecidingCause deciding{};                 // of that pod
+  bool is_tried = false;                    // the remedy
 };
 // For the updates that are not applied because the pod of this hook does not start.
 Stall explain_hook(loop::EventLoop& events, loop::WorkloadIndex hook);

@@ -71,13 +71,10 @@ std::vector<NodeFill> live_fill(const ClusterState& state) {
   std::vector<NodeFill> all;
   for (schedule::NodeId id = 0; id < state.nodes().size(); ++id) {
     if (state.nodes()[id].source == nullptr) continue;
-    NodeFill& fill = all.emplace_back();
-    fill.used = state.nodes()[id].tenants > 0;
-    for (const schedule::ResourceId resource : {schedule::kMilliCpu, schedule::kMemory}) {
-      const std::int64_t capacity = state.cluster().allocatable(id, resource);
-      if (capacity <= 0) continue;
-      fill.percent[resource] = saturated(state.cluster().requested(id, resource) * 100 / capacity);
-    }
+    const LiveNode& node = state.nodes()[id];
+    all.push_back(
+        node_fill(state.cluster(), id, *node.source, node.tenants > 0,
+                  [&](auto resource) { return state.cluster().requested(id, resource); }));
   }
   return all;
 }

@@ -103,6 +103,7 @@ struct Option {
   std::optional<double> usable_devices{};  // only after restarts
   std::optional<JobWait> job_wait{};       // only with a history
   std::int64_t unplaced_jobs = 0;          // its pods that never get a node, in the best run
+  std::vector<NodeFill> end{};             // of its first run
   OptionRisks risks{};                     // only if it is offered, or puts quorums at risk
 
   // Whether it is worth a change whatever it saves.

@@ -138,6 +138,7 @@ void OptionJudge::order_changes(Option& option) {
 void OptionJudge::measure(std::size_t option) {
   Option& own = options_[option];
   const Plan& plan = horizons_.first(*plans_of_[option]);
+  if (option != 0 || !todays_cost_) own.end = plan.end;
   own.pending = mean_of(plan.values(MeasureId::kPodsWaiting));
   if (const auto usable = usable_devices(plan, device_); !usable.empty()) {
     own.usable_devices = mean_of(usable);

@@ -55,6 +55,7 @@ void Plans::make_runs(const std::vector<Plan*>& plans, std::size_t runs) {
     plan.troubles[number].note_end(one.events().state());
     plan.late_costs[number] = late_cost(*plan.forecaster, one.samples());
     if (number == 0) plan.limits = find_exceeded_limits(one.events(), *plan.forecaster, {});
+    if (number == 0) plan.end = loop::live_fill(one.events().state());
     // There is no total, since the runs decide how many more are needed.
     if (progress_ != nullptr) ++progress_->done;
     return one.values();

@@ -26,6 +26,7 @@ struct Plan {
   // By run of a period: the mean price of an hour in its second half, or else the mean capacity.
   std::vector<std::int64_t> late_costs{};
   std::vector<ExceededLimit> limits{};  // for which pods stay Pending in the first run
+  std::vector<NodeFill> end{};          // of the first run
 
   std::size_t runs() const { return made.runs.size(); }
   std::vector<std::int64_t> costs() const { return made.column(*cost_place(*forecaster)); }

@@ -158,6 +158,7 @@ Result<Suggestion, std::string> make_suggestion(const SuggestionInput& input,
                   .pending = state.counts().waiting,
                   .taken = input.cluster.taken,
                   .by_nodes = suggest_policy(snapshot)};
+  made.fill = input.measurer.fill(nodes_now(input.scene));
   const bool lacks_pods = options.situation.lacks_most_pods;
   if (!options.wants_one_file &&
       (lacks_pods || provider_rules(options.situation.provider).bills_requests)) {

@@ -115,6 +115,7 @@ struct Suggestion {
   bool drift_needs_rollouts = false;  // `with_todays_settings` is clearly less without them
   // The nodes that `drain` lists, if nothing is chosen or the nodes are fixed.
   std::optional<std::vector<std::string>> drainable{};
+  std::vector<NodeFill> fill{};  // of the nodes as they are
 
   std::vector<ExceededLimit> limits{};        // for which pods stay Pending if nothing is changed
   std::vector<std::string> stalled_anyway{};  // workloads, in most runs if nothing is changed

@@ -67,7 +67,7 @@ class PodAnswerTest : public ::testing::Test {
     std::erase_if(caveats, [](const Caveat& caveat) { return !caveat.decides(); });
     std::string text;
     for (const std::string& each : caveat_sentences(caveats)) text += "Not sure: " + each + ". ";
-    return text + tightfit::headline(*cluster_, answer_);
+    return text + tightfit::headline(*cluster_, answer_).text();
   }
   std::string name(schedule::NodeId node) const { return cluster_->node(node).name; }
   std::string remedy() const {
@@ -133,7 +133,7 @@ TEST_F(PodAnswerTest, SuggestsTheUnitThatWasForgotten) {
   EXPECT_EQ(remedy(), "It would go to small if it requested cpu 500m instead of 500.");
   ASSERT_TRUE(answer_.oversize);
   EXPECT_EQ(oversize_text(*answer_.oversize),
-            "It is too large for every node: it requests cpu 500, and the largest node has 32.");
+            "It is too large for every node: the largest one has 32 of 500 cores.");
 }
 
 // A node with 4 CPUs has slightly less for pods.
@@ -144,7 +144,7 @@ TEST_F(PodAnswerTest, SaysWhatNeverFits) {
   ASSERT_TRUE(answer.oversize);
   EXPECT_EQ(answer.oversize->largest, 32'000);
   EXPECT_FALSE(answer.holders);  // removing pods would not help
-  EXPECT_EQ(short_obstacle_text(answer.refused.front().example), "2 cpu in total");
+  EXPECT_EQ(shortages_text(answer.refused.front().least), "32 cores in total (needs 33)");
   EXPECT_EQ(remedy(), "It would go to gpu if it requested cpu 32 instead of 33.");
 }
 

@@ -41,24 +41,24 @@ TEST(Table, FoldsWhatIsTooWide) {
   table.add({{"ml/serve-0"}, {"1"}, {"-"}});
   table.add({{"a"}, {"10"}, {"Insufficient cpu, memory"}});
   OutputStyle style;
-  style.width = 50;
+  style.width = 52;
   EXPECT_EQ(table.text(style),
-            "POD        NVIDIA.COM/GPU REASON\n"
-            "ml/serve-0              1 -\n"
-            "a                      10 Insufficient cpu, memory\n");
-  style.width = 47;
+            "POD         NVIDIA.COM/GPU  REASON\n"
+            "ml/serve-0               1  -\n"
+            "a                       10  Insufficient cpu, memory\n");
+  style.width = 49;
   EXPECT_EQ(table.text(style),
-            "POD        NVIDIA.COM/ REASON\n"
-            "                   GPU\n"
-            "ml/serve-0           1 -\n"
-            "a                   10 Insufficient cpu, memory\n");
-  style.width = 35;
+            "POD         NVIDIA.COM/  REASON\n"
+            "                    GPU\n"
+            "ml/serve-0            1  -\n"
+            "a                    10  Insufficient cpu, memory\n");
+  style.width = 37;
   EXPECT_EQ(table.text(style),
-            "POD        NVIDIA.COM/ REASON\n"
-            "                   GPU\n"
-            "ml/serve-0           1 -\n"
-            "a                   10 Insufficient\n"
-            "                       cpu, memory\n");
+            "POD         NVIDIA.COM/  REASON\n"
+            "                    GPU\n"
+            "ml/serve-0            1  -\n"
+            "a                    10  Insufficient\n"
+            "                         cpu, memory\n");
   style.width = 10;  // too narrow: no wrapping
   EXPECT_EQ(table.text(style).substr(0, 33), "POD        NVIDIA.COM/GPU REASON\n");
 }
@@ -71,9 +71,9 @@ TEST(Table, FoldsTheWidestColumnFirst) {
   OutputStyle style;
   style.width = 62;
   EXPECT_EQ(table.text(style),
-            "REASON                         FOR EXAMPLE\n"
-            "node(s) didn't match pod       n1: 2 pods in zone=a, 0 in b,\n"
-            "topology spread constraints    maxSkew 1\n");
+            "REASON                          FOR EXAMPLE\n"
+            "node(s) didn't match pod        n1: 2 pods in zone=a, 0 in b,\n"
+            "topology spread constraints     maxSkew 1\n");
 }
 
 // Numbers are never wrapped; names are if there is no room.
