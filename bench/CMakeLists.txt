@@ -13,9 +13,13 @@ set_target_properties(instructions PROPERTIES EXCLUDE_FROM_ALL ON)
 
 # For policies.py and tests/cli/situations_test.py.
 add_executable(packing_replay EXCLUDE_FROM_ALL packing/replay.cpp)
-tightfit_flags(packing_replay)
-target_link_libraries(packing_replay PRIVATE tightfit_schedule)
-set_target_properties(packing_replay PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
+add_executable(rack_replay EXCLUDE_FROM_ALL packing/rack_replay.cpp)
+add_dependencies(packing_replay rack_replay)
+foreach(replay packing_replay rack_replay)
+  tightfit_flags(${replay})
+  target_link_libraries(${replay} PRIVATE tightfit_schedule)
+  set_target_properties(${replay} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
+endforeach()
 
 if(TIGHTFIT_BENCH)
   find_package(benchmark REQUIRED)

@@ -14,7 +14,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 import public_data
-from packing import workloads
+from packing import racks, workloads
 from packing.rivals import LESS_SAFE, RIVALS, SAFE, TUNED, UNSPREAD, Json
 from packing.runs import ALONE, FORMER, OURS, Config, Outcome, Outcomes, measure
 from packing.workloads import CPU_20, CPU_60, GPU_18, Cluster
@@ -156,8 +156,30 @@ def print_full_clusters(options: argparse.Namespace) -> list[str]:
     return missed
 
 
+def print_racks(options: argparse.Namespace) -> list[str]:
+    """Returns the missed goals."""
+    if public_data.skips("the racks with Philly's jobs"):
+        return []
+    jobs = public_data.read_table("philly/philly.csv")
+    trace = [(int(float(job["duration"])), int(job["num_gpus"])) for job in jobs]
+    program, seeds = options.program.with_name("rack_replay"), range(1, 3) if options.tuning else range(101, 106)
+    names = racks.WITHOUT, racks.AFFINITY, racks.EMPTIEST, racks.POLICY
+    missed: list[str] = []
+    print(heading("% of jobs that span racks", *names))
+    for cluster in racks.CLUSTERS:
+        alone, pairs = ([cluster.script(trace, seed, together) for seed in seeds] for together in (1, 2))
+        outcomes = racks.measure(program, cluster, alone, names)
+        in_pairs = racks.measure(program, cluster, pairs, (racks.POLICY,))[racks.POLICY]
+        print(row(cluster.title(), *(f"{outcomes[name]['split']:.1f}" for name in names)), flush=True)
+        missed += (f"{cluster.title()}: {miss}" for miss in racks.misses(outcomes, in_pairs))
+        if options.all:
+            print_figures(cluster.title(), {**outcomes, "in pairs": in_pairs})
+    print()
+    return missed
+
+
 def main() -> int:
-    sections = {"deployments": print_deployments, "full-clusters": print_full_clusters}
+    sections = {"deployments": print_deployments, "full-clusters": print_full_clusters, "racks": print_racks}
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("program", type=lambda path: pathlib.Path(path).resolve(), help="packing_replay")
     parser.add_argument("--tuning", action="store_true", help="use the seeds and the half of Philly for tuning")

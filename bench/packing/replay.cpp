@@ -7,7 +7,6 @@
 //         for each replica at the end, where the node of a Pending pod is -1.
 // It exits with 1 if a pod goes to a node that cannot hold it, or is refused although one can.
 #include <cstdint>
-#include <fstream>
 #include <iostream>
 #include <iterator>
 #include <optional>
@@ -17,11 +16,11 @@
 #include <string_view>
 
 #include "checked_cluster.hpp"
-#include "config/scheduler_config.hpp"
 #include "controllers.hpp"
 #include "manifests.hpp"
 #include "measures.hpp"
 #include "node_autoscaler.hpp"
+#include "profiles.hpp"
 #include "script.hpp"
 
 namespace tightfit::packing {
@@ -109,16 +108,6 @@ class Replay {
   Measures measures_;
 };
 
-schedule::Profile read_profile(const std::string& path) {
-  std::ifstream file(path);
-  const std::string text(std::istreambuf_iterator<char>(file), {});
-  const SchedulerConfig config = load_scheduler_config(text);
-  if (text.empty() || !config.findings.empty()) {
-    throw std::runtime_error(path + " is invalid");
-  }
-  return config.profiles.front();
-}
-
 void replay_all(std::span<char*> arguments) {
   int orders = 0;
   if (arguments.size() >= 2 && std::string_view(arguments[0]) == "--placements") {
@@ -128,7 +117,7 @@ void replay_all(std::span<char*> arguments) {
   const Script script = read_script(std::cin);
   Manifests manifests(script);
   for (const char* const path : arguments) {
-    const schedule::Profile profile = read_profile(path);
+    const schedule::Profile profile = read_profiles(path).front();
     if (orders == 0) {
       Replay(script, manifests, profile, 0).print_measures();
     }

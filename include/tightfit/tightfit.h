@@ -256,6 +256,8 @@ typedef uint32_t tightfit_parts;
 #define TIGHTFIT_UNUSABLE_NODES 16U /* ignoreUnusableNodes */
 #define TIGHTFIT_SCARCE_NODE_LABELS 32U
 #define TIGHTFIT_DEVICE_CLASSES 64U
+/* Only tightfit_pack_domains applies this. */
+#define TIGHTFIT_PACK_DOMAINS 128U
 
 /* The parts of the scorer's configuration that tightfit_scorer_score does not apply. */
 TIGHTFIT_API tightfit_parts tightfit_scorer_left_out(const tightfit_scorer* scorer)
@@ -839,6 +841,34 @@ TIGHTFIT_API tightfit_status tightfit_protect_replicas(const tightfit_replica* p
                                                        size_t node_count, uint8_t* scores,
                                                        uint8_t* out_second,
                                                        tightfit_error* error) TIGHTFIT_NOEXCEPT;
+
+/* The nodes with one value of the label that packDomains of TightFitArgs names. */
+typedef struct tightfit_packed_domain {
+  int32_t peers; /* the placed members of the pod's group, or the pod's placed replicas */
+  int32_t owed;  /* the pods that other groups are about to place there */
+} tightfit_packed_domain;
+
+/* A node where the pod fits. */
+typedef struct tightfit_packed_node {
+  int32_t domain; /* an index in the domains, or -1 without the label */
+  int32_t slots;  /* how many such pods fit on it; it is read only for members of a group */
+} tightfit_packed_node;
+
+/*
+ * Does what tightfit_protect_replicas does, and also applies packDomains. It is
+ * thread-safe.
+ *
+ * places:       has node_count entries, like nodes. It is not read without domains.
+ * domains:      are sorted by the values of their label.
+ * group_size:   is 0 if the pod has no group, or if the size is unknown.
+ * group_placed: counts the group's other members on nodes.
+ * Errors:       TIGHTFIT_INVALID_ARGUMENT. Both arrays are unchanged after any error.
+ */
+TIGHTFIT_API tightfit_status tightfit_pack_domains(
+    const tightfit_replica* pod, const tightfit_replica_node* nodes,
+    const tightfit_packed_node* places, size_t node_count, const tightfit_packed_domain* domains,
+    size_t domain_count, int32_t group_size, int32_t group_placed, uint8_t* scores,
+    uint8_t* out_second, tightfit_error* error) TIGHTFIT_NOEXCEPT;
 
 /* ==== 4. Superseded calls ==================================================================== */
 

@@ -43,6 +43,8 @@ type Loaded struct {
 	IgnoreUnusableNodes bool
 	// ProtectReplicas turns the replica rule on.
 	ProtectReplicas bool
+	// DomainKey is the topologyKey of packDomains, or empty.
+	DomainKey string
 	// AvoidNodes names scarce resources. A pod that does not request one avoids the nodes that have it.
 	AvoidNodes []string
 	// PolicyJSON is Policy as text: equal for equal policies. It is nil when Policy is.

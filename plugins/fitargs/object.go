@@ -22,6 +22,9 @@ func (a *TightFitArgs) DeepCopy() *TightFitArgs {
 		return nil
 	}
 	c := *a
+	if a.PackDomains != nil {
+		c.PackDomains = new(*a.PackDomains)
+	}
 	c.AvoidNodes = slices.Clone(a.AvoidNodes)
 	c.IgnoredResources, c.IgnoredResourceGroups = slices.Clone(a.IgnoredResources), slices.Clone(a.IgnoredResourceGroups)
 	c.ScarceResources, c.ScarceNodeLabels = slices.Clone(a.ScarceResources), slices.Clone(a.ScarceNodeLabels)

@@ -48,6 +48,7 @@ type TightFitArgs struct {
 	IgnoreAbsentResources bool                    `json:"ignoreAbsentResources,omitempty"`
 	IgnoreUnusableNodes   bool                    `json:"ignoreUnusableNodes,omitempty"`
 	ProtectReplicas       bool                    `json:"protectReplicas,omitempty"`
+	PackDomains           *PackDomains            `json:"packDomains,omitempty"`
 	// AvoidNodes names the ScarceResources that have avoidNodes. DecodeOwn reads it from their entries, and Written
 	// puts it there. Without that call, json.Marshal leaves it out.
 	AvoidNodes []string `json:"-"`
@@ -140,6 +141,7 @@ func (a *TightFitArgs) strategies(path *field.Path) ([][]capi.ScoredResource, fi
 	problems = append(problems, nodeLabelProblems(a.ScarceNodeLabels, path.Child("scarceNodeLabels"))...)
 	problems = append(problems, replicaLimitProblems(a.ReplicaLimits, path.Child("replicaLimits"))...)
 	problems = append(problems, a.replicaRuleProblems(path)...)
+	problems = append(problems, a.PackDomains.problems(path.Child("packDomains"))...)
 	readScarce := func(listed []configv1.ResourceSpec, owner *field.Path) []capi.ScoredResource {
 		scarce := make([]capi.ScoredResource, len(listed))
 		for i, r := range listed {
@@ -308,7 +310,8 @@ func loadTyped(args *TightFitArgs) (*Loaded, error) {
 	}
 	loaded := &Loaded{DeviceClasses: args.DeviceClasses, ScarceNodeLabels: args.ScarceNodeLabels,
 		ReplicaLimits: args.ReplicaLimits, IgnoreAbsentResources: args.IgnoreAbsentResources,
-		IgnoreUnusableNodes: args.IgnoreUnusableNodes, ProtectReplicas: args.ProtectReplicas, AvoidNodes: args.AvoidNodes}
+		IgnoreUnusableNodes: args.IgnoreUnusableNodes, ProtectReplicas: args.ProtectReplicas, AvoidNodes: args.AvoidNodes,
+		DomainKey: cmp.Or(args.PackDomains, &PackDomains{}).TopologyKey}
 	for i, resources := range strategies {
 		strategy, err := ownStrategy(resources)
 		if err != nil {

@@ -18,12 +18,13 @@ const (
 	AvoidNodes   Parts = library.AvoidNodes
 )
 
-// No method applies these parts, because the package sees no taints, affinities or ResourceClaims.
+// No method applies these parts, because the package sees no taints, affinities, Jobs or ResourceClaims.
 const (
 	PodPreferences   Parts = library.PodPreferences // a replica's own spread constraints and affinities
 	UnusableNodes    Parts = library.UnusableNodes  // ignoreUnusableNodes
 	ScarceNodeLabels Parts = library.ScarceNodeLabels
 	DeviceClasses    Parts = library.DeviceClasses
+	PackDomains      Parts = library.PackDomains
 )
 
 // LeftOut returns the parts of the configuration that [Scorer.Score] and [Scorer.Explain] do not apply.

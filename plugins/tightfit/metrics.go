@@ -91,6 +91,7 @@ func recordPolicy(handle fwk.Handle, strategies []*strategy, loaded *fitargs.Loa
 	if loaded.ProtectReplicas || len(loaded.AvoidNodes) > 0 || loaded.IgnoreUnusableNodes {
 		text = fmt.Append(text, loaded.ProtectReplicas, loaded.AvoidNodes, loaded.IgnoreUnusableNodes)
 	}
+	text = append(text, loaded.DomainKey...)
 	profile := ""
 	if named, ok := handle.(interface{ ProfileName() string }); ok {
 		profile = named.ProfileName()

@@ -40,7 +40,7 @@ type Plugin struct {
 	requests     requestRules
 	dra          dra
 	tracker      *pressure.Tracker // nil without scarceNodeLabels
-	ranking      *ranking          // nil without protectReplicas, avoidNodes and replicaLimits
+	ranking      *ranking          // nil without packDomains, protectReplicas, avoidNodes and replicaLimits
 	ignoreAbsent bool
 	onlyUsable   bool // ignoreUnusableNodes
 	closed       sync.Once
@@ -59,7 +59,7 @@ var (
 // fitargs.Load accepts, such as *fitargs.TightFitArgs. The result is a *Plugin.
 //
 // The handle may be nil. The plugin then sees no devices of DRA, and takes the nodes that it is given for the whole cluster.
-// It refuses protectReplicas, avoidNodes and replicaLimits, and logs that it leaves out scarceNodeLabels. To score outside a
+// It refuses packDomains, protectReplicas, avoidNodes and replicaLimits, and logs that it leaves out scarceNodeLabels. To score outside a
 // scheduler, use package tightfit.dev/plugins/scoring.
 func New(ctx context.Context, args runtime.Object, handle fwk.Handle) (fwk.Plugin, error) {
 	return NewWithFeatures(ctx, args, handle, plfeature.NewSchedulerFeaturesFromGates(utilfeature.DefaultFeatureGate))
@@ -306,7 +306,7 @@ func (p *Plugin) countFailure(ctx context.Context, err error) {
 	}
 }
 
-// ScoreExtensions applies protectReplicas, avoidNodes and replicaLimits. It is nil without them.
+// ScoreExtensions applies packDomains, protectReplicas, avoidNodes and replicaLimits. It is nil without them.
 func (p *Plugin) ScoreExtensions() fwk.ScoreExtensions {
 	if p.ranking == nil {
 		return nil
@@ -321,7 +321,7 @@ func (p *Plugin) SignPod(ctx context.Context, pod *v1.Pod) ([]fwk.SignFragment, 
 		return nil, fwk.NewStatus(fwk.Unschedulable, "scores depend on the pod's resource claims")
 	}
 	if p.tracker != nil || p.ranking != nil {
-		return nil, fwk.NewStatus(fwk.Unschedulable, "with scarceNodeLabels, protectReplicas, avoidNodes or replicaLimits, a pod changes the scores of other nodes")
+		return nil, fwk.NewStatus(fwk.Unschedulable, "with scarceNodeLabels, packDomains, protectReplicas, avoidNodes or replicaLimits, a pod changes the scores of other nodes")
 	}
 	fragments, status := p.strategies[0].fit.SignPod(ctx, pod)
 	if len(p.strategies) == 1 || !status.IsSuccess() {
@@ -338,7 +338,7 @@ func (p *Plugin) Close() (err error) {
 	p.closed.Do(func() {
 		p.dra.counter.Close()
 		if p.ranking != nil {
-			err = p.ranking.counter.Close()
+			err = p.ranking.close()
 		}
 	})
 	for _, s := range p.strategies {

@@ -15,12 +15,13 @@ import (
 
 	"tightfit.dev/plugins/fitargs"
 	"tightfit.dev/plugins/internal/capi"
+	"tightfit.dev/plugins/internal/domains"
 	"tightfit.dev/plugins/internal/release"
 	"tightfit.dev/plugins/internal/replicas"
 	"tightfit.dev/plugins/otherpods"
 )
 
-// ranking lets the library apply replicaLimits, protectReplicas and avoidNodes, once all nodes have their scores.
+// ranking lets the library apply replicaLimits, protectReplicas, avoidNodes and packDomains, once all nodes have their scores.
 type ranking struct {
 	plugin   *Plugin
 	counter  *otherpods.ReplicaCounter
@@ -28,17 +29,18 @@ type ranking struct {
 	percents []int32
 	index    *replicas.Index // nil without protectReplicas
 	avoided  []string
-	checked  sync.Once // whether the profile has TightFitReplicas
+	domains  *domains.Index // nil without packDomains
+	checked  sync.Once      // whether the profile has TightFitReplicas
 }
 
 // newRanking is nil without those fields.
 func newRanking(p *Plugin, loaded *fitargs.Loaded) (*ranking, error) {
-	if len(loaded.ReplicaLimits) == 0 && len(loaded.AvoidNodes) == 0 && !loaded.ProtectReplicas {
+	if len(loaded.ReplicaLimits) == 0 && len(loaded.AvoidNodes) == 0 && !loaded.ProtectReplicas && loaded.DomainKey == "" {
 		return nil, nil
 	}
 	counter, err := otherpods.NewReplicaCounter(p.handle)
 	if err != nil {
-		return nil, fmt.Errorf("protectReplicas, avoidNodes or replicaLimits: %w", err)
+		return nil, fmt.Errorf("packDomains, protectReplicas, avoidNodes or replicaLimits: %w", err)
 	}
 	r := &ranking{plugin: p, counter: counter, avoided: loaded.AvoidNodes}
 	for _, limit := range loaded.ReplicaLimits {
@@ -47,7 +49,17 @@ func newRanking(p *Plugin, loaded *fitargs.Loaded) (*ranking, error) {
 	if loaded.ProtectReplicas {
 		r.index = &replicas.Index{}
 	}
+	if loaded.DomainKey != "" {
+		r.domains = &domains.Index{Key: loaded.DomainKey, Jobs: domains.OpenJobs(p.handle.ClientSet())}
+	}
 	return r, nil
+}
+
+func (r *ranking) close() error {
+	if r.domains != nil {
+		r.domains.Jobs.Close()
+	}
+	return r.counter.Close()
 }
 
 // rankingKey is where TightFitReplicas finds the ranking, because that plugin has no arguments of its own.
@@ -75,18 +87,34 @@ func (r *ranking) share(ctx context.Context, state fwk.CycleState) {
 // NormalizeScore puts the nodes that those fields prefer ahead of the others.
 func (r *ranking) NormalizeScore(ctx context.Context, state fwk.CycleState, pod *v1.Pod, nodes fwk.NodeScoreList) *fwk.Status {
 	return changeScores(nodes, func(scores []uint8) error {
-		if err := r.limit(state, pod, nodes, scores); err != nil || r.index == nil && len(r.avoided) == 0 {
+		if err := r.limit(state, pod, nodes, scores); err != nil || r.index == nil && len(r.avoided) == 0 && r.domains == nil {
 			return err
 		}
-		replica, facts, err := r.facts(state, pod, nodes)
-		if err != nil {
-			return err
-		}
+		return r.apply(ctx, state, pod, nodes, scores, nil)
+	})
+}
+
+// apply changes the scores of TightFit, or writes those of TightFitReplicas into second. The other slice is nil.
+func (r *ranking) apply(ctx context.Context, state fwk.CycleState, pod *v1.Pod, nodes fwk.NodeScoreList, scores, second []uint8) error {
+	index := r.replicaIndex(state)
+	replica, facts, err := r.facts(index, state, pod, nodes)
+	if err != nil {
+		return err
+	}
+	var question capi.DomainQuestion
+	if scores != nil || replica.OnlySpreadsItself {
 		if err := r.markAvoided(ctx, state, pod, nodes, facts); err != nil {
 			return err
 		}
-		return capi.ProtectReplicas(replica, facts, scores, nil)
-	})
+		asker := domains.Asker{Pod: pod}
+		if replica.Placed > 0 {
+			asker.Replicas = func() (map[string]int32, error) { return index.OnNodes(pod, r.byServices(state, pod)) }
+		}
+		if question, err = r.askDomains(ctx, state, asker, nodes); err != nil {
+			return err
+		}
+	}
+	return capi.PackDomains(question, replica, facts, scores, second)
 }
 
 func changeScores(nodes fwk.NodeScoreList, change func([]uint8) error) *fwk.Status {
@@ -114,30 +142,47 @@ func (r *ranking) limit(state fwk.CycleState, pod *v1.Pod, nodes fwk.NodeScoreLi
 	return capi.LimitReplicas(r.percents, placed, counts, scores)
 }
 
+// hidesChanges reports whether nodes may change without a new generation, so that no index can be kept.
+func (r *ranking) hidesChanges(state fwk.CycleState) bool {
+	return r.plugin.untested || release.InPodGroupCycle(state)
+}
+
+func (r *ranking) replicaIndex(state fwk.CycleState) *replicas.Index {
+	if r.index != nil && r.hidesChanges(state) {
+		return &replicas.Index{}
+	}
+	return r.index
+}
+
+func (r *ranking) byServices(state fwk.CycleState, pod *v1.Pod) func() (map[string]int32, error) {
+	return func() (map[string]int32, error) { return r.counter.OnNodes(state, pod) }
+}
+
+func (r *ranking) cycle(ctx context.Context, state fwk.CycleState, pod *v1.Pod) (*cycle, error) {
+	if c := r.plugin.cycleOf(state); c != nil {
+		return c, nil
+	}
+	return r.plugin.newCycle(ctx, state, pod, nil)
+}
+
 // facts leaves IsAvoided to markAvoided.
-func (r *ranking) facts(state fwk.CycleState, pod *v1.Pod, nodes fwk.NodeScoreList) (replica capi.Replica, facts []capi.ReplicaNode, err error) {
+func (r *ranking) facts(index *replicas.Index, state fwk.CycleState, pod *v1.Pod, nodes fwk.NodeScoreList) (replica capi.Replica, facts []capi.ReplicaNode, err error) {
 	facts = make([]capi.ReplicaNode, len(nodes))
-	index := r.index
 	if index == nil {
 		return replica, facts, nil
-	}
-	if r.plugin.untested || release.InPodGroupCycle(state) { // Nodes may then change without a new generation.
-		index = &replicas.Index{}
 	}
 	all, err := r.plugin.handle.SnapshotSharedLister().NodeInfos().List()
 	if err != nil {
 		return replica, nil, fmt.Errorf("listing the nodes: %w", err)
 	}
-	replica, err = index.Facts(pod, all, func() (map[string]int32, error) { return r.counter.OnNodes(state, pod) }, nodes, facts)
+	replica, err = index.Facts(pod, all, r.byServices(state, pod), nodes, facts)
 	return replica, facts, err
 }
 
-func (r *ranking) markAvoided(ctx context.Context, state fwk.CycleState, pod *v1.Pod, nodes fwk.NodeScoreList, facts []capi.ReplicaNode) (err error) {
-	c := r.plugin.cycleOf(state)
-	if c == nil {
-		if c, err = r.plugin.newCycle(ctx, state, pod, nil); err != nil {
-			return err
-		}
+func (r *ranking) markAvoided(ctx context.Context, state fwk.CycleState, pod *v1.Pod, nodes fwk.NodeScoreList, facts []capi.ReplicaNode) error {
+	c, err := r.cycle(ctx, state, pod)
+	if err != nil {
+		return err
 	}
 	var columns []int
 	for i, resource := range c.by.resources {

@@ -9,7 +9,6 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	fwk "k8s.io/kube-scheduler/framework"
 
-	"tightfit.dev/plugins/internal/capi"
 	"tightfit.dev/plugins/internal/replicas"
 )
 
@@ -57,14 +56,7 @@ func (replicasPlugin) NormalizeScore(ctx context.Context, state fwk.CycleState, 
 		return nil
 	}
 	return changeScores(nodes, func(scores []uint8) error {
-		replica, facts, err := r.facts(state, pod, nodes)
-		if err == nil && replica.OnlySpreadsItself {
-			err = r.markAvoided(ctx, state, pod, nodes, facts)
-		}
-		if err != nil {
-			return err
-		}
-		return capi.ProtectReplicas(replica, facts, nil, scores)
+		return r.apply(ctx, state, pod, nodes, nil, scores)
 	})
 }
 

@@ -14,6 +14,16 @@
 namespace tightfit::cli {
 namespace {
 
+// Without packDomains, the label of the GPU policies tells the domains.
+std::string domain_key_of(const std::vector<Configuration>& configurations) {
+  for (const Configuration& configuration : configurations) {
+    for (const schedule::Profile& profile : configuration.profiles) {
+      if (!profile.domain_key.empty()) return profile.domain_key;
+    }
+  }
+  return "nvidia.com/gpu.clique";
+}
+
 class CompareCommand final : public Command {
  public:
   CommandText text() const override {
@@ -111,8 +121,8 @@ class CompareCommand final : public Command {
       }
       adopt_all_pods(scene->snapshot(), configurations);
       if (!study_.is_forecast()) RETURN_IF_FAILED(study_.forecast.check_unused());
-      return study_.answer(Measurer(*scene, prices, /*with_risks=*/true), std::move(configurations),
-                           invocation);
+      const Measurer measurer(*scene, prices, /*with_risks=*/true, domain_key_of(configurations));
+      return study_.answer(measurer, std::move(configurations), invocation);
     };
     Outcome current = answer();
     if (current.ok() || study_.merged.empty()) return current;

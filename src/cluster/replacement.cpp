@@ -73,6 +73,7 @@ schedule::Pod replacement_pod(const Snapshot& snapshot, const SnapshotPod& pod,
   schedule::Pod next = moved_pod(pod);
   next.terminating = next.preempted = false;
   next.start_time = 0;
+  next.membership.created = schedule::Membership::kJustNow;
   if (const auto spec = defaulted_resources(snapshot, pod)) {
     set_requests(*spec, snapshot.semantics, next);
   } else if (!(pod.node_request == pod.filter_request)) {

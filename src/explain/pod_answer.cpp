@@ -12,6 +12,7 @@
 #include "core/balanced_allocation.hpp"
 #include "explain/causes.hpp"
 #include "schedule/cycle/scheduler.hpp"
+#include "schedule/plugins/domain_facts.hpp"
 #include "schedule/plugins/node_pressure.hpp"
 #include "schedule/plugins/replica_counts.hpp"
 #include "schedule/plugins/replica_facts.hpp"
@@ -157,11 +158,24 @@ void add_replica_facts(const schedule::Cycle& cycle, const std::vector<schedule:
   const schedule::ReplicaFacts facts(cycle, nodes);
   std::vector<std::uint8_t> scores;
   for (const FitArithmetic& fit : all) scores.push_back(static_cast<std::uint8_t>(fit.node.score));
-  rank_after_preferences(facts.pod(), facts.nodes(), scores);
+  std::vector<std::uint8_t> without_domains = scores;
+  rank_after_preferences(facts.pod(), facts.nodes(), without_domains);
+  schedule::DomainFacts domains;
+  const DomainQuestion& question = domains.ask(cycle, facts, nodes);
+  rank_with_domains(question, facts.pod(), facts.nodes(), scores);
+  const DomainChoice choice = choose_domain(question, facts.nodes());
   for (std::size_t node = 0; node < all.size(); ++node) {
     all[node].node.score = scores[node];
     all[node].replica = facts.pod();
     all[node].facts = facts.nodes()[node];
+    DomainOfNode& own = all[node].domain;
+    own.score_before = without_domains[node];
+    const std::int32_t domain =
+        question.domains.empty() ? kOutsideDomains : question.nodes[node].domain;
+    if (domain == kOutsideDomains) continue;
+    own.value = domains.value_of(domain);
+    own.tally = question.domains[domain];
+    if (domain == choice.domain) own.choice = choice;
   }
 }
 

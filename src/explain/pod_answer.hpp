@@ -12,6 +12,7 @@
 #include "cluster/configuration.hpp"
 #include "cluster/creation.hpp"
 #include "cluster/placement.hpp"
+#include "core/domain_rule.hpp"
 #include "core/node_score.hpp"
 #include "core/replica_rule.hpp"
 #include "explain/caveat.hpp"
@@ -60,6 +61,14 @@ struct ReplicaShare {
   bool is_exceeded() const { return in_domain > most; }
 };
 
+// What packDomains knows of a node's domain.
+struct DomainOfNode {
+  std::string value;  // of the label; empty if the node is in no domain
+  DomainTally tally;
+  std::optional<DomainChoice> choice;  // It is set if the pod's group goes to this domain.
+  std::int64_t score_before = 0;       // the node's score without packDomains
+};
+
 // How NodeResourcesFit scores one node for one pod.
 struct FitArithmetic {
   NodeExplanation node;                   // refers to the profile
@@ -71,6 +80,7 @@ struct FitArithmetic {
   std::int64_t score_by_resources = 0;  // node.score before the replica limits and the replica rule
   Replica replica;                      // what protectReplicas and avoidNodes know of the pod
   ReplicaNode facts;                    // and of the node
+  DomainOfNode domain;
 
   // The part that comes from defaults for containers without a request; 0 if the resource is left
   // out.

@@ -161,7 +161,7 @@ void change_own_args(Tree& args, const Tree& policy, const Tree& stock_rules) {
       }
     } else if (key == "scarceNodeLabels") {
       append_new(args[key], entry.value(), [](const Tree& label) { return label; });
-    } else {
+    } else if (key != "packDomains" || !args.contains(key)) {
       args[key] = entry.value();
     }
   }

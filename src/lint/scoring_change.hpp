@@ -33,6 +33,7 @@ bool score_resources_alike(const Tree& a, const Tree& b);
 // - its scoring plugin, with at least its weight. TightFit stays if it scores today;
 // - its scoringStrategy and scarceResources in place of today's, but with all of today's devices;
 // - its weights of other plugins, its default spreading and its resources to balance;
+// - its packDomains, unless the file names a topology key of its own;
 // - its protectReplicas, unless there are other replicaLimits than those of our former policies;
 // - its rules, deviceClasses, scarceNodeLabels and preferred addedAffinity, after today's. Those of
 //   today's rules that are in `stock_rules` came with an earlier policy, and go with it;

@@ -126,6 +126,13 @@ std::string consequences(const Measurer& measurer, const ComparedConfiguration& 
     text += fmt::format(" {} leaves {} without a node.", first.name, counted(-waiting, "more pod"));
   }
 
+  const auto split = find_measure(measurer.measures(), MeasureId::kSplitJobs);
+  if (split && first.knows(*split) && other.knows(*split) && more(MeasureId::kSplitJobs) != 0) {
+    text += fmt::format(" With {}, {} would span domains of {} instead of {}.", other.name,
+                        counted(other.median(*split), "job"), measurer.domain_key(),
+                        first.median(*split));
+  }
+
   const std::string& currency = measurer.prices().currency;
   const std::int64_t price = more(MeasureId::kMonthlyPrice);
   if (price > 0) return text + " Its nodes cost " + money_text(price, currency) + " more a month.";

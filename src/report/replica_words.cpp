@@ -73,17 +73,52 @@ std::optional<schedule::Plugin> leading_plugin(const Placement& placement, std::
   return top->plugin;
 }
 
+std::string group_domain_text(const std::string& domain, const DomainChoice& choice) {
+  if (choice.members > 0) {
+    return fmt::format("packDomains prefers {}, which runs {} of the group's pods.", domain,
+                       choice.members);
+  }
+  return choice.room >= choice.rest
+             ? fmt::format(
+                   "packDomains prefers {}, the tightest domain with room for the group: it has "
+                   "room for {} and needs {}.",
+                   domain, choice.room, choice.rest)
+             : fmt::format(
+                   "No domain has room for {} pods of the group, so packDomains prefers the "
+                   "roomiest: {} has room for {}.",
+                   choice.rest, domain, std::max<std::int64_t>(0, choice.room));
+}
+
+// Says why the domain of the pod's node beats that of another node.
+std::string domain_lead_text(const FitArithmetic& own, const FitArithmetic& other) {
+  if (own.domain.choice && !other.domain.choice) return "That node is outside the group's domain.";
+  if (own.domain.choice || own.domain.score_before > other.domain.score_before ||
+      other.domain.value.empty()) {
+    return "";
+  }
+  if (own.replica.placed > 0 && crowds_domain(own.replica, other.domain.tally.peers) &&
+      !crowds_domain(own.replica, own.domain.tally.peers)) {
+    return fmt::format("packDomains decides: the domain {} would have {} of the {} replicas.",
+                       other.domain.value, other.domain.tally.peers + 1, own.replica.placed + 1);
+  }
+  return fmt::format("packDomains breaks the tie, because it fills other domains before {}.",
+                     other.domain.value);
+}
+
 }  // namespace
 
 std::string replica_rule_text(const SnapshotCluster& cluster, const PodAnswer& answer,
                               std::size_t rank) {
   const Placement& placement = answer.placement;
-  if (answer.fit.empty() || !has_replica_rule(*placement.profile)) return "";
+  if (answer.fit.empty()) return "";
   const FitArithmetic& own = answer.fit[placement.ranking[0]];
   const FitArithmetic& other = answer.fit[placement.ranking[rank]];
   const std::string& name = cluster.node(placement.node(rank)).name;
   const std::optional<schedule::Plugin> plugin = leading_plugin(placement, rank);
   if (!plugin) return "";
+  if (!has_replica_rule(*placement.profile) && plugin != schedule::Plugin::kNodeResourcesFit) {
+    return "";
+  }
   std::optional<Concern> concern;
   switch (*plugin) {
     case schedule::Plugin::kTightFitReplicas:
@@ -92,6 +127,7 @@ std::string replica_rule_text(const SnapshotCluster& cluster, const PodAnswer& a
       break;
     case schedule::Plugin::kNodeResourcesFit:
       concern = deciding_concern(kAfterPreferences, own.replica, own.facts, other.facts);
+      if (!concern) return domain_lead_text(own, other);
       break;
     case schedule::Plugin::kTaintToleration:
     case schedule::Plugin::kNodeAffinity:
@@ -114,6 +150,9 @@ std::string replica_limit_text(const SnapshotCluster& cluster, const PodAnswer& 
     return answer.fit[placement.ranking[rank]];
   };
   const auto name = [&](std::size_t rank) { return cluster.node(placement.node(rank)).name; };
+  if (const DomainOfNode& domain = fit(0).domain; domain.choice) {
+    return group_domain_text(placement.profile->domain_key + "=" + domain.value, *domain.choice);
+  }
   const std::vector<ReplicaShare>& own = fit(0).shares;
   for (const ReplicaShare& share : own) {
     // In a cluster with one zone, all nodes exceed the limit for zones, which is no news.
@@ -153,13 +192,24 @@ void add_replica_arithmetic(const FitArithmetic& fit, Answer& out) {
     if (weigh(concern, fit.replica, fit.facts) == 0) continue;
     out.say(sentence_against(concern, fit, "this node", "is not met"));
   }
-  out.say(fmt::format("{}, which changes the score from {} to {}.",
-                      fit.shares.empty() ? "The replica rule orders the nodes"
-                                         : "replicaLimits put nodes within a limit first",
-                      fit.score_by_resources, fit.node.score));
+  if (fit.domain.score_before != fit.score_by_resources) {
+    out.say(fmt::format("{}, which changes the score from {} to {}.",
+                        fit.shares.empty() ? "The replica rule orders the nodes"
+                                           : "replicaLimits put nodes within a limit first",
+                        fit.score_by_resources, fit.domain.score_before));
+  }
+  if (fit.node.score == fit.domain.score_before) return;
+  out.say(fmt::format("packDomains changes the score from {} to {}.", fit.domain.score_before,
+                      fit.node.score));
 }
 
 void add_replica_members(const FitArithmetic& fit, Json& node) {
+  if (!fit.domain.value.empty()) {
+    node["packDomains"] = {{"domain", fit.domain.value},
+                           {"peers", fit.domain.tally.peers},
+                           {"owed", fit.domain.tally.owed},
+                           {"chosenForGroup", fit.domain.choice.has_value()}};
+  }
   for (const Concern concern : kAfterPreferences) {
     if (weigh(concern, fit.replica, fit.facts) == 0) continue;
     const ConcernWords words = concern_words(concern, fit, "");

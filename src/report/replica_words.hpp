@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// What `explain` says about protectReplicas, avoidNodes and replicaLimits of TightFitArgs.
-// All functions are thread-safe.
+// What `explain` says about protectReplicas, avoidNodes, replicaLimits and packDomains of
+// TightFitArgs. All functions are thread-safe.
 #pragma once
 
 #include <cstddef>

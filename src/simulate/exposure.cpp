@@ -67,6 +67,20 @@ void MemoryLimit::add(const MemoryLimit& other) {
   is_stated = is_stated || other.is_stated;
 }
 
+std::string_view domain_name(const SnapshotNode& node, std::string_view key) {
+  const auto found = std::ranges::find(node.labels, key, &schedule::Label::key);
+  return found != node.labels.end() ? std::string_view(found->value) : "";
+}
+
+void RiskTotals::add_member(const SnapshotPod& pod, const SnapshotNode& node) {
+  if (domain_key_.empty() || !pod.membership.counts()) return;
+  domains_[{pod.namespace_name, pod.membership.group}].insert(domain_name(node, domain_key_));
+}
+
+std::int64_t RiskTotals::split_groups() const {
+  return std::ranges::count_if(domains_, [](const auto& group) { return group.second.size() > 1; });
+}
+
 void RiskTotals::add(const Quorum& quorum) {
   on_one_node_ += quorum.depends_on_one_node() ? 1 : 0;
   in_one_zone_ += quorum.depends_on_one_zone() ? 1 : 0;
@@ -99,8 +113,9 @@ SceneRisks::SceneRisks(const Scene& scene) : scene_(scene), staying_(scene.node_
   }
 }
 
-RiskTotals SceneRisks::totals(const std::vector<schedule::NodeId>& nodes) const {
-  RiskTotals totals;
+RiskTotals SceneRisks::totals(const std::vector<schedule::NodeId>& nodes,
+                              std::string_view domain_key) const {
+  RiskTotals totals(domain_key);
   for (const std::vector<std::size_t>& members : members_) {
     Quorum quorum(std::ssize(members));
     for (const std::size_t pod : members) {
@@ -110,7 +125,9 @@ RiskTotals SceneRisks::totals(const std::vector<schedule::NodeId>& nodes) const 
   }
   std::vector<MemoryLimit> by_node = staying_;
   for (std::size_t pod = 0; pod < nodes.size(); ++pod) {
-    if (nodes[pod] != schedule::kNoNode) by_node[nodes[pod]].add(limits_[pod]);
+    if (nodes[pod] == schedule::kNoNode) continue;
+    by_node[nodes[pod]].add(limits_[pod]);
+    totals.add_member(*scene_.pods()[pod].source, scene_.node(nodes[pod]));
   }
   for (schedule::NodeId node = 0; node < by_node.size(); ++node) {
     totals.add(scene_.node(node), by_node[node]);

@@ -7,7 +7,9 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "cluster/scene.hpp"
@@ -59,12 +61,22 @@ struct MemoryLimit {
   bool is_stated = false;  // by at least one pod
 };
 
+// Returns the value of the node's label, which is empty if the node lacks it. Thread-safe.
+std::string_view domain_name(const SnapshotNode& node, std::string_view key);
+
 // The totals of one placement.
 class RiskTotals {
  public:
+  // With the key of a label, it also counts the groups that span that label's domains. The key,
+  // and the pods and nodes of add_member(), must outlive this.
+  explicit RiskTotals(std::string_view domain_key = "") : domain_key_(domain_key) {}
+
+  void add_member(const SnapshotPod& pod, const SnapshotNode& node);
   void add(const Quorum& quorum);
   void add(const SnapshotNode& node, const MemoryLimit& of_its_pods);
 
+  // A group counts if it is in several domains, or only partly in one.
+  std::int64_t split_groups() const;
   std::int64_t quorums_on_one_node() const { return on_one_node_; }
   std::int64_t quorums_in_one_zone() const { return in_one_zone_; }
   // Returns the highest share of a node's memory, in tenths of a percent. Returns nothing if no pod
@@ -72,6 +84,8 @@ class RiskTotals {
   std::optional<std::int64_t> memory_limits() const;
 
  private:
+  std::string_view domain_key_;
+  std::map<std::pair<std::string_view, std::string_view>, std::set<std::string_view>> domains_;
   std::int64_t on_one_node_ = 0;
   std::int64_t in_one_zone_ = 0;
   std::int64_t highest_share_ = 0;
@@ -84,7 +98,8 @@ class SceneRisks {
  public:
   explicit SceneRisks(const Scene& scene);
 
-  RiskTotals totals(const std::vector<schedule::NodeId>& nodes) const;
+  RiskTotals totals(const std::vector<schedule::NodeId>& nodes,
+                    std::string_view domain_key = "") const;
 
  private:
   const Scene& scene_;

@@ -63,8 +63,9 @@ constexpr MeasureTraits kMeasureTraits[] = {
     {"quorumsOnOneNode", "quorums at risk on one node"},
     {"quorumsInOneZone", "quorums at risk in one zone"},
     {"memoryLimits", "memory limits of worst node", MeasureUnit::kPercent},
+    {"splitJobs", "jobs that span domains"},
 };
-static_assert(std::ssize(kMeasureTraits) == static_cast<int>(MeasureId::kMemoryLimits) + 1);
+static_assert(std::ssize(kMeasureTraits) == static_cast<int>(MeasureId::kSplitJobs) + 1);
 
 }  // namespace
 
@@ -75,7 +76,8 @@ Measure::Measure(MeasureId which, std::string_view of_resource) : id(which) {
   unit = traits.unit;
 }
 
-Measurer::Measurer(const Scene& scene, const Prices& prices, bool with_risks)
+Measurer::Measurer(const Scene& scene, const Prices& prices, bool with_risks,
+                   std::string_view domain_key)
     : scene_(scene),
       prices_(prices),
       total_cpu_(scene.mix().total(schedule::kMilliCpu)),
@@ -122,6 +124,12 @@ Measurer::Measurer(const Scene& scene, const Prices& prices, bool with_risks)
   if (!with_risks) return;
   add_risk_measures(scene.snapshot(), measures_);
   risks_.emplace(scene);
+  const auto has_label = [&](const SnapshotNode& node) {
+    return !domain_name(node, domain_key).empty();
+  };
+  if (std::ranges::none_of(scene.snapshot().nodes, has_label)) return;
+  domain_key_ = domain_key;
+  measures_.emplace_back(kSplitJobs);
 }
 
 bool has_several_zones(const Snapshot& snapshot) {
@@ -148,6 +156,7 @@ void set_risks(const std::vector<Measure>& measures, const RiskTotals& totals,
   };
   set(MeasureId::kQuorumsOnOneNode, totals.quorums_on_one_node());
   set(MeasureId::kQuorumsInOneZone, totals.quorums_in_one_zone());
+  set(MeasureId::kSplitJobs, totals.split_groups());
   set(MeasureId::kMemoryLimits, totals.memory_limits().value_or(kUnknownValue));
 }
 
@@ -239,7 +248,7 @@ std::vector<std::int64_t> Measurer::measure(const std::vector<NodeId>& nodes) co
     ++values[place(placed ? MeasureId::kPodsMoved : MeasureId::kPodsLost)];
   }
   add_capacity(nodes, values);
-  if (risks_) set_risks(measures_, risks_->totals(nodes), values);
+  if (risks_) set_risks(measures_, risks_->totals(nodes, domain_key_), values);
   return values;
 }
 

@@ -61,6 +61,7 @@ enum class MeasureId : std::uint8_t {
   kQuorumsOnOneNode,
   kQuorumsInOneZone,
   kMemoryLimits,
+  kSplitJobs,  // groups of pods that span the domains of packDomains
 };
 
 constexpr bool counts_quorums(MeasureId id) {
@@ -157,12 +158,15 @@ struct CapacitySums {
 
 class Measurer {
  public:
-  // The scene must outlive this.
-  Measurer(const Scene& scene, const Prices& prices, bool with_risks = false);
+  // The scene must outlive this. The risks include kSplitJobs if a node has the label `domain_key`.
+  Measurer(const Scene& scene, const Prices& prices, bool with_risks = false,
+           std::string_view domain_key = "");
 
   const Scene& scene() const { return scene_; }
   const std::vector<Measure>& measures() const { return measures_; }
   const Prices& prices() const { return prices_; }
+  // It is empty without kSplitJobs.
+  const std::string& domain_key() const { return domain_key_; }
   bool has_risks() const { return risks_.has_value(); }
   // The index of a measure that all scenes have.
   std::size_t place(MeasureId id) const { return *find_measure(measures_, id); }
@@ -201,6 +205,7 @@ class Measurer {
   std::optional<FittingPods> fitting_;  // set once the resources are known
   std::vector<Money> monthly_;          // prices, by node
   std::optional<SceneRisks> risks_;
+  std::string domain_key_;
   Prices prices_;
   std::int64_t total_cpu_ = 0;  // of the mix of pods
   std::int64_t total_memory_ = 0;

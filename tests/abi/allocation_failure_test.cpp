@@ -511,6 +511,12 @@ TEST(AllocationFailure, ReplicaRuleAndNamedPolicy) {
   fail_each_allocation([&](Outputs&, tightfit_error* error) {
     return tightfit_protect_replicas(&pod, &node, 1, scores, scores + 1, error);
   });
+  fail_each_allocation([&](Outputs&, tightfit_error* error) {
+    const tightfit_packed_node place{0, 1};
+    const tightfit_packed_domain domain{};
+    return tightfit_pack_domains(&pod, &node, &place, 1, &domain, 1, 2, 0, scores, scores + 1,
+                                 error);
+  });
   fail_each_allocation([&](Outputs& outputs, tightfit_error* error) {
     const std::string_view text = R"({"kind": "TightFitArgs", "policy": "pack-nodes"})";
     return tightfit_config_expand(text.data(), text.size(), outputs.text, sizeof outputs.text,

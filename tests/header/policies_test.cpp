@@ -167,7 +167,8 @@ TEST(Policies, AReplicaThatLeavesWhileItTerminatesIsForgotten) {
 
 TEST(Policies, EachCallSaysWhatItLeavesOut) {
   constexpr tightfit_parts kNever = TIGHTFIT_POD_PREFERENCES | TIGHTFIT_UNUSABLE_NODES |
-                                    TIGHTFIT_SCARCE_NODE_LABELS | TIGHTFIT_DEVICE_CLASSES;
+                                    TIGHTFIT_SCARCE_NODE_LABELS | TIGHTFIT_DEVICE_CLASSES |
+                                    TIGHTFIT_PACK_DOMAINS;
   EXPECT_EQ(Scorer::from_text("").left_out(), 0U);
   NodeTable table(Scorer::from_text(args("policy: pack-gpus")));
   EXPECT_EQ(table.scorer().left_out(),

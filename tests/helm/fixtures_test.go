@@ -63,12 +63,28 @@ func TestFixtures(t *testing.T) {
 		"replacement.yaml":        {values: textOf(t, chart+"/values-replacement.yaml")},
 		"routing.yaml":            {values: guide[0]},
 		"routing-gpus.yaml":       {guide[1], []string{"config.yaml", "routing.yaml"}},
+		"job-rights.yaml":         {"policy: pack-gpus", []string{"rbac.yaml"}},
+		"stock-rights.yaml":       {"policy: best-fit", []string{"rbac.yaml"}},
 		"routing-namespaces.yaml": {"routing: {pods: namespaces}", []string{"routing.yaml"}},
 		"delayed-cache.yaml":      {"config: {delayCacheUntilActive: true}", []string{"config.yaml", "deployment.yaml", "rbac.yaml"}},
 	} {
 		files := release{namespace: "tightfit", values: fixture.values}.mustRender(t)
 		objects(t, files.documents())
 		wantGenerated(t, fixtures+name, generated+strings.TrimPrefix(files.documents(fixture.templates...), "---\n"))
+	}
+}
+
+func TestOnlyPackDomainsGetsTheRightToReadJobs(t *testing.T) {
+	for values, key := range map[string]string{
+		"policy: best-fit":  "",
+		"policy: pack-gpus": "nvidia.com/gpu.clique",
+		"{policy: pack-gpus, domainLabel: example.com/rack}": "example.com/rack",
+		"{policy: best-fit, domainLabel: example.com/rack}":  "example.com/rack",
+	} {
+		files := release{namespace: "tightfit", values: values}.mustRender(t)
+		if packs := key != ""; strings.Contains(files["rbac.yaml"], "[jobs]") != packs || strings.Contains(files["config.yaml"], "topologyKey: "+key) != packs {
+			t.Errorf("%s gives\n%s", values, files.documents("config.yaml", "rbac.yaml"))
+		}
 	}
 }
 

@@ -52,6 +52,8 @@ gpuDeviceClass: ""
 largestNode: {}
 # For best-fit and the GPU policies: node labels that pods require. They replace the policy's labels of GPU models.
 scarceNodeLabels: []
+# The label of the nodes that names their rack, so that a job stays in one. If empty: the GPU policies use nvidia.com/gpu.clique.
+domainLabel: ""
 
 # A KubeSchedulerConfiguration; check it with `tightfit validate`. This one ignores GPUs and does not
 # spread replicas: in a trial it put 23 of 30 on one node. Prefer a `policy`.

@@ -9,8 +9,8 @@ package capi
 #cgo nocallback tightfit_policy_for_cluster
 #cgo noescape tightfit_limit_replicas
 #cgo nocallback tightfit_limit_replicas
-#cgo noescape tightfit_protect_replicas
-#cgo nocallback tightfit_protect_replicas
+#cgo noescape tightfit_pack_domains
+#cgo nocallback tightfit_pack_domains
 */
 import "C"
 
@@ -60,22 +60,40 @@ type ReplicaNode struct {
 	IsAvoided, HasSoftTaint, IsEmpty bool
 }
 
+// Domain has the layout of tightfit_packed_domain.
+type Domain struct{ Peers, Owed int32 }
+
+// DomainNode has the layout of tightfit_packed_node.
+type DomainNode struct{ Domain, Slots int32 }
+
+// DomainQuestion has the arguments that tightfit_pack_domains adds to those of tightfit_protect_replicas.
+type DomainQuestion struct {
+	Size, Placed int32
+	Domains      []Domain
+	Nodes        []DomainNode
+}
+
 // These do not compile if a size differs.
 var (
-	_ [C.sizeof_tightfit_replica]byte      = [unsafe.Sizeof(Replica{})]byte{}
-	_ [C.sizeof_tightfit_replica_node]byte = [unsafe.Sizeof(ReplicaNode{})]byte{}
+	_ [C.sizeof_tightfit_packed_domain]byte = [unsafe.Sizeof(Domain{})]byte{}
+	_ [C.sizeof_tightfit_packed_node]byte   = [unsafe.Sizeof(DomainNode{})]byte{}
+	_ [C.sizeof_tightfit_replica]byte       = [unsafe.Sizeof(Replica{})]byte{}
+	_ [C.sizeof_tightfit_replica_node]byte  = [unsafe.Sizeof(ReplicaNode{})]byte{}
 )
 
-// ProtectReplicas is tightfit_protect_replicas. Each of scores and second is nil or as long as nodes. The error is an
-// *Error. It is safe for concurrent use.
-func ProtectReplicas(pod Replica, nodes []ReplicaNode, scores, second []uint8) error {
-	if scores != nil && len(scores) != len(nodes) || second != nil && len(second) != len(nodes) {
-		return &Error{Status: InvalidArgument, Message: "there must be one score for each node"}
+// PackDomains is tightfit_pack_domains. Each of scores and second is nil or as long as nodes.
+// The error is an *Error. It is safe for concurrent use.
+func PackDomains(question DomainQuestion, pod Replica, nodes []ReplicaNode, scores, second []uint8) error {
+	if scores != nil && len(scores) != len(nodes) || second != nil && len(second) != len(nodes) ||
+		len(question.Domains) > 0 && len(question.Nodes) != len(nodes) {
+		return &Error{Status: InvalidArgument, Message: "there must be one score and one place for each node"}
 	}
 	var detail C.tightfit_error
-	status := C.tightfit_protect_replicas((*C.tightfit_replica)(unsafe.Pointer(&pod)),
-		(*C.tightfit_replica_node)(unsafe.Pointer(unsafe.SliceData(nodes))), C.size_t(len(nodes)),
-		(*C.uint8_t)(unsafe.SliceData(scores)), (*C.uint8_t)(unsafe.SliceData(second)), &detail)
+	status := C.tightfit_pack_domains((*C.tightfit_replica)(unsafe.Pointer(&pod)),
+		(*C.tightfit_replica_node)(unsafe.Pointer(unsafe.SliceData(nodes))),
+		(*C.tightfit_packed_node)(unsafe.Pointer(unsafe.SliceData(question.Nodes))), C.size_t(len(nodes)),
+		(*C.tightfit_packed_domain)(unsafe.Pointer(unsafe.SliceData(question.Domains))), C.size_t(len(question.Domains)),
+		C.int32_t(question.Size), C.int32_t(question.Placed), (*C.uint8_t)(unsafe.SliceData(scores)), (*C.uint8_t)(unsafe.SliceData(second)), &detail)
 	if status != C.TIGHTFIT_OK {
 		return failure(detail)
 	}

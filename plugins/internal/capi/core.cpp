@@ -24,6 +24,7 @@
 #include "choice/preferences.cpp"
 #include "choice/ranking.cpp"
 #include "choice/workload_rows.cpp"
+#include "core/domain_rule.cpp"
 #include "core/node_score.cpp"
 #include "core/policy.cpp"
 #include "core/replica_limits.cpp"

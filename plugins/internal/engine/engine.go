@@ -200,6 +200,7 @@ func (e *Engine) SetNode(node uint32, object *v1.Node) {
 	}
 	before := e.nodes[node]
 	e.nodes[node] = object
+	e.objects.hasDomains = e.objects.hasDomains || object.Labels[e.objects.domainKey] != ""
 	if before == nil {
 		e.numbers[object.Name] = node
 		e.limits.addNode(node, object.Name)
@@ -253,8 +254,8 @@ func (e *Engine) AddPod(pod, node uint32, info fwk.PodInfo) {
 	e.changes.number(pod)
 	e.changes.number(node)
 	e.changes.placedPod(info.GetPod(), info.CalculateResource())
-	if e.objects.protects {
-		e.changes.owner(info.GetPod(), true)
+	if e.objects.protects || e.objects.domainKey != "" {
+		e.changes.owner(info.GetPod(), e.objects)
 	}
 	for _, key := range e.labels {
 		e.changes.flag(pressure.Requires(info.GetPod(), key))
@@ -401,7 +402,7 @@ func (e *Engine) ask(ctx context.Context, state fwk.CycleState, pod *v1.Pod, sea
 func (e *Engine) write(pod *v1.Pod, added claimed) {
 	e.asking = e.asking[:0]
 	e.asking.askingPod(pod, e.objects.features(pod), e.objects.selectorOf(pod), e.volumeNodes(pod), added)
-	e.asking.owner(pod, e.objects.protects)
+	e.asking.owner(pod, e.objects)
 }
 
 // Clear makes the engine empty and frees its memory: it must be told of all nodes and pods again. If it fails, the next

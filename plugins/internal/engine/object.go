@@ -146,14 +146,14 @@ func (f *flat) askingPod(pod *v1.Pod, features []string, selector labels.Selecto
 	f.resources(&framework.Resource{ScalarResources: added.unclaimed})
 }
 
-// owner is what tells a replica from other pods. The engine remembers each name that it gets, so only a profile that counts
+// owner is what tells a replica or a member from other pods. The engine remembers each name that it gets, so only a profile that counts
 // by controllers should ask for names.
-func (f *flat) owner(pod *v1.Pod, named bool) {
+func (f *flat) owner(pod *v1.Pod, known *objects) {
 	controller := metav1.GetControllerOfNoCopy(pod)
 	f.flag(controller != nil)
 	if controller != nil {
 		f.text(controller.Kind)
-		if named {
+		if known.protects {
 			f.text(controller.Name)
 		} else {
 			f.text("")
@@ -161,6 +161,12 @@ func (f *flat) owner(pod *v1.Pod, named bool) {
 	}
 	f.flag(replicas.RunsToCompletion(pod))
 	f.flag(replicas.IsGroupMember(pod))
+	member, counts := known.membershipOf(pod)
+	if f.flag(counts); counts {
+		f.text(member.Group)
+		f.int32(member.Size)
+		f.int64(member.Created)
+	}
 }
 
 // requestsOf is what the spec of a pod requests. Adding up takes long, and most pods have one container.

@@ -22,6 +22,7 @@ import (
 	"k8s.io/kubernetes/pkg/scheduler/apis/config"
 	schedutil "k8s.io/kubernetes/pkg/scheduler/util"
 
+	"tightfit.dev/plugins/internal/domains"
 	"tightfit.dev/plugins/internal/replicas"
 	"tightfit.dev/plugins/internal/services"
 )
@@ -40,16 +41,23 @@ type objects struct {
 
 	nominated nominated
 
+	domainKey  string // of packDomains
+	hasDomains bool   // Some node has had that label.
+	jobs       *domains.Jobs
+
 	devices fwk.SharedDRAManager
 	version *versionutil.Version
 }
 
 func newObjects(handle fwk.Handle, args profileArgs) (*objects, error) {
 	o := &objects{namespaces: map[string]labels.Set{}, nominated: nominated{nodes: map[types.UID]string{}, lists: map[string]*nominees{}}, stop: func() {}}
-	o.protects = args.fit.ProtectReplicas
+	o.protects, o.domainKey = args.fit.ProtectReplicas, args.fit.DomainKey
 	var err error
 	if o.version, err = versionutil.Parse(version.Get().String()); err != nil || handle == nil {
 		return o, err
+	}
+	if o.domainKey != "" {
+		o.jobs = domains.OpenJobs(handle.ClientSet())
 	}
 	o.devices = handle.SharedDRAManager()
 	o.nominated.nominator = handle
@@ -87,7 +95,22 @@ func newObjects(handle fwk.Handle, args profileArgs) (*objects, error) {
 	return o, nil
 }
 
-func (o *objects) close() { o.stop() }
+func (o *objects) close() {
+	o.stop()
+	o.jobs.Close()
+	o.jobs = nil
+}
+
+// membershipOf reads no Jobs until the cluster has domains.
+func (o *objects) membershipOf(pod *v1.Pod) (domains.Membership, bool) {
+	switch {
+	case o.domainKey == "":
+		return domains.Membership{}, false
+	case o.hasDomains:
+		return domains.MembershipOf(pod, o.jobs)
+	}
+	return domains.MembershipOf(pod, nil)
+}
 
 // selectorOf returns the pod's default selector, or nil if no plugin will read it.
 func (o *objects) selectorOf(pod *v1.Pod) labels.Selector {

@@ -199,4 +199,5 @@ func (f *flat) profile(plugins *config.Plugins, args profileArgs) {
 	f.flag(args.fit.IgnoreUnusableNodes)
 	f.flag(args.fit.ProtectReplicas)
 	f.texts(args.fit.AvoidNodes)
+	f.text(args.fit.DomainKey)
 }

@@ -47,6 +47,7 @@ const (
 	UnusableNodes    = C.TIGHTFIT_UNUSABLE_NODES
 	ScarceNodeLabels = C.TIGHTFIT_SCARCE_NODE_LABELS
 	DeviceClasses    = C.TIGHTFIT_DEVICE_CLASSES
+	PackDomains      = C.TIGHTFIT_PACK_DOMAINS
 )
 
 // LeftOut is tightfit_scorer_left_out.

@@ -4,6 +4,7 @@ package replicas
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"sync"
 
@@ -80,6 +81,21 @@ func (x *Index) follow(all []fwk.NodeInfo) {
 	})
 }
 
+func (x *Index) onNodes(pod *v1.Pod, byServices func() (map[string]int32, error)) (map[string]int32, error) {
+	if onNode := x.replicas[ownerOf(pod)]; len(onNode) > 0 || !MayCountByServices(pod) {
+		return onNode, nil
+	}
+	return byServices()
+}
+
+// OnNodes returns the replicas that Facts has last counted for the pod, by the name of the node. It fails with byServices.
+func (x *Index) OnNodes(pod *v1.Pod, byServices func() (map[string]int32, error)) (map[string]int32, error) {
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	onNode, err := x.onNodes(pod, byServices)
+	return maps.Clone(onNode), err
+}
+
 // Facts describes the pod, and writes all facts but IsAvoided for the scored nodes. all are the nodes of the snapshot.
 // byServices counts the pods of the pod's Services on each node. Facts fails with it, or if a scored node is not among all.
 func (x *Index) Facts(pod *v1.Pod, all []fwk.NodeInfo, byServices func() (map[string]int32, error),
@@ -92,11 +108,9 @@ func (x *Index) Facts(pod *v1.Pod, all []fwk.NodeInfo, byServices func() (map[st
 	defer x.mu.Unlock()
 	x.follow(all)
 	own := ownerOf(pod)
-	onNode := x.replicas[own]
-	if len(onNode) == 0 && MayCountByServices(pod) {
-		if onNode, err = byServices(); err != nil {
-			return replica, err
-		}
+	onNode, err := x.onNodes(pod, byServices)
+	if err != nil {
+		return replica, err
 	}
 	inZone := map[string]int32{}
 	for name, count := range onNode {

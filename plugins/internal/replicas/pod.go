@@ -32,9 +32,19 @@ func RunsToCompletion(pod *v1.Pod) bool {
 	return pod.Spec.RestartPolicy == v1.RestartPolicyNever || pod.Spec.RestartPolicy == v1.RestartPolicyOnFailure
 }
 
-// IsGroupMember reports whether the pod's LeaderWorkerSet has groups of several pods.
+// These annotations put a pod in a group. A LeaderWorkerSet sets the last one.
+const (
+	GroupAnnotation     = "tightfit.dev/group"
+	GroupSizeAnnotation = "tightfit.dev/group-size"
+	SetSizeAnnotation   = "leaderworkerset.sigs.k8s.io/size"
+)
+
+// IsGroupMember reports whether the pod's annotations give it a group of several pods.
 func IsGroupMember(pod *v1.Pod) bool {
-	return cmp.Or(pod.Annotations["leaderworkerset.sigs.k8s.io/size"], "1") != "1"
+	if pod.Annotations[GroupAnnotation] != "" {
+		return pod.Annotations[GroupSizeAnnotation] != "1"
+	}
+	return cmp.Or(pod.Annotations[SetSizeAnnotation], "1") != "1"
 }
 
 func kindOf(pod *v1.Pod) workloadKind {

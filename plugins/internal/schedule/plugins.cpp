@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "schedule/plugins/domain_facts.cpp"
 #include "schedule/plugins/image_locality.cpp"
 #include "schedule/plugins/inter_pod_affinity.cpp"
 #include "schedule/plugins/node_affinity.cpp"

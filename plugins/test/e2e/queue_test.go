@@ -49,10 +49,16 @@ const (
 	floor        = "floor"
 
 	nativePackGPUs = "native, pack-gpus"
+	nativeRacks    = "native, pack-gpus with racks"
 	nativeLimits   = "native, replica limits of pack-gpus-0.3"
 )
 
-const behindServices = "behind Services"
+const (
+	behindServices = "behind Services"
+	outsideGroups  = "outside groups"
+	inGroups       = "in groups"
+	queueRack      = "example.com/rack"
+)
 
 // floorProfile neither filters nor scores. It has the native cycle's bound on bindings in flight, without which it would
 // spend more time on new connections than the native cycle does on its choice.
@@ -84,6 +90,7 @@ func TestQueueIsDrained(t *testing.T) {
 	running, waiting := cluster.Pending[:*queueRunning], cluster.Pending[*queueRunning:]
 	for i, n := range cluster.Nodes {
 		n.Status.Conditions = []v1.NodeCondition{{Type: v1.NodeReady, Status: v1.ConditionTrue}}
+		n.Labels[queueRack] = fmt.Sprint(i / 18)
 		if i < len(running) { // its only GPU is taken, so preemption looks at it
 			n.Status.Allocatable[queueGPU] = resource.MustParse("1")
 			running[i] = withGPU(running[i])
@@ -121,6 +128,19 @@ func TestQueueIsDrained(t *testing.T) {
 	limits := contender{nativeLimits, ours, policyProfile(t, "former/pack-gpus-0.3"), "--tightfit-cycle=native"}
 	compareQueues(t, behindServices, queue{pods: waiting}, append(all[:4:4], limits))
 	compareQueues(t, "replicas", queue{pods: asReplicas(waiting)}, []contender{limits, {nativePackGPUs, ours, packGPUsProfile(t), limits.flags}})
+	racks := []contender{{nativePackGPUs, ours, packGPUsProfile(t), limits.flags},
+		{nativeRacks, ours, strings.Replace(packGPUsProfile(t), rackLabel, queueRack, 1), limits.flags}}
+	compareQueues(t, outsideGroups, queue{pods: waiting}, racks)
+	compareQueues(t, inGroups, queue{pods: asMembers(waiting)}, racks)
+}
+
+// asMembers puts the pods in groups of eight.
+func asMembers(pods []*v1.Pod) (made []*v1.Pod) {
+	for i, p := range pods {
+		made = append(made, p.DeepCopy())
+		made[i].Annotations = map[string]string{"tightfit.dev/group": fmt.Sprint(i / 8), "tightfit.dev/group-size": "8"}
+	}
+	return made
 }
 
 // asReplicas gives the pods of each template a controller. Of ten templates, three get a soft anti-affinity, and two are stateful.
@@ -195,6 +215,8 @@ func reportRatios(t *testing.T, kind string, isFull bool, made map[string]draine
 		PoolFaster     float64 `json:"pool_faster"`
 		OfSpreading    float64 `json:"limits_of_spreading"`
 		OfLimits       float64 `json:"rule_of_limits"`
+		Racks          float64 `json:"racks_of_none"`
+		Members        float64 `json:"members_of_plain"`
 	}
 	if *queueGates != "" {
 		must(t, timing.ReadGates(*queueGates, "queue", &gates))
@@ -205,6 +227,9 @@ func reportRatios(t *testing.T, kind string, isFull bool, made map[string]draine
 	if kind != behindServices {
 		gates.ServicesFaster = 0
 	}
+	if kind == inGroups {
+		gates.Racks = gates.Members
+	}
 	if !isFull {
 		gates.FullFaster = 0
 	}
@@ -213,7 +238,8 @@ func reportRatios(t *testing.T, kind string, isFull bool, made map[string]draine
 		least, most float64 // 0: no gate
 	}{{oursSample, inTreeSample, 0, gates.OfInTree}, {inTreeAll, nativeCycle, gates.FullFaster, 0}, {nativeCycle, floor, 0, gates.OfFloor},
 		{inTreeSample, nativePackGPUs, gates.ClaimsFaster, 0}, {nativeLimits, nativeCycle, 0, gates.OfSpreading},
-		{nativePackGPUs, nativeLimits, 0, gates.OfLimits}, {inTreeSample, nativeCycle, gates.ServicesFaster, 0}} {
+		{nativePackGPUs, nativeLimits, 0, gates.OfLimits}, {inTreeSample, nativeCycle, gates.ServicesFaster, 0},
+		{nativeRacks, nativePackGPUs, 0, gates.Racks}} {
 		over, under := made[ratio.over].cpuMillis, made[ratio.under].cpuMillis
 		if over == nil || under == nil {
 			continue

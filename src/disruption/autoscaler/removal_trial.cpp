@@ -30,6 +30,7 @@ NodeRemoval::NodeRemoval(const SnapshotCluster& source, const schedule::Profile&
   configuration_.profiles.front().spread.system = false;  // default spreading only scores
   configuration_.profiles.front().replica_limits.clear();
   configuration_.profiles.front().protects_replicas = false;
+  configuration_.profiles.front().domain_key.clear();
   for (PodId pod = 0; pod < cluster_.pods().size(); ++pod) pods_.push_back(&source.pod(pod));
   is_gone_.resize(cluster_.nodes().size());
   std::vector<std::tuple<bool, bool, bool, double, NodeId>> ranks;

@@ -29,6 +29,7 @@ std::string search_limit(const FitTrials& trials, const schedule::Profile& profi
   if (!profile.scarce_node_labels.empty()) return "scarceNodeLabels";
   if (!profile.replica_limits.empty()) return "replicaLimits";
   if (has_replica_rule(profile)) return "protectReplicas or avoidNodes";
+  if (!profile.domain_key.empty()) return "packDomains";
   const Pod& pod = trials.pod();
   if (std::max({specs.size(), trials.unchanged().filtered.size(),
                 pod.containers.size() + pod.init_containers.size()}) > kMostSearched) {

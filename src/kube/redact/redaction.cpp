@@ -48,10 +48,11 @@ bool has_labels(std::string_view field) {
 
 // A count, a share or a duration.
 bool takes_setting(std::string_view field) {
-  return is_among(field, {"maxSurge", "maxUnavailable", "minAvailable", "nodes", "consolidateAfter",
-                          "expireAfter", "terminationGracePeriod",
-                          "deployment.kubernetes.io/revision", kDoNotDisrupt, kDeletionCost,
-                          kGroupSizeAnnotation, "autoscaling.keda.sh/paused-replicas"});
+  return is_among(
+      field,
+      {"maxSurge", "maxUnavailable", "minAvailable", "nodes", "consolidateAfter", "expireAfter",
+       "terminationGracePeriod", "deployment.kubernetes.io/revision", kDoNotDisrupt, kDeletionCost,
+       kGroupSizeAnnotation, kOwnGroupSizeAnnotation, "autoscaling.keda.sh/paused-replicas"});
 }
 
 bool is_setting(std::string_view text) {

@@ -285,12 +285,14 @@ class ObjectSchema {
   void read_pod_annotations(const Node& annotations, const FieldPath& path, SnapshotPod& pod) {
     constexpr std::string_view kKey = schedule::kStrategyAnnotation;
     // The others are how Volcano, the KAI scheduler and Coscheduling name a pod's group.
-    const auto [strategy, volcano, kai, cost, size, config] =
-        fields_.template members<6>(annotations, path,
+    const auto [strategy, volcano, kai, cost, size, config, group, group_size] =
+        fields_.template members<8>(annotations, path,
                                     {kKey, "scheduling.k8s.io/group-name", "pod-group-name",
-                                     kDeletionCost, kGroupSizeAnnotation, kConfigAnnotation});
+                                     kDeletionCost, kGroupSizeAnnotation, kConfigAnnotation,
+                                     kOwnGroupAnnotation, kOwnGroupSizeAnnotation});
     pod.chart_config = disruption_.word(config);
-    pod.is_group_member = !disruption_.word(size).empty() && disruption_.word(size) != "1";
+    set_annotated_group(
+        {disruption_.word(group), disruption_.word(group_size), disruption_.word(size)}, pod);
     pod.has_deletion_cost = cost.kind() != ValueKind::kNull;
     const std::string_view digits = disruption_.word(cost);
     const char* const last = digits.data() + digits.size();

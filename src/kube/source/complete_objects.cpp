@@ -192,6 +192,35 @@ void mark_pinned_pods(Snapshot& snapshot) {
   }
 }
 
+// Makes the pods of each Job a group. An input need not have the Job itself, because the Job
+// controller keeps as many pods running or Pending as the Job's size.
+void complete_memberships(Snapshot& snapshot) {
+  struct OfJob {
+    std::vector<SnapshotPod*> members;
+    std::int64_t existing = 0;
+    std::int64_t stated = 0;
+  };
+  std::map<std::pair<std::string_view, std::string_view>, OfJob> jobs;
+  for (SnapshotPod& pod : snapshot.pods) {
+    if (pod.creation_time != 0) pod.membership.created = pod.creation_time;
+    const bool is_of_job = pod.controller && pod.controller->kind == "Job" &&
+                           pod.controller->api_version == "batch/v1";
+    if (!is_of_job || !pod.membership.group.empty()) continue;
+    OfJob& job = jobs[{pod.namespace_name, pod.controller->name}];
+    job.members.push_back(&pod);
+    const bool exists = pod.state == PodState::kBound || pod.state == PodState::kPending;
+    job.existing += exists && !pod.terminating ? 1 : 0;
+    if (pod.state == PodState::kTemplate) job.stated = pod.replicas;
+  }
+  for (const auto& [name, job] : jobs) {
+    for (SnapshotPod* pod : job.members) {
+      pod->membership.group = "Job/" + pod->controller->name;
+      pod->membership.size = static_cast<std::int32_t>(
+          std::clamp<std::int64_t>(job.stated > 0 ? job.stated : job.existing, 1, INT32_MAX));
+    }
+  }
+}
+
 }  // namespace
 
 void ObjectReader::complete_claims(bool complete) {
@@ -343,6 +372,7 @@ void ObjectReader::complete_pods() {
   }
   new_pods_.clear();
   mark_pinned_pods(snapshot_);
+  complete_memberships(snapshot_);
   drop_terms_of_new_rollouts(snapshot_);
   for (SnapshotPod& pod : snapshot_.pods) {
     if (!pod.is_new) snapshot_.used_priority_classes.insert(pod.priority_class);

@@ -225,6 +225,17 @@ struct PodRequirements {
   bool operator==(const PodRequirements&) const = default;
 };
 
+// A pod's place among pods that work together, for packDomains.
+struct Membership {
+  static constexpr std::int64_t kJustNow = INT64_MAX;
+
+  std::string group;      // a kind and a name, such as Job/train; empty if the pod has no group
+  std::int32_t size = 0;  // 0: unknown
+  std::int64_t created = kJustNow;  // the pod's creationTimestamp, in seconds since 1970
+
+  bool counts() const noexcept { return !group.empty() && size != 1; }
+};
+
 struct Pod : PodRequirements {
   TIGHTFIT_DECLARE_SPECIAL_MEMBERS(Pod);
 
@@ -241,8 +252,9 @@ struct Pod : PodRequirements {
   bool gated = false;        // has schedulingGates
   bool never_preempts = false;
   bool runs_to_completion = false;  // Its restartPolicy is not Always.
-  bool is_group_member = false;     // Its LeaderWorkerSet has groups of several pods.
+  bool is_group_member = false;     // Its annotations give it a group of several pods.
   std::int64_t start_time = 0;      // status.startTime, seconds since 1970; 0: none
+  Membership membership;
   std::vector<PodClaim> claims;
   std::vector<UnmodelledUse> unmodelled;
   // The devices that it has on the node where it runs, by number in Devices::running; 0: none.

@@ -121,6 +121,7 @@ struct Profile {
   bool ignores_absent = false;                      // likewise: ignoreAbsentResources
   bool ignores_unusable = false;                    // likewise: ignoreUnusableNodes
   bool protects_replicas = false;                   // likewise
+  std::string domain_key;                           // likewise: the topologyKey of packDomains
   std::vector<std::string> avoided_resources;       // likewise: the scarceResources with avoidNodes
   std::vector<std::string> balanced_resources;      // of NodeResourcesBalancedAllocationArgs
   NodeAffinity added_affinity;                      // of NodeAffinityArgs

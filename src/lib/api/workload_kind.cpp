@@ -2,8 +2,26 @@
 #include "api/workload_kind.hpp"
 
 #include <algorithm>
+#include <charconv>
 
 namespace tightfit {
+
+void set_annotated_group(const GroupAnnotations& annotations, schedule::Pod& pod) {
+  const bool is_own = !annotations.own_name.empty();
+  const std::string_view digits = is_own ? annotations.own_size : annotations.set_size;
+  pod.is_group_member = (is_own || !digits.empty()) && digits != "1";
+  const auto key = std::ranges::find(pod.labels, kGroupKeyLabel, &schedule::Label::key);
+  schedule::Membership& member = pod.membership;
+  if (is_own) {
+    member.group = "group/" + std::string(annotations.own_name);
+  } else if (pod.is_group_member && key != pod.labels.end()) {
+    member.group = "LeaderWorkerSet/" + key->value;
+  } else {
+    return;
+  }
+  const auto read = std::from_chars(digits.data(), digits.data() + digits.size(), member.size);
+  if (read.ptr != digits.data() + digits.size() || member.size < 0) member.size = 0;
+}
 
 WorkloadKind workload_kind_of(const schedule::Pod& pod) noexcept {
   const std::string_view owner = pod.controller ? std::string_view(pod.controller->kind) : "";

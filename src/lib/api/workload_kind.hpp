@@ -17,6 +17,23 @@ inline constexpr std::string_view kRolloutHash = "rollouts-pod-template-hash";
 // The annotation in which a LeaderWorkerSet tells a pod the size of its group.
 inline constexpr std::string_view kGroupSizeAnnotation = "leaderworkerset.sigs.k8s.io/size";
 
+// The label that the pods of one such group share.
+inline constexpr std::string_view kGroupKeyLabel = "leaderworkerset.sigs.k8s.io/group-key";
+// The annotations with which any other pod names its group and that group's size.
+inline constexpr std::string_view kOwnGroupAnnotation = "tightfit.dev/group";
+inline constexpr std::string_view kOwnGroupSizeAnnotation = "tightfit.dev/group-size";
+
+// The values of those annotations. A missing one is empty.
+struct GroupAnnotations {
+  std::string_view own_name;
+  std::string_view own_size;
+  std::string_view set_size;
+};
+
+// Sets is_group_member, and the group and size of the membership. The pod must have its labels.
+// A size that is not a positive 32-bit number is unknown.
+void set_annotated_group(const GroupAnnotations& annotations, schedule::Pod& pod);
+
 enum class WorkloadKind : std::uint8_t {
   kOfNode,     // The pod belongs to its node, and does not keep that node in use.
   kWorker,     // The pods finish or fail together, so distance gains them nothing.

@@ -7,6 +7,8 @@
 #include "capi/guard.hpp"
 #include "capi/handles.hpp"
 #include "capi/joined_rules.hpp"
+#include "core/domain_rule.hpp"
+#include "core/domain_spreading.hpp"
 #include "core/policy.hpp"
 #include "core/replica_limits.hpp"
 #include "core/replica_rule.hpp"
@@ -76,6 +78,15 @@ TIGHTFIT_API tightfit_status tightfit_protect_replicas(const tightfit_replica* p
                                                        size_t node_count, uint8_t* scores,
                                                        uint8_t* out_second,
                                                        tightfit_error* error) noexcept {
+  return tightfit_pack_domains(pod, nodes, nullptr, node_count, nullptr, 0, 0, 0, scores,
+                               out_second, error);
+}
+
+TIGHTFIT_API tightfit_status tightfit_pack_domains(
+    const tightfit_replica* pod, const tightfit_replica_node* nodes,
+    const tightfit_packed_node* places, size_t node_count, const tightfit_packed_domain* domains,
+    size_t domain_count, int32_t group_size, int32_t group_placed, uint8_t* scores,
+    uint8_t* out_second, tightfit_error* error) noexcept {
   return guarded(error, [&]() -> tightfit_status {
     if (pod == nullptr || pod->lone_nodes < 0 || pod->lone_nodes > pod->placed) {
       return invalid_argument(error, "pod must have 0 <= lone_nodes <= placed");
@@ -97,9 +108,30 @@ TIGHTFIT_API tightfit_status tightfit_protect_replicas(const tightfit_replica* p
     }
     const Replica replica{pod->placed, pod->lone_nodes, pod->is_stateful != 0,
                           pod->only_spreads_itself != 0, pod->spreads_over_zones != 0};
+    const size_t place_count = domain_count > 0 ? node_count : 0;
+    if (places == nullptr && place_count > 0) return invalid_argument(error, "places is NULL");
+    if (domain_count > kMaxRows || (domains == nullptr && domain_count > 0)) {
+      return invalid_argument(error, "domains must have at most 2^27 domains");
+    }
+    if (group_size < 0 || group_placed < 0) {
+      return invalid_argument(error, "group_size and group_placed must not be negative");
+    }
+    DomainQuestion question{group_size, group_placed, {}, {}};
+    for (const auto& [peers, owed] : std::span(domains, domain_count)) {
+      if (peers < 0 || owed < 0) return invalid_argument(error, "a domain has a negative count");
+      question.domains.push_back({peers, owed});
+    }
+    for (const auto& [domain, slots] : std::span(places, place_count)) {
+      if (domain < kOutsideDomains || domain >= std::ssize(question.domains)) {
+        return invalid_argument(error, "each place must have -1 <= domain < domain_count");
+      }
+      question.nodes.push_back({domain, slots});
+    }
     std::vector<uint8_t> second(out_second == nullptr ? 0 : node_count);
-    if (out_second != nullptr) rank_before_preferences(replica, facts, second);
-    if (scores != nullptr) rank_after_preferences(replica, facts, {scores, node_count});
+    if (out_second != nullptr) spread_with_domains(question, replica, facts, second);
+    std::vector<uint8_t> ranked(scores, scores + (scores == nullptr ? 0 : node_count));
+    if (scores != nullptr) rank_with_domains(question, replica, facts, ranked);
+    std::ranges::copy(ranked, scores);
     std::ranges::copy(second, out_second);
     return TIGHTFIT_OK;
   });

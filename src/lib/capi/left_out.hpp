@@ -23,6 +23,7 @@ inline tightfit_parts left_out_of_one_node(const schedule::Profile& profile) noe
   if (profile.ignores_unusable) parts |= TIGHTFIT_UNUSABLE_NODES;
   if (!profile.scarce_node_labels.empty()) parts |= TIGHTFIT_SCARCE_NODE_LABELS;
   if (!profile.device_classes.empty()) parts |= TIGHTFIT_DEVICE_CLASSES;
+  if (!profile.domain_key.empty()) parts |= TIGHTFIT_PACK_DOMAINS;
   return parts;
 }
 

@@ -109,6 +109,11 @@ std::vector<std::string> warnings_of(const Profile& profile, std::vector<std::st
         "The score of a single node leaves out protectReplicas and avoidNodes. The ranking of a "
         "table applies them.");
   }
+  if (!profile.domain_key.empty()) {
+    warnings.emplace_back(
+        "The scores leave out packDomains, because a table knows no groups of pods. "
+        "tightfit_pack_domains applies it to facts that you collect.");
+  }
   if (profile.ignores_unusable) {
     warnings.emplace_back(
         "The scores leave out ignoreUnusableNodes, because the library sees no taints and no node "

@@ -199,6 +199,9 @@ constexpr Field kScarceResource[] = {
 constexpr Type kScarceResourceType = struct_of(kScarceResource);
 constexpr Type kScarceResourceListType = list_of(kScarceResourceType);
 
+constexpr Field kPackDomains[] = {{"topologyKey", &kStringType}};
+constexpr Type kPackDomainsType = struct_of(kPackDomains);
+
 constexpr Field kTightFitFields[] = {
     {"kind", &kStringType},
     {"apiVersion", &kStringType},
@@ -213,6 +216,7 @@ constexpr Field kTightFitFields[] = {
     {"ignoreAbsentResources", &kBoolType},
     {"ignoreUnusableNodes", &kBoolType},
     {"protectReplicas", &kBoolType},
+    {"packDomains", &kPackDomainsType},
     {"policy", &kStringType},
 };
 

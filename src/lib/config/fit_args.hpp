@@ -51,6 +51,7 @@ struct TightFitScoring {
   bool ignores_absent = false;
   bool ignores_unusable = false;
   bool protects_replicas = false;
+  std::string domain_key;
   std::vector<std::string> avoided_resources;
 };
 

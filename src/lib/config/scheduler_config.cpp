@@ -46,6 +46,7 @@ void set_scoring(schedule::Profile& profile, const Value* args, const Findings& 
   profile.ignores_absent = scoring.ignores_absent;
   profile.ignores_unusable = scoring.ignores_unusable;
   profile.protects_replicas = scoring.protects_replicas;
+  profile.domain_key = std::move(scoring.domain_key);
   profile.avoided_resources = std::move(scoring.avoided_resources);
 }
 

@@ -282,6 +282,15 @@ class Validator {
     }
   }
 
+  void validate_domains(const Value& args, const FieldPath& path) {
+    const Value* const domains = field(&args, "packDomains", findings_);
+    if (domains == nullptr) return;
+    validate_name(
+        *domains, "topologyKey",
+        [](std::string_view name) { return qualified_name_problem(name).empty(); },
+        "the key of a label, such as nvidia.com/gpu.clique", path.child("packDomains"));
+  }
+
  private:
   // Returns the value of a required field if it is valid.
   std::optional<std::string_view> validate_name(const Value& item, std::string_view key,
@@ -379,6 +388,8 @@ TightFitScoring read_tightfit_args(const Value& args, Semantics semantics,
         {std::string(string_field(item, "topologyKey", "", findings).value_or("")),
          static_cast<std::int32_t>(int_field(item, "maxPercent", 0, findings).value_or(0))});
   }
+  scoring.domain_key =
+      string_field(field(&args, "packDomains", findings), "topologyKey", "", findings).value_or("");
   scoring.ignores_absent = ignores_absent_resources(args, findings);
   scoring.ignores_unusable = is_switched_on(&args, "ignoreUnusableNodes", findings);
   scoring.protects_replicas = is_switched_on(&args, "protectReplicas", findings);
@@ -402,6 +413,7 @@ void validate_scoring_args(const Value& args, const FieldPath& path, Semantics s
   validator.validate_device_classes(args, path);
   validator.validate_node_labels(args, path);
   validator.validate_replica_limits(args, path);
+  validator.validate_domains(args, path);
   const FieldPath list = path.child("rules");
   const auto& rules = list_field(&args, "rules", findings);
   for (std::size_t i = 0; i < rules.size(); ++i) {

@@ -115,8 +115,10 @@ class ManifestObject {
     const FieldPath notes = path.child("annotations");
     const auto [strategy] = fields_.members<1>(annotations, notes, {schedule::kStrategyAnnotation});
     pod.strategy = fields_.text(strategy, notes.key(schedule::kStrategyAnnotation));
-    const std::string_view group_size = text_member(annotations, kGroupSizeAnnotation);
-    pod.is_group_member = !group_size.empty() && group_size != "1";
+    set_annotated_group({text_member(annotations, kOwnGroupAnnotation),
+                         text_member(annotations, kOwnGroupSizeAnnotation),
+                         text_member(annotations, kGroupSizeAnnotation)},
+                        pod);
     pod.terminating = !text_member(metadata, "deletionTimestamp").empty();
     return pod;
   }

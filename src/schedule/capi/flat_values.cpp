@@ -171,6 +171,7 @@ schedule::Profile read_profile(FlatReader& reader) {
   profile.ignores_unusable = reader.flag();
   profile.protects_replicas = reader.flag();
   profile.avoided_resources = reader.texts();
+  profile.domain_key = reader.text();
   return profile;
 }
 
@@ -241,6 +242,11 @@ void read_owner(FlatReader& reader, schedule::Pod& pod) {
   });
   pod.runs_to_completion = reader.flag();
   pod.is_group_member = reader.flag();
+  if (!reader.flag()) return;
+  pod.membership.group = reader.text();
+  pod.membership.size = reader.int32();
+  pod.membership.created = reader.int64();
+  if (pod.membership.size < 0) reader.fail();
 }
 
 schedule::Pod read_nominated_pod(FlatReader& reader, const std::string& node) {

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "schedule/capi/flat_values.hpp"
+#include "schedule/plugins/domain_facts.hpp"
 #include "schedule/plugins/replica_counts.hpp"
 #include "schedule/plugins/replica_facts.hpp"
 
@@ -25,6 +26,7 @@ enum class Change : std::uint8_t {
 constexpr std::size_t kMostFree = 1 << 16;
 
 bool has_one_rank(const schedule::Cycle& cycle, std::span<const schedule::NodeId> nodes) {
+  if (schedule::DomainFacts().find_domains(cycle)) return false;
   if (!has_replica_rule(cycle.profile)) return true;
   const schedule::ReplicaFacts facts(cycle, nodes);
   std::vector<std::uint8_t> scores(nodes.size(), 0);
@@ -90,6 +92,7 @@ bool Mirror::is_full() const {
   const schedule::PodFacts& facts = cluster_->facts();
   const std::size_t kinds = facts.labels_count() + facts.loads_count() + facts.terms_count();
   return kinds > 3 * pod_count_ + most_.kinds ||
+         cluster_->groups().number_count() > 2 * pod_count_ + most_.kinds ||
          facts.owner_count() > 2 * pod_count_ + most_.kinds ||
          facts.texts().size() > 10 * pod_count_ + 300 * cluster_->node_count() + most_.texts ||
          cluster_->counters().watched_count() * cluster_->node_count() > most_.counted_nodes ||
@@ -135,7 +138,7 @@ std::string_view Mirror::change(FlatReader& changes) {
       case Change::kAddPod: {
         const std::uint32_t node = find(nodes_, changes.number());
         schedule::Pod pod = read_placed_pod(changes);
-        if (profile_.protects_replicas) read_owner(changes, pod);
+        if (profile_.protects_replicas || !profile_.domain_key.empty()) read_owner(changes, pod);
         // Whether it requires each scarce label. Only the key counts for a pod that has its node.
         for (const std::string& key : profile_.scarce_node_labels) {
           if (changes.flag()) pod.node_selector.push_back({key, ""});

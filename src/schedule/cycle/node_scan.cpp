@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/domain_spreading.hpp"
+
 namespace tightfit::schedule {
 namespace {
 
@@ -191,21 +193,24 @@ bool NodeScan::fits_beside_nominated(NodeId node) {
 // REQUIRES: ranks_nodes() has read the pod.
 void NodeScan::add_ranked_scores() {
   const Profile& profile = cycle_->profile;
-  if (has_replica_rule(profile)) {
+  const bool has_rules = has_replica_rule(profile) || domains_.find_domains(*cycle_);
+  if (has_rules) {
     known_->worth.mark_avoided(feasible_, facts_.read_nodes(*cycle_, feasible_));
   }
+  const DomainQuestion& domains = domains_.ask(*cycle_, facts_, feasible_);
   const auto rank = [&](std::span<std::uint8_t> scores) {
     if (const auto counter = known_->relations.replicas) {
       replicas_.count(cycle_->cluster, profile, *counter, feasible_);
       replicas_.limit(scores);
     }
-    if (has_replica_rule(profile)) rank_after_preferences(facts_.pod(), facts_.nodes(), scores);
+    if (!has_rules) return;
+    rank_with_domains(domains, facts_.pod(), facts_.nodes(), scores);
   };
   known_->worth.add_ranked_scores(feasible_, rank, totals_.data());
   const std::int64_t weight = score_weight(profile, Plugin::kTightFitReplicas).value_or(0);
   if (weight == 0 || !profile.protects_replicas || !ranks_before_preferences(cycle_->pod)) return;
   std::vector<std::uint8_t> points(feasible_.size());
-  rank_before_preferences(facts_.pod(), facts_.nodes(), points);
+  spread_with_domains(domains, facts_.pod(), facts_.nodes(), points);
   for (std::size_t i = 0; i < points.size(); ++i) totals_[i] += points[i] * weight;
 }
 

@@ -11,6 +11,7 @@
 #include "schedule/cycle/node_rules.hpp"
 #include "schedule/cycle/related_counts.hpp"
 #include "schedule/cycle/spare_room.hpp"
+#include "schedule/plugins/domain_facts.hpp"
 #include "schedule/plugins/replica_counts.hpp"
 #include "schedule/plugins/replica_facts.hpp"
 
@@ -38,9 +39,10 @@ class NodeScan {
   };
 
   // Whether a node's score depends on the other nodes where the pod fits, because of the pod's
-  // replicas or of avoidNodes. A NodeView cannot follow that.
+  // replicas, of avoidNodes or of packDomains. A NodeView cannot follow that.
   bool ranks_nodes(const Cycle& cycle, const Known& known) {
-    return facts_.read_pod(cycle) || known.relations.replicas || known.worth.may_avoid_nodes();
+    return facts_.read_pod(cycle) || known.relations.replicas || known.worth.may_avoid_nodes() ||
+           domains_.find_domains(cycle);
   }
 
   // The cluster must have nodes. Returns nothing, and leaves `memory` as it is, if a plugin refuses
@@ -71,6 +73,7 @@ class NodeScan {
   std::optional<Known> known_;
   ReplicaCounts replicas_;
   ReplicaFacts facts_;
+  DomainFacts domains_;
   RelatedCounts related_;
   bool is_counted_ = false;  // related_; that waits until a node has room
   std::vector<std::unique_ptr<NodeFilter>> claim_filters_;

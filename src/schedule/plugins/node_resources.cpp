@@ -9,6 +9,7 @@
 #include "core/balanced_allocation.hpp"
 #include "core/node_score.hpp"
 #include "schedule/device_model.hpp"
+#include "schedule/plugins/domain_facts.hpp"
 #include "schedule/plugins/node_pressure.hpp"
 #include "schedule/plugins/plugins.hpp"
 #include "schedule/plugins/replica_counts.hpp"
@@ -48,7 +49,8 @@ class FitScorer : public NodeScorer {
   }
   void normalize(const std::vector<NodeId>& nodes,
                  std::vector<std::int64_t>& scores) const override {
-    if (!replicas_ && !has_replica_rule(cycle_.profile)) return;
+    DomainFacts domains;
+    if (!replicas_ && !has_replica_rule(cycle_.profile) && !domains.find_domains(cycle_)) return;
     std::vector<std::uint8_t> ranked(scores.begin(), scores.end());
     if (replicas_) {
       ReplicaCounts counts;
@@ -56,7 +58,7 @@ class FitScorer : public NodeScorer {
       counts.limit(ranked);
     }
     const ReplicaFacts facts(cycle_, nodes);
-    rank_after_preferences(facts.pod(), facts.nodes(), ranked);
+    rank_with_domains(domains.ask(cycle_, facts, nodes), facts.pod(), facts.nodes(), ranked);
     std::copy(ranked.begin(), ranked.end(), scores.begin());
   }
 

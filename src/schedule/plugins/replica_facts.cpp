@@ -7,6 +7,8 @@
 
 #include "api/label_selector.hpp"
 #include "api/workload_kind.hpp"
+#include "core/domain_spreading.hpp"
+#include "schedule/plugins/domain_facts.hpp"
 #include "schedule/plugins/plugins.hpp"
 #include "schedule/plugins/replica_counts.hpp"
 #include "schedule/plugins/resource_columns.hpp"
@@ -47,7 +49,8 @@ class ReplicasScorer : public NodeScorer {
     if (!ranks_before_preferences(cycle_.pod)) return;
     const ReplicaFacts facts(cycle_, nodes);
     std::vector<std::uint8_t> points(nodes.size());
-    rank_before_preferences(facts.pod(), facts.nodes(), points);
+    spread_with_domains(DomainFacts().ask(cycle_, facts, nodes), facts.pod(), facts.nodes(),
+                        points);
     std::ranges::copy(points, scores.begin());
   }
 

@@ -31,9 +31,10 @@ class ReplicaFacts {
   const Replica& pod() const { return pod_; }
   std::span<const ReplicaNode> nodes() const { return nodes_; }
 
- private:
+  // Where the replicas of the pod are. It has a meaning only if Replica::placed is not 0.
   const PodsByNode& replicas(Cluster& cluster) const;
 
+ private:
   Replica pod_;
   std::uint32_t owner_ = PodFacts::kNoOwner;
   std::optional<PodCounters::CounterId> of_services_;  // see may_count_by_services()

@@ -308,6 +308,7 @@ PodState Cluster::state_of(const Pod& pod, TextId node_name) {
   state.claims = facts_.claims_of(pod);
   state.required_keys = facts_.required_keys_of(pod);
   state.owner = facts_.owner_of(pod);
+  state.membership = groups_.number_of(pod, facts_.texts());
   state.is_of_node = workload_kind_of(pod) == WorkloadKind::kOfNode;
   state.node_name = node_name;
   state.priority = pod.priority;
@@ -374,6 +375,7 @@ void Cluster::put_on_node(PodId pod, NodeId node) {
   count_load(node, facts_.load(state.load), 1);
   counters_.count(state, facts_, 1);
   if (replica_index_) replica_index_->count(state, facts_, 1);
+  groups_.count(state, 1);
   rank(pod, 1);
   changes_.add(node);
   if (is_recording()) undo_.emplace_back([pod](Cluster& cluster) { cluster.take_off_node(pod); });
@@ -390,6 +392,7 @@ void Cluster::take_off_node(PodId pod) {
   count_load(state.node, facts_.load(state.load), -1);
   counters_.count(state, facts_, -1);
   if (replica_index_) replica_index_->count(state, facts_, -1);
+  groups_.count(state, -1);
   rank(pod, -1);
   changes_.add(state.node);
   unlist_pod(pod);

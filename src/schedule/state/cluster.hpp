@@ -18,6 +18,7 @@
 
 #include "api/model.hpp"
 #include "schedule/devices/device_use.hpp"
+#include "schedule/state/group_index.hpp"
 #include "schedule/state/node_state.hpp"
 #include "schedule/state/objects.hpp"
 #include "schedule/state/pod_counters.hpp"
@@ -212,6 +213,7 @@ class Cluster {
   const PodCounters& counters() const { return counters_; }
   // The index is kept up to date from the first call on. REQUIRES: no pod is hidden.
   const ReplicaIndex& replica_index();
+  const GroupIndex& groups() const { return groups_; }
 
   PodFacts& facts() { return facts_; }
   const PodFacts& facts() const { return facts_; }
@@ -291,6 +293,7 @@ class Cluster {
   std::uint64_t image_version_ = 0;
   PodCounters counters_;
   std::optional<ReplicaIndex> replica_index_;
+  GroupIndex groups_;
 
   std::vector<PodState> pods_;
   std::vector<PodId> free_pods_;

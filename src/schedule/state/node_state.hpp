@@ -143,6 +143,7 @@ struct PodState {
   std::uint32_t claims = PodFacts::kNoClaims;
   std::uint32_t required_keys = PodFacts::kNoKeys;
   std::uint32_t owner = PodFacts::kNoOwner;
+  std::uint32_t membership = 0;  // by GroupIndex; 0: none
   TextId node_name = 0;
   std::int32_t priority = 0;
   std::int64_t start_time = 0;

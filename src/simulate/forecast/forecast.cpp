@@ -185,6 +185,8 @@ Forecaster::Forecaster(const Measurer& measurer, const loop::LoadedCluster& clus
   add(period.has_value(), {kEvictions, kWaitMinutes, kLongestWaitSeconds});
   add(period && period->history() != nullptr, {kMeanJobWaitSeconds, kP95JobWaitSeconds});
   if (moves_all || measurer.has_risks()) add_risk_measures(snapshot, measures_);
+  // A history does not say which of its pods belong together.
+  add(!measurer.domain_key().empty() && !(period && period->history() != nullptr), {kSplitJobs});
 }
 
 std::set<std::size_t> Forecaster::alike_manifests() const {

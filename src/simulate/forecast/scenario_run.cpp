@@ -49,7 +49,8 @@ class ValueSetter {
     set(MeasureId::kDownIfNodeFails, exposure.node);
     set(MeasureId::kDownIfZoneFails, exposure.zone);
     if (forecaster.find(MeasureId::kQuorumsOnOneNode)) {
-      set_risks(forecaster.measures(), loop::live_risks(state), values_);
+      set_risks(forecaster.measures(), loop::live_risks(state, forecaster.measurer().domain_key()),
+                values_);
     }
     if (pays_empty_nodes) set(MeasureId::kMonthlyPrice, hourly_price(state) * kHoursAMonth);
   }

@@ -83,6 +83,7 @@ class JobKinds {
     pod.node_name = pod.nominated_node_name = "";
     pod.terminating = pod.preempted = pod.gated = pod.pinned = false;
     pod.start_time = pod.creation_time = pod.deletion_time = 0;
+    pod.membership = {};  // The pods of many jobs share one template.
     pod.images.clear();
     pod.claims.clear();
     pod.resource_claims.clear();

@@ -54,12 +54,16 @@ Quorum live_quorum(const ClusterState& state, const LiveWorkload& workload) {
   return quorum;
 }
 
-RiskTotals live_risks(const ClusterState& state) {
-  RiskTotals totals;
+RiskTotals live_risks(const ClusterState& state, std::string_view domain_key) {
+  RiskTotals totals(domain_key);
   for (const LiveWorkload& workload : state.workloads()) totals.add(live_quorum(state, workload));
   std::vector<MemoryLimit> by_node(state.nodes().size());
   for (const LivePod& pod : state.pods()) {
-    if (pod.is_running()) by_node[pod.node].add({*pod.source, state.semantics()});
+    if (!pod.is_running()) continue;
+    by_node[pod.node].add({*pod.source, state.semantics()});
+    if (const SnapshotNode* const node = state.nodes()[pod.node].source) {
+      totals.add_member(*pod.source, *node);
+    }
   }
   for (schedule::NodeId id = 0; id < by_node.size(); ++id) {
     if (const SnapshotNode* const node = state.nodes()[id].source) totals.add(*node, by_node[id]);

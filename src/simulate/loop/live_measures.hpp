@@ -30,7 +30,7 @@ class LiveMeasurer {
 Quorum live_quorum(const ClusterState& state, const LiveWorkload& workload);
 
 // Looks at every pod, so LiveMeasurer leaves the risks out.
-RiskTotals live_risks(const ClusterState& state);
+RiskTotals live_risks(const ClusterState& state, std::string_view domain_key = "");
 
 // Of the nodes that exist.
 std::vector<NodeFill> live_fill(const ClusterState& state);

@@ -178,6 +178,31 @@ TEST_F(Misuse, ReplicaRule) {
   needs_each_pointer(tightfit_protect_replicas, &replica, counts, kOne, nullptr, nullptr);
 }
 
+TEST_F(Misuse, Domains) {
+  const tightfit_replica pod{};
+  const tightfit_replica_node nodes[2] = {};
+  std::uint8_t scores[] = {90, 10};
+  const auto pack = [&](tightfit_packed_node place, tightfit_packed_domain domain, int size,
+                        int placed) {
+    const tightfit_packed_node places[] = {{-1, 0}, place};
+    return tightfit_pack_domains(&pod, nodes, places, 2, &domain, 1, size, placed, scores, nullptr,
+                                 nullptr);
+  };
+  EXPECT_EQ(pack({1, 1}, {}, 2, 0), kRefused);
+  EXPECT_EQ(pack({-2, 1}, {}, 2, 0), kRefused);
+  EXPECT_EQ(pack({0, 1}, {-1, 0}, 2, 0), kRefused);
+  EXPECT_EQ(pack({0, 1}, {0, -1}, 2, 0), kRefused);
+  EXPECT_EQ(pack({0, 1}, {}, -1, 0), kRefused);
+  EXPECT_EQ(pack({0, 1}, {}, 2, -1), kRefused);
+  EXPECT_EQ(scores[0], 90);
+  EXPECT_EQ(pack({0, 2}, {}, 2, 0), TIGHTFIT_OK);
+  EXPECT_GT(scores[1], scores[0]);
+  const tightfit_packed_node place{};
+  const tightfit_packed_domain domain{};
+  needs_each_pointer(tightfit_pack_domains, &pod, nodes, &place, kOne, &domain, kOne, 2, 0, nullptr,
+                     nullptr);
+}
+
 TEST_F(Misuse, ReplicasOfATable) {
   tightfit_nodes* nodes = nullptr;
   needs_each_pointer(tightfit_nodes_new, as_read, &nodes);

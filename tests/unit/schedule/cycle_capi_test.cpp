@@ -76,7 +76,7 @@ Flat placed_pod(std::int64_t milli_cpu) {
 }
 
 Flat owner(std::string_view kind, std::string_view name) {
-  return Flat().byte(1).text(kind).text(name).byte(0).byte(0);
+  return Flat().byte(1).text(kind).text(name).byte(0).byte(0).byte(0);
 }
 
 Flat asking_pod() {
@@ -101,7 +101,7 @@ Flat profile() {
   for (std::size_t i = 0; i < scorers.size(); ++i) flat.int64(1);
   flat.texts({}).texts({}).number(0).texts({"cpu", "memory"});
   flat.byte(0).number(0).byte(1).number(0).number(1).byte(0).number(0).texts({});
-  return flat.number(0).byte(0).byte(0).byte(0).texts({});  // nothing more of TightFitArgs
+  return flat.number(0).byte(0).byte(0).byte(0).texts({}).text("");  // nothing more of TightFitArgs
 }
 
 struct Policy {

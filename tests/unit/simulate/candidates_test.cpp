@@ -185,16 +185,10 @@ Tree without_scoring(const Tree& tree, const std::string& path = "") {
   for (const auto& entry : tree.items()) {
     const std::string& key = entry.key();
     const bool is_argument = path.ends_with("/args");
-    static const std::set<std::string> kSetByPolicies = {"scoringStrategy",
-                                                         "apiVersion",
-                                                         "kind",
-                                                         "protectReplicas",
-                                                         "ignoreUnusableNodes",
-                                                         "deviceClasses",
-                                                         "ignoreAbsentResources",
-                                                         "defaultingType",
-                                                         "defaultConstraints",
-                                                         "resources"};
+    static const std::set<std::string> kSetByPolicies = {
+        "scoringStrategy",     "apiVersion",         "kind",          "protectReplicas",
+        "ignoreUnusableNodes", "packDomains",        "deviceClasses", "ignoreAbsentResources",
+        "defaultingType",      "defaultConstraints", "resources"};
     if ((key == "percentageOfNodesToScore" && entry.value() == 100) ||
         (is_argument && (kSetByPolicies.contains(key) || key.starts_with("scarce")))) {
       continue;

@@ -71,7 +71,7 @@
     {{- end -}}
     {{- range .pluginConfig -}}
       {{- with $args := and (eq (toString .name) "TightFit") .args -}}
-        {{- $unknown = concat $unknown (pick $args "policy" "protectReplicas" "ignoreUnusableNodes" | keys) -}}
+        {{- $unknown = concat $unknown (pick $args "policy" "protectReplicas" "ignoreUnusableNodes" "packDomains" | keys) -}}
         {{- range $args.scarceResources }}{{ $unknown = concat $unknown (pick . "avoidNodes" | keys) }}{{ end -}}
         {{- if eq $release "0.2" -}}
           {{- $unknown = concat $unknown (pick $args "replicaLimits" "ignoreAbsentResources" | keys) -}}

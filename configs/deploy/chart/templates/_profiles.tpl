@@ -21,6 +21,8 @@
   {{- end -}}
 {{- else if or .Values.largestNode .Values.scarceNodeLabels -}}
   {{- fail "policy: largestNode and scarceNodeLabels need one, such as pack-gpus" -}}
+{{- else if .Values.domainLabel -}}
+  {{- fail "policy: domainLabel needs one, such as pack-gpus" -}}
 {{- end -}}
 {{- toYaml $config -}}
 {{- end }}
@@ -80,6 +82,12 @@ goes by the checksum of that profile. */ -}}
     {{- fail (printf "scarceNodeLabels: %s has no TightFitArgs; choose best-fit or pack-gpus" $.Values.policy) -}}
   {{- end -}}
   {{- $_ := set $args "scarceNodeLabels" . -}}
+{{- end -}}
+{{- with .Values.domainLabel -}}
+  {{- if not $args -}}
+    {{- fail (printf "domainLabel: %s has no TightFitArgs; choose best-fit or pack-gpus" $.Values.policy) -}}
+  {{- end -}}
+  {{- $_ := set $args "packDomains" (dict "topologyKey" .) -}}
 {{- end -}}
 {{- toYaml $policy -}}
 {{- end }}

@@ -34,7 +34,7 @@ import (
 
 func TestReplicaLimitsAgreeEverywhere(t *testing.T) {
 	long.Test(t)
-	agreeEverywhere(t, func(random *rand.Rand, policy string) string {
+	agreeEverywhere(t, sceneWithReplicas, func(random *rand.Rand, policy string) string {
 		text, err := os.ReadFile("../../../../configs/policies/former/" + policy + "-0.3.yaml")
 		if err != nil {
 			t.Fatal(err)
@@ -45,7 +45,7 @@ func TestReplicaLimitsAgreeEverywhere(t *testing.T) {
 
 func TestReplicaRuleAgreesEverywhere(t *testing.T) {
 	long.Test(t)
-	seen := agreeEverywhere(t, func(random *rand.Rand, policy string) string {
+	seen := agreeEverywhere(t, sceneWithReplicas, func(random *rand.Rand, policy string) string {
 		plugins := pick(random, "", "", "", "", "score: {disabled: [{name: TightFitReplicas}]}",
 			"score: {enabled: [{name: TightFitReplicas, weight: 7}]}", "multiPoint: {enabled: [{name: TightFit, weight: 30}]}")
 		args := pick(random, "", "", "", "", "ignoreAbsentResources: false", "protectReplicas: false, replicaLimits: [{topologyKey: kubernetes.io/hostname, maxPercent: 50}]")
@@ -71,7 +71,7 @@ func asRun(written []byte) ([]byte, error) {
 
 // agreeEverywhere runs the plugins in upstream's scheduler. The simulator must give every node the same scores, and so
 // must the native cycle, while pods and nodes come and go.
-func agreeEverywhere(t *testing.T, configure func(random *rand.Rand, policy string) string) counter.Counter {
+func agreeEverywhere(t *testing.T, draw func(*rand.Rand) *scene.Scene, configure func(random *rand.Rand, policy string) string) counter.Counter {
 	const wanted, limited = 10_000, changedBy + "NodeResourcesFit"
 	must := func(err error) {
 		t.Helper()
@@ -88,7 +88,7 @@ func agreeEverywhere(t *testing.T, configure func(random *rand.Rand, policy stri
 			t.Fatalf("the limits change too few scores\n%s", seen)
 		}
 		random := rand.New(rand.NewPCG(seed, 0))
-		s := sceneWithReplicas(random)
+		s := draw(random)
 		s.Config, err = yaml.YAMLToJSON([]byte(configure(random, pick(random, "pack-gpus", "pack-gpus-spread-cpu", "best-fit"))))
 		must(err)
 		bySimulator, err := simulated.Decide(s)

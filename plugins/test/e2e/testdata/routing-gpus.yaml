@@ -40,6 +40,8 @@ data:
           ignoreAbsentResources: true
           ignoreUnusableNodes: true
           kind: TightFitArgs
+          packDomains:
+            topologyKey: nvidia.com/gpu.clique
           protectReplicas: true
           rules:
           - requests: nvidia.com/gpu

@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "schedule/plugins/domain_facts.hpp"
+
+#include <algorithm>
+#include <map>
+#include <string_view>
+
+#include "schedule/plugins/plugins.hpp"
+#include "schedule/plugins/resource_columns.hpp"
+
+namespace tightfit::schedule {
+namespace {
+
+// Room is owed to a group against the pods that are created at most so long after its newest placed
+// member. No clock is read, so a new leader and the simulator come to the same result.
+constexpr std::int64_t kOwedSeconds = 300;
+
+void limit_slots(std::int64_t allocatable, Int128 used, std::int64_t request, std::int32_t& slots) {
+  if (allocatable <= 0 || request <= 0) return;
+  slots = static_cast<std::int32_t>(
+      std::clamp<std::int64_t>(saturated(allocatable - used) / request, 1, slots));
+}
+
+}  // namespace
+
+bool DomainFacts::find_domains(const Cycle& cycle) {
+  if (cycle.profile.domain_key.empty()) return false;
+  const Cluster& cluster = cycle.cluster;
+  if (label_version_ == cluster.label_version()) return !values_.empty();
+  label_version_.reset();
+  const Texts& texts = cluster.facts().texts();
+  const TextId key = texts.find(cycle.profile.domain_key);
+  std::map<std::string_view, std::vector<NodeId>> by_value;
+  for (NodeId node = 0; node < cluster.nodes().size(); ++node) {
+    const TextId* const value = find_label(cluster.node(node).labels, key);
+    if (value != nullptr && *value != kEmptyText) by_value[texts[*value]].push_back(node);
+  }
+  values_.clear();
+  domain_of_.assign(cluster.nodes().size(), kOutsideDomains);
+  for (const auto& [value, nodes] : by_value) {
+    for (const NodeId node : nodes) domain_of_[node] = static_cast<std::int32_t>(values_.size());
+    values_.emplace_back(value);
+  }
+  label_version_ = cluster.label_version();
+  return !values_.empty();
+}
+
+const DomainQuestion& DomainFacts::ask(const Cycle& cycle, const ReplicaFacts& replicas,
+                                       std::span<const NodeId> nodes) {
+  question_.size = question_.placed = 0;
+  question_.domains.clear();
+  if (!find_domains(cycle)) return question_;
+  question_.domains.resize(values_.size());
+  question_.nodes.resize(nodes.size());
+  for (std::size_t i = 0; i < nodes.size(); ++i) question_.nodes[i] = {domain_of_[nodes[i]]};
+  if (replicas.pod().placed > 0) {
+    count_peers(replicas.replicas(cycle.cluster));
+  } else if (cycle.pod.membership.counts()) {
+    const TextId own = cycle.cluster.facts().texts().find(GroupIndex::key_of(cycle.pod));
+    question_.size = cycle.pod.membership.size;
+    if (const GroupIndex::Placed* const group = cycle.cluster.groups().find(own)) {
+      question_.placed = group->count;
+      count_peers(group->nodes);
+    }
+    count_owed(cycle, own);
+    count_slots(cycle, nodes);
+  }
+  return question_;
+}
+
+void DomainFacts::count_peers(const PodsByNode& pods) {
+  for (const auto& [node, count] : pods.entries()) {
+    if (domain_of_[node] != kOutsideDomains) question_.domains[domain_of_[node]].peers += count;
+  }
+}
+
+void DomainFacts::count_owed(const Cycle& cycle, TextId own_group) {
+  const GroupIndex& groups = cycle.cluster.groups();
+  for (const TextId key : groups.unfinished()) {
+    const GroupIndex::Placed& group = *groups.find(key);
+    if (key == own_group || Int128{cycle.pod.membership.created} - group.newest() > kOwedSeconds) {
+      continue;
+    }
+    std::map<std::int32_t, std::int32_t> members;
+    for (const auto& [node, count] : group.nodes.entries()) members[domain_of_[node]] += count;
+    members.erase(kOutsideDomains);
+    if (members.empty()) continue;
+    // A split group fills the roomiest domain first, so it goes on where it has the fewest members.
+    const auto last =
+        std::ranges::min_element(members, {}, [](const auto& each) { return each.second; });
+    std::int32_t& owed = question_.domains[last->first].owed;
+    owed += std::min(group.missing(), INT32_MAX - owed);
+  }
+}
+
+void DomainFacts::count_slots(const Cycle& cycle, std::span<const NodeId> nodes) {
+  Cluster& cluster = cycle.cluster;
+  const std::vector<Amount> requests = cluster.facts().amounts_of(cycle.pod.filter_request);
+  Pod counted = cycle.pod;
+  count_claimed_devices(cluster, cycle.profile, counted);
+  std::optional<ResourceColumns> scored;  // Only these know the devices of DRA.
+  for (std::size_t i = 0; i < nodes.size(); ++i) {
+    if (question_.nodes[i].domain == kOutsideDomains) continue;
+    const NodeId node = nodes[i];
+    std::int32_t& slots = question_.nodes[i].slots;
+    slots =
+        static_cast<std::int32_t>(std::clamp<std::int64_t>(cluster.room(node).pods, 1, INT32_MAX));
+    for (const Amount& each : requests) {
+      limit_slots(cluster.allocatable(node, each.resource), cluster.requested(node, each.resource),
+                  each.amount, slots);
+    }
+    const NodeState& state = cluster.node(node);
+    if (slots == 1 || (state.devices == nullptr && state.device_amounts.empty())) continue;
+    if (!scored) scored.emplace(cluster, cycle.profile, counted);
+    const ResourceColumns::Row row = scored->row(cluster, node);
+    for (std::size_t column = 0; column < scored->size(); ++column) {
+      const std::vector<ResourceId>& resources = scored->columns()[column];
+      if (resources.empty() || resources.front() < kCommonResources) continue;
+      limit_slots(row.allocatable[column], row.allocated[column], row.pod_request[column], slots);
+    }
+  }
+}
+
+}  // namespace tightfit::schedule

@@ -1,0 +1,72 @@
+# SPDX-License-Identifier: Apache-2.0
+"""packDomains keeps the pods of a job in one rack, and the answers say so."""
+
+import copy
+import json
+
+import pytest
+from small_cluster import document, node, pod, run, said
+
+RACK, OURS = "nvidia.com/gpu.clique", ("-c", "pack-gpus")
+RACKS = [node(f"{rack}-{i}", {RACK: rack}) for i in range(5) for rack, size in zip("abc", (2, 5, 3), strict=True)
+         if i < size]
+
+
+def member(name, on=None, **metadata):
+    """Returns a pod of a Job that fills a node."""
+    made = pod(name, on, cpu="4")
+    owner = {"apiVersion": "batch/v1", "kind": "Job", "name": name.split("-")[0], "uid": "1", "controller": True}
+    made["metadata"] |= {"ownerReferences": [owner], **metadata}
+    return made
+
+
+def grouped(name, size, on=None, **metadata):
+    annotations = {"tightfit.dev/group": name.split("-")[0], "tightfit.dev/group-size": str(size)}
+    return member(name, on, annotations=annotations, **metadata)
+
+
+def rack_of(items, name):
+    return document([*RACKS, *items], "explain", "team/" + name, *OURS)["node"][0]
+
+
+@pytest.mark.parametrize(("size", "rack"), [(2, "a"), (3, "c"), (4, "b"), (9, "b")])
+def test_every_kind_of_group_gets_the_tightest_rack(size, rack):
+    assert rack_of([member(f"train-{i}") for i in range(size)], "train-0") == rack
+    assert rack_of([grouped("train-0", size)], "train-0") == rack
+    assert rack_of([member("train-0", labels={"leaderworkerset.sigs.k8s.io/group-key": "f2"},
+                           annotations={"leaderworkerset.sigs.k8s.io/size": str(size)})], "train-0") == rack
+    template = {"spec": {**member("train-0")["spec"], "restartPolicy": "Never"}}
+    job = {"apiVersion": "batch/v1", "kind": "Job", "metadata": {"name": "train", "namespace": "team"},
+           "spec": {"parallelism": 20, "completions": size, "template": template}}
+    assert rack_of([job, member("train-0")], "train-0") == rack
+
+
+@pytest.mark.parametrize(("created", "rack"), [("05:00", "c"), ("05:01", "b")])
+def test_room_is_owed_for_five_minutes(created, rack):
+    begun = [grouped(f"five-{i}", 5, f"b-{i}", creationTimestamp="2026-01-01T10:00:00Z") for i in range(2)]
+    assert rack_of([*begun, grouped("three-0", 3, creationTimestamp=f"2026-01-01T10:{created}Z")], "three-0") == rack
+
+
+def test_explain_names_the_rack_and_the_reason():
+    def explained(*items):
+        return said([*RACKS, *items], "explain", "team/train-0", *OURS)
+
+    assert f"prefers {RACK}=c, the tightest domain" in explained(grouped("train-0", 3))
+    assert f"roomiest: {RACK}=b has room for 5" in explained(grouped("train-0", 6))
+    assert f"{RACK}=b, which runs 1 of the group's pods" in explained(member("train-0"), member("train-1", "b-1"))
+
+
+def test_compare_counts_split_jobs_also_after_redaction():
+    items = [*RACKS, *(member(f"five-{i}") for i in range(5)), *(grouped(f"three-{i}", 3) for i in range(3))]
+    redacted = json.loads(run(items, "snapshot", "--redact").stdout)["items"]
+    for cluster in items, redacted:
+        text = said(cluster, "compare", "MostAllocated", "pack-gpus")
+        assert f"With pack-gpus, 0 jobs would span domains of {RACK} instead of 2." in text
+
+
+def test_a_cluster_without_the_label_has_no_domains():
+    items = copy.deepcopy([*RACKS, grouped("train-0", 3)])
+    for each in items[:-1]:
+        del each["metadata"]["labels"][RACK]
+    assert "packDomains" not in json.dumps(document(items, "explain", *OURS))
+    assert "splitJobs" not in json.dumps(document(items, "compare", "default", "pack-gpus"))
