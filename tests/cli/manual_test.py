@@ -1,12 +1,14 @@
 # SPDX-License-Identifier: Apache-2.0
 """What the manual claims, but does not show as the output of a command."""
 import pathlib
+import subprocess
+import sys
 import tempfile
 import textwrap
 import unittest
 from xml.etree import ElementTree
 
-from launcher import ROOT, launch
+from launcher import ROOT, launch, program
 
 SHOP = "-f configs/examples/shop/cluster.json"
 OTHER = "-f configs/examples/compare/cluster.json"
@@ -33,6 +35,13 @@ class Manual(unittest.TestCase):
                     ask(question).stdout.encode() == (ROOT / picture).read_bytes(),
                     f"Redraw it in the repository's root: build/release/bin/tightfit {question} > {picture}",
                 )
+
+    def test_each_composed_picture_is_current(self):
+        with tempfile.TemporaryDirectory() as folder:
+            subprocess.run([sys.executable, ROOT / "configs/release/pictures.py", program(), folder], check=True)
+            for name in "nodes.svg", "results.svg":
+                self.assertEqual(pathlib.Path(folder, name).read_text(), (ROOT / "docs" / name).read_text(),
+                                 "Run: python3 configs/release/pictures.py build/release/bin/tightfit docs")
 
     def test_plot_writes_an_image(self):
         image = ElementTree.fromstring(ask("plot -c configs/scheduler/most-allocated.yaml -o svg").stdout)
