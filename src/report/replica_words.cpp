@@ -91,7 +91,7 @@ std::string group_domain_text(const std::string& domain, const DomainChoice& cho
 
 // Says why the domain of the pod's node beats that of another node.
 std::string domain_lead_text(const FitArithmetic& own, const FitArithmetic& other) {
-  if (own.domain.choice && !other.domain.choice) return "That node is outside the group's domain.";
+  if (own.domain.choice && !other.domain.choice) return "The other node is outside that domain.";
   if (own.domain.choice || own.domain.score_before > other.domain.score_before ||
       other.domain.value.empty()) {
     return "";

@@ -125,7 +125,9 @@ void add_idle(const SuggestView& view, const SuggestWords& words, std::size_t mo
   }
   table.keep_first(most);
   out.add_section(std::move(table));
-  for (const std::string& each : words.scale_outs) out.add(Paragraph{each, Tone::kRisk});
+  for (const std::string& each : words.scale_outs) {
+    out.risks.push_back("Lowering idle requests can add pods. " + each);
+  }
 }
 
 // The parts that text and pages share.
