@@ -143,9 +143,11 @@ class Cluster:
         case = self.case
         if case.autoscaler == "fixed nodes":
             return ["--fixed-nodes"]
+        # Frequent rollouts empty nodes without any change, so that little advice would be left to check.
+        rollouts = ["--rollout-interval=14d"] if case.autoscaler == "cluster-autoscaler" and case.seed % 2 == 0 else []
         if case.autoscaler == "cluster-autoscaler" and (self.hides_autoscaler() or case.dump == "few pods"):
-            return ["--autoscaler-flag", f"{THRESHOLD_FLAG}={case.threshold or 0.5}"]
-        return []
+            return ["--autoscaler-flag", f"{THRESHOLD_FLAG}={case.threshold or 0.5}", *rollouts]
+        return rollouts
 
     def hides_autoscaler(self) -> bool:
         return self.case.provider in ("aks", "gke", "gke-autopilot")

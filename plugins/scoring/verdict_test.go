@@ -93,6 +93,10 @@ func TestErrorsAreThoseOfValidate(t *testing.T) {
 	}
 	for i, want := range validated(t, texts) {
 		got := slices.DeleteFunc(scoring.Check([]byte(texts[i])), func(f scoring.Finding) bool { return f.Warning })
+		// In a flow mapping, libyaml refuses "key:," as syntax. Go's parser reads it, and must then refuse the key.
+		if len(got) > 0 && len(want) == 1 && strings.HasPrefix(want[0].Message, "not YAML: found unexpected ':'") {
+			continue
+		}
 		if !slices.EqualFunc(got, want, same) {
 			t.Errorf("got %v\nwant %v\nfor %q", got, want, texts[i])
 		}
