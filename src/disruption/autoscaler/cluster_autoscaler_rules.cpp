@@ -305,6 +305,7 @@ class Rules final : public AutoscalerRules {
     const bool halts = is_cluster_unhealthy(facts);
     if (facts.unready_nodes() == 0) return {};
     std::vector<const SnapshotNode*> nodes;
+    nodes.reserve(facts.snapshot.nodes.size());
     for (const SnapshotNode& node : facts.snapshot.nodes) nodes.push_back(&node);
     const std::vector<std::string> names = name_groups(facts.snapshot, nodes);
     std::map<std::string, Health> groups;
