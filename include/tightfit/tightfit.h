@@ -845,13 +845,13 @@ TIGHTFIT_API tightfit_status tightfit_protect_replicas(const tightfit_replica* p
 /* The nodes with one value of the label that packDomains of TightFitArgs names. */
 typedef struct tightfit_packed_domain {
   int32_t peers; /* the placed members of the pod's group, or the pod's placed replicas */
-  int32_t owed;  /* the pods that other groups are about to place there */
+  int32_t owed;  /* the slots that other groups are about to take there */
 } tightfit_packed_domain;
 
 /* A node where the pod fits. */
 typedef struct tightfit_packed_node {
   int32_t domain; /* an index in the domains, or -1 without the label */
-  int32_t slots;  /* how many such pods fit on it; it is read only for members of a group */
+  int32_t slots;  /* for members of a group: how many fit, or 0 if a soft taint repels them */
 } tightfit_packed_node;
 
 /*

@@ -5,7 +5,6 @@ package tightfit
 import (
 	"context"
 	"fmt"
-	"math"
 
 	v1 "k8s.io/api/core/v1"
 	resourcehelper "k8s.io/component-helpers/resource"
@@ -14,9 +13,10 @@ import (
 
 	"tightfit.dev/plugins/internal/capi"
 	"tightfit.dev/plugins/internal/domains"
+	"tightfit.dev/plugins/internal/replicas"
 )
 
-// askDomains returns a question without domains if packDomains does not apply. It sets asker.Slots itself.
+// askDomains returns a question without domains if packDomains does not apply. It sets asker.Wants and asker.Slots itself.
 func (r *ranking) askDomains(ctx context.Context, state fwk.CycleState, asker domains.Asker, nodes fwk.NodeScoreList) (question capi.DomainQuestion, err error) {
 	index := r.domains
 	if index == nil {
@@ -33,28 +33,21 @@ func (r *ranking) askDomains(ctx context.Context, state fwk.CycleState, asker do
 	if err != nil {
 		return question, err
 	}
-	asker.Slots = slotCounter(c, asker.Pod)
+	if _, isMember := domains.MembershipOf(asker.Pod, nil); isMember {
+		wants := framework.NewResource(resourcehelper.PodRequests(asker.Pod, resourcehelper.PodResourcesOptions{}))
+		asker.Wants, asker.Slots = wants, slotCounter(c, asker.Pod, wants)
+	}
 	return index.Ask(asker, all, nodes)
 }
 
-// slotCounter returns a function that tells how many such pods fit on a node where one does.
-func slotCounter(c *cycle, pod *v1.Pod) func(fwk.NodeInfo) int32 {
-	wants := framework.NewResource(resourcehelper.PodRequests(pod, resourcehelper.PodResourcesOptions{}))
+// slotCounter returns a function that tells how many such pods fit on a node where one does, or 0 if a soft taint repels them.
+func slotCounter(c *cycle, pod *v1.Pod, wants *framework.Resource) func(fwk.NodeInfo) int32 {
 	allocatable, allocated := make([]int64, len(c.by.resources)), make([]int64, len(c.by.resources))
 	return func(node fwk.NodeInfo) int32 {
-		has, used := node.GetAllocatable(), node.GetRequested()
-		slots := min(int64(has.GetAllowedPodNumber()-len(node.GetPods())), math.MaxInt32)
-		limit := func(has, used, request int64) {
-			if has > 0 && request > 0 {
-				slots = min(slots, (has-used)/request)
-			}
+		if replicas.HasUntoleratedTaint(node.Node(), pod, v1.TaintEffectPreferNoSchedule) {
+			return 0
 		}
-		limit(has.GetMilliCPU(), used.GetMilliCPU(), wants.MilliCPU)
-		limit(has.GetMemory(), used.GetMemory(), wants.Memory)
-		limit(has.GetEphemeralStorage(), used.GetEphemeralStorage(), wants.EphemeralStorage)
-		for name, request := range wants.ScalarResources {
-			limit(has.GetScalarResources()[name], used.GetScalarResources()[name], request)
-		}
+		slots := domains.Slots(node.GetAllocatable(), node.GetRequested(), len(node.GetPods()), wants)
 		if slots > 1 && c.devices.counts != nil { // Only the scored resources know the devices of DRA.
 			c.by.resources.readAny(node, allocatable, allocated)
 			c.devices.add(node, allocatable, allocated)
@@ -63,9 +56,9 @@ func slotCounter(c *cycle, pod *v1.Pod) func(fwk.NodeInfo) int32 {
 				request = c.devices.request(node, request, c.wanted)
 			}
 			for _, device := range c.by.devices {
-				limit(allocatable[device.column], allocated[device.column], request[device.column])
+				slots = domains.LimitSlots(slots, allocatable[device.column], allocated[device.column], request[device.column])
 			}
 		}
-		return int32(max(1, slots))
+		return int32(slots)
 	}
 }

@@ -85,7 +85,8 @@ std::string group_domain_text(const std::string& domain, const DomainChoice& cho
                    domain, choice.room, choice.rest)
              : fmt::format(
                    "No domain has room for {} pods of the group, so packDomains prefers the "
-                   "roomiest: {} has room for {}.",
+                   "roomiest: {} has room for {}. Room that half-placed groups still need does not "
+                   "count.",
                    choice.rest, domain, std::max<std::int64_t>(0, choice.room));
 }
 

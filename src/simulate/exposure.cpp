@@ -67,14 +67,9 @@ void MemoryLimit::add(const MemoryLimit& other) {
   is_stated = is_stated || other.is_stated;
 }
 
-std::string_view domain_name(const SnapshotNode& node, std::string_view key) {
-  const auto found = std::ranges::find(node.labels, key, &schedule::Label::key);
-  return found != node.labels.end() ? std::string_view(found->value) : "";
-}
-
 void RiskTotals::add_member(const SnapshotPod& pod, const SnapshotNode& node) {
   if (domain_key_.empty() || !pod.membership.counts()) return;
-  domains_[{pod.namespace_name, pod.membership.group}].insert(domain_name(node, domain_key_));
+  domains_[{pod.namespace_name, pod.membership.group}].insert(value_at(node.labels, domain_key_));
 }
 
 std::int64_t RiskTotals::split_groups() const {

@@ -61,9 +61,6 @@ struct MemoryLimit {
   bool is_stated = false;  // by at least one pod
 };
 
-// Returns the value of the node's label, which is empty if the node lacks it. Thread-safe.
-std::string_view domain_name(const SnapshotNode& node, std::string_view key);
-
 // The totals of one placement.
 class RiskTotals {
  public:

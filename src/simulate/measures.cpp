@@ -125,7 +125,7 @@ Measurer::Measurer(const Scene& scene, const Prices& prices, bool with_risks,
   add_risk_measures(scene.snapshot(), measures_);
   risks_.emplace(scene);
   const auto has_label = [&](const SnapshotNode& node) {
-    return !domain_name(node, domain_key).empty();
+    return !value_at(node.labels, domain_key).empty();
   };
   if (std::ranges::none_of(scene.snapshot().nodes, has_label)) return;
   domain_key_ = domain_key;
@@ -247,7 +247,7 @@ std::vector<std::int64_t> Measurer::measure(const std::vector<NodeId>& nodes) co
     if (before == kNoNode || before == nodes[i]) continue;
     ++values[place(placed ? MeasureId::kPodsMoved : MeasureId::kPodsLost)];
   }
-  add_capacity(nodes, values);
+  set_capacity(capacity_with(nodes), values);
   if (risks_) set_risks(measures_, risks_->totals(nodes, domain_key_), values);
   return values;
 }
@@ -261,8 +261,7 @@ std::vector<std::int64_t> Measurer::measure_now() const {
   return values;
 }
 
-void Measurer::add_capacity(const std::vector<NodeId>& nodes,
-                            std::vector<std::int64_t>& values) const {
+CapacitySums Measurer::capacity_with(const std::vector<NodeId>& nodes) const {
   const schedule::Cluster& cluster = scene_.cluster();
   const std::vector<bool> in_use = used(nodes);
   const std::vector<std::vector<std::int64_t>> amounts = requested(nodes);
@@ -287,7 +286,7 @@ void Measurer::add_capacity(const std::vector<NodeId>& nodes,
     if (has_devices) add_devices(node, needs[node], load);
     sums.add(capacity_of(load), 1);
   }
-  set_capacity(sums, values);
+  return sums;
 }
 
 void Measurer::add_devices(NodeId node, const std::vector<std::uint32_t>& needs,

@@ -174,6 +174,9 @@ class Measurer {
   // The values by measure if the pods are on these nodes. Thread-safe.
   std::vector<std::int64_t> measure(const std::vector<schedule::NodeId>& nodes) const;
 
+  // The sums behind those values.
+  CapacitySums capacity_with(const std::vector<schedule::NodeId>& nodes) const;
+
   // For clusters whose nodes change: one node's part, and the values that follow from all parts.
   CapacitySums capacity_of(const NodeLoad& node) const;
   void set_capacity(const CapacitySums& sums, std::vector<std::int64_t>& values) const;
@@ -196,8 +199,6 @@ class Measurer {
       const std::vector<schedule::NodeId>& nodes) const;
   // Whether each node is used: by node.
   std::vector<bool> used(const std::vector<schedule::NodeId>& nodes) const;
-  void add_capacity(const std::vector<schedule::NodeId>& nodes,
-                    std::vector<std::int64_t>& values) const;
 
   const Scene& scene_;
   std::vector<Measure> measures_;

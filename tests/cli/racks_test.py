@@ -5,7 +5,7 @@ import copy
 import json
 
 import pytest
-from small_cluster import document, node, pod, run, said
+from small_cluster import document, node, pod, run, said, with_spec, workload
 
 RACK, OURS = "nvidia.com/gpu.clique", ("-c", "pack-gpus")
 RACKS = [node(f"{rack}-{i}", {RACK: rack}) for i in range(5) for rack, size in zip("abc", (2, 5, 3), strict=True)
@@ -45,6 +45,31 @@ def test_every_kind_of_group_gets_the_tightest_rack(size, rack):
 def test_room_is_owed_for_five_minutes(created, rack):
     begun = [grouped(f"five-{i}", 5, f"b-{i}", creationTimestamp="2026-01-01T10:00:00Z") for i in range(2)]
     assert rack_of([*begun, grouped("three-0", 3, creationTimestamp=f"2026-01-01T10:{created}Z")], "three-0") == rack
+
+
+@pytest.mark.parametrize(("created", "rack"), [("11:58", "c"), ("11:50", "b")])
+def test_the_pods_of_a_forecast_have_its_time(created, rack):
+    begun = [grouped(f"five-{i}", 5, f"b-{i}", creationTimestamp=f"2026-12-01T{created}:00Z") for i in range(2)]
+    job = json.dumps(with_spec(workload("three", kind="Job", cpu="4"), parallelism=3))
+    pods = document([*RACKS, *begun], "simulate", *OURS, "--manifests", "job", "--remove-nodes", "a-0", job=job)["pods"]
+    assert [each["node"][0] for each in pods if "three" in each["pod"]] == [rack] * 3
+
+
+def test_owed_room_follows_the_size_of_the_missing_members():
+    def sized(name, size, cpu, on=""):
+        return grouped(name, size, on) | {"spec": pod(name, on, cpu=cpu)["spec"]}
+
+    assert rack_of([sized("few-0", 4, "1", "b-0"), grouped("big-0", 3), pod("x-1", "c-0")], "big-0") == "b"
+    assert rack_of([grouped("big-0", 2, "a-0"), sized("few-0", 3, "1")], "few-0") == "c"
+    # A pod of three cores leaves no room for one of two.
+    others = [pod(f"x-{i}", f"a-{i}", cpu="4") for i in range(2)]
+    assert rack_of([*others, sized("big-0", 4, "3", "b-0"), sized("few-0", 3, "2")], "few-0") == "c"
+
+
+def test_a_node_with_a_soft_taint_is_no_room():
+    tainted = node("a-2", {RACK: "a"}, taints=[{"key": "spare", "effect": "PreferNoSchedule"}])
+    assert rack_of([tainted, grouped("train-0", 3)], "train-0") == "c"
+    assert rack_of([tainted, with_spec(grouped("train-0", 3), tolerations=[{"operator": "Exists"}])], "train-0") == "a"
 
 
 def test_explain_names_the_rack_and_the_reason():

@@ -12,6 +12,7 @@ import (
 
 	v1 "k8s.io/api/core/v1"
 	fwk "k8s.io/kube-scheduler/framework"
+	"k8s.io/kubernetes/pkg/scheduler/framework"
 
 	"tightfit.dev/plugins/internal/capi"
 	"tightfit.dev/plugins/internal/followed"
@@ -109,7 +110,8 @@ func (x *Index) follow(all []fwk.NodeInfo) {
 type Asker struct {
 	Pod      *v1.Pod
 	Replicas func() (map[string]int32, error) // by the name of the node; nil if the pod has no placed replicas
-	Slots    func(fwk.NodeInfo) int32         // It returns how many such pods fit.
+	Slots    func(fwk.NodeInfo) int32         // It returns how many such pods fit. Only members need it.
+	Wants    fwk.Resource                     // Only members need these requests.
 }
 
 // Ask returns the facts about the scored nodes, without domains if no node has the label. all are the nodes of the snapshot.
@@ -143,7 +145,7 @@ func (x *Index) Ask(asker Asker, all []fwk.NodeInfo, scored fwk.NodeScoreList) (
 		}
 		for key, pods := range x.groups {
 			if key != own {
-				x.addOwed(pods, member.Created, question.Domains)
+				x.addOwed(pods, member.Created, asker.Wants, question.Domains)
 			}
 		}
 	}
@@ -160,7 +162,7 @@ func (x *Index) Ask(asker Asker, all []fwk.NodeInfo, scored fwk.NodeScoreList) (
 }
 
 // addOwed counts the missing members of one group, as a pod sees them that was created at this time.
-func (x *Index) addOwed(pods map[*v1.Pod]*nodeState, created int64, domains []capi.Domain) {
+func (x *Index) addOwed(pods map[*v1.Pod]*nodeState, created int64, wants fwk.Resource, domains []capi.Domain) {
 	var newest Membership
 	for pod := range pods {
 		if !pod.CreationTimestamp.IsZero() && pod.CreationTimestamp.Unix() < created-owedSeconds {
@@ -181,6 +183,32 @@ func (x *Index) addOwed(pods map[*v1.Pod]*nodeState, created int64, domains []ca
 	}
 	if delete(members, outside); len(members) > 0 {
 		last := slices.MinFunc(slices.Sorted(maps.Keys(members)), func(a, b int32) int { return members[a] - members[b] })
-		domains[last].Owed += min(missing, math.MaxInt32-domains[last].Owed)
+		var slots int64
+		for pod, state := range pods {
+			has, empty := state.info.GetAllocatable(), &framework.Resource{}
+			theirs := Slots(has, empty, 0, (&framework.PodInfo{Pod: pod}).CalculateResource().Resource)
+			slots = max(slots, (int64(missing)*Slots(has, empty, 0, wants)+theirs-1)/theirs)
+		}
+		domains[last].Owed = int32(min(int64(domains[last].Owed)+slots, math.MaxInt32))
 	}
+}
+
+// Slots returns how many more pods with these requests fit on a node that runs so many pods, from 1 to math.MaxInt32.
+func Slots(has, used fwk.Resource, pods int, wants fwk.Resource) int64 {
+	slots := min(int64(has.GetAllowedPodNumber()-pods), math.MaxInt32)
+	slots = LimitSlots(slots, has.GetMilliCPU(), used.GetMilliCPU(), wants.GetMilliCPU())
+	slots = LimitSlots(slots, has.GetMemory(), used.GetMemory(), wants.GetMemory())
+	slots = LimitSlots(slots, has.GetEphemeralStorage(), used.GetEphemeralStorage(), wants.GetEphemeralStorage())
+	for name, request := range wants.GetScalarResources() {
+		slots = LimitSlots(slots, has.GetScalarResources()[name], used.GetScalarResources()[name], request)
+	}
+	return slots
+}
+
+// LimitSlots lowers the slots to what one resource allows, but not below 1.
+func LimitSlots(slots, has, used, request int64) int64 {
+	if has > 0 && request > 0 {
+		slots = min(slots, (has-used)/request)
+	}
+	return max(1, slots)
 }

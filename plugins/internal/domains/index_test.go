@@ -29,7 +29,7 @@ func TestRoomIsOwedUntilItExpiresOrTheGroupEnds(t *testing.T) {
 	index := Index{Key: "rack"}
 	want := func(pod *v1.Pod, domains ...capi.Domain) {
 		t.Helper()
-		question, err := index.Ask(Asker{Pod: pod, Slots: func(fwk.NodeInfo) int32 { return 1 }}, []fwk.NodeInfo{node}, fwk.NodeScoreList{{Name: "one"}})
+		question, err := index.Ask(Asker{Pod: pod, Wants: &framework.Resource{}, Slots: func(fwk.NodeInfo) int32 { return 1 }}, []fwk.NodeInfo{node}, fwk.NodeScoreList{{Name: "one"}})
 		if err != nil || !slices.Equal(question.Domains, domains) {
 			t.Fatalf("got %+v and %v, want %+v", question, err, domains)
 		}

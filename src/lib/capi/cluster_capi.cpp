@@ -8,7 +8,6 @@
 #include "capi/handles.hpp"
 #include "capi/joined_rules.hpp"
 #include "core/domain_rule.hpp"
-#include "core/domain_spreading.hpp"
 #include "core/policy.hpp"
 #include "core/replica_limits.hpp"
 #include "core/replica_rule.hpp"

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 #include <cstddef>
+#include <utility>
 
 #include "core/score_bands.hpp"
 
@@ -12,18 +13,21 @@ namespace {
 
 // One point is enough, and cannot lift a node over a preference or into another band.
 void prefer_first_domain(std::span<const DomainNode> nodes, std::span<std::uint8_t> scores) {
-  const std::uint8_t top = std::ranges::max(scores);
-  std::int32_t first = INT32_MAX;
+  std::uint8_t top = 0;
+  for (const std::uint8_t score : scores) top = std::max(top, score);
+  // As an unsigned number, kOutsideDomains comes last. These loops run for every pod and node, and
+  // without branches the compiler can vectorize them.
+  std::uint32_t least = UINT32_MAX;
   for (std::size_t i = 0; i < nodes.size(); ++i) {
-    if (scores[i] == top && nodes[i].domain != kOutsideDomains) {
-      first = std::min(first, nodes[i].domain);
-    }
+    const std::uint32_t if_worse = scores[i] == top ? 0 : UINT32_MAX;
+    least = std::min(least, static_cast<std::uint32_t>(nodes[i].domain) | if_worse);
   }
-  if (first == INT32_MAX) return;
+  const auto first = static_cast<std::int32_t>(least);
+  if (first == kOutsideDomains) return;
   const std::uint8_t winning = std::max<std::uint8_t>(top, 1);
   for (std::size_t i = 0; i < nodes.size(); ++i) {
-    if (scores[i] != top) continue;
-    scores[i] = static_cast<std::uint8_t>(winning - (nodes[i].domain > first ? 1 : 0));
+    const auto if_best = static_cast<std::uint8_t>(winning - (nodes[i].domain > first ? 1 : 0));
+    scores[i] = scores[i] == top ? if_best : scores[i];
   }
 }
 
@@ -34,11 +38,15 @@ DomainChoice choose_domain(const DomainQuestion& question, std::span<const Repli
   const bool is_inside =
       std::ranges::any_of(question.domains, [](const DomainTally& each) { return each.peers > 0; });
   if (!question.is_of_member() || (question.placed > 0 && !is_inside)) return {};
-  const bool avoids_all = std::ranges::all_of(facts, &ReplicaNode::is_avoided);
+  const auto flaws = [&](std::size_t i) {
+    return std::pair(facts[i].is_avoided, question.nodes[i].slots <= 0);
+  };
+  std::pair least(true, true);
+  for (std::size_t i = 0; i < facts.size(); ++i) least = std::min(least, flaws(i));
   std::vector<std::vector<std::int32_t>> slots(question.domains.size());
   for (std::size_t i = 0; i < facts.size(); ++i) {
     const DomainNode& node = question.nodes[i];
-    if (node.domain != kOutsideDomains && (avoids_all || !facts[i].is_avoided)) {
+    if (node.domain != kOutsideDomains && flaws(i) == least) {
       slots[node.domain].push_back(std::max(1, node.slots));
     }
   }
@@ -73,22 +81,51 @@ bool crowds_domain(const Replica& pod, std::int32_t peers) noexcept {
 
 void rank_with_domains(const DomainQuestion& question, const Replica& pod,
                        std::span<const ReplicaNode> facts, std::span<std::uint8_t> scores) {
-  const bool has_domains = !question.domains.empty() && !scores.empty();
+  if (question.domains.empty()) {
+    rank_after_preferences(pod, facts, scores);
+    return;
+  }
   const std::span nodes(question.nodes);
-  if (has_domains && question.is_of_member()) {
+  if (question.is_of_member()) {
     if (const std::int32_t chosen = choose_domain(question, facts).domain;
         chosen != kOutsideDomains) {
       put_in_bands(scores, [&](std::size_t i) { return nodes[i].domain == chosen ? 0U : 1U; });
     }
-  } else if (has_domains && pod.placed > 0) {
+  } else if (pod.placed > 0) {
     std::vector<std::uint8_t> is_crowded = {0};  // The first entry is for kOutsideDomains.
     for (const DomainTally& each : question.domains) {
       is_crowded.push_back(crowds_domain(pod, each.peers) ? 1 : 0);
     }
-    put_in_bands(scores, [&](std::size_t i) { return is_crowded[nodes[i].domain + 1]; });
+    if (std::ranges::max(is_crowded) > 0) {
+      put_in_bands(scores, [&](std::size_t i) { return is_crowded[nodes[i].domain + 1]; });
+    }
   }
   rank_after_preferences(pod, facts, scores);
-  if (has_domains) prefer_first_domain(nodes, scores);
+  prefer_first_domain(nodes, scores);
+}
+
+void spread_with_domains(const DomainQuestion& question, const Replica& pod,
+                         std::span<const ReplicaNode> facts, std::span<std::uint8_t> scores) {
+  if (question.domains.empty() || !pod.only_spreads_itself) {
+    rank_before_preferences(pod, facts, scores);
+    return;
+  }
+  std::vector<ReplicaNode> in_use(facts.begin(), facts.end());
+  for (ReplicaNode& node : in_use) node.is_empty = false;
+  rank_before_preferences(pod, in_use, scores);
+  const auto faults = [&](std::size_t i) {
+    const std::int32_t domain = question.nodes[i].domain;
+    return std::pair(
+        domain != kOutsideDomains && crowds_domain(pod, question.domains[domain].peers),
+        facts[i].is_empty);
+  };
+  std::pair least(true, true);
+  for (std::size_t i = 0; i < scores.size(); ++i) {
+    if (scores[i] > 0) least = std::min(least, faults(i));
+  }
+  for (std::size_t i = 0; i < scores.size(); ++i) {
+    if (faults(i) != least) scores[i] = 0;
+  }
 }
 
 }  // namespace tightfit

@@ -25,13 +25,13 @@ inline constexpr std::int32_t kOutsideDomains = -1;
 
 struct DomainTally {
   std::int32_t peers = 0;  // the placed members of the pod's group, or the pod's placed replicas
-  std::int32_t owed = 0;   // the pods that other groups are about to place there
+  std::int32_t owed = 0;   // the slots that other groups are about to take there
 };
 
 // A node where the pod fits.
 struct DomainNode {
   std::int32_t domain = kOutsideDomains;
-  std::int32_t slots = 0;  // how many such pods fit; it is read only for members
+  std::int32_t slots = 0;  // for members: how many fit, or 0 if a soft taint repels them
 };
 
 struct DomainQuestion {
@@ -51,7 +51,7 @@ struct DomainChoice {
   std::int64_t room = 0;     // for so many, without what is owed; it may be negative
 };
 
-// `facts` has the same nodes as the question. Avoided nodes count only if there are no others.
+// `facts` has the same nodes as the question. Avoided and repelling nodes are a last resort.
 DomainChoice choose_domain(const DomainQuestion& question, std::span<const ReplicaNode> facts);
 
 // Whether sentence 2 counts against a domain that has so many of the pod's replicas.
@@ -60,5 +60,11 @@ bool crowds_domain(const Replica& pod, std::int32_t peers) noexcept;
 // Does what rank_after_preferences() does, and applies this rule within each of its ranks.
 void rank_with_domains(const DomainQuestion& question, const Replica& pod,
                        std::span<const ReplicaNode> facts, std::span<std::uint8_t> scores);
+
+// Does what rank_before_preferences() does, but prefers an empty node to a crowded domain. That
+// function spreads only over nodes in use, which sentence 3 gathers in the first domains. Together
+// they would put a whole Deployment in one rack.
+void spread_with_domains(const DomainQuestion& question, const Replica& pod,
+                         std::span<const ReplicaNode> facts, std::span<std::uint8_t> scores);
 
 }  // namespace tightfit

@@ -4,8 +4,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/domain_spreading.hpp"
-
 namespace tightfit::schedule {
 namespace {
 

@@ -21,6 +21,33 @@ void limit_slots(std::int64_t allocatable, Int128 used, std::int64_t request, st
       std::clamp<std::int64_t>(saturated(allocatable - used) / request, 1, slots));
 }
 
+std::int64_t slots_if_empty(const Cluster& cluster, NodeId node, std::span<const Amount> requests) {
+  auto slots = static_cast<std::int32_t>(
+      std::clamp<std::int64_t>(cluster.resources(node).allowed_pods, 1, INT32_MAX));
+  for (const Amount& each : requests) {
+    limit_slots(cluster.allocatable(node, each.resource), 0, each.amount, slots);
+  }
+  return slots;
+}
+
+// Returns how many pods with the own requests would fit in the room of a group's missing members.
+// Each of those takes as much of a node as the placed member that takes most.
+std::int64_t missing_slots(const Cluster& cluster, TextId key, std::span<const Amount> own) {
+  const GroupIndex::Placed& group = *cluster.groups().find(key);
+  std::int64_t slots = 0;
+  for (const auto& [node, count] : group.nodes.entries()) {
+    for (const PodId id : cluster.node(node).pods) {
+      const PodState& pod = cluster.pods()[id];
+      if (!cluster.groups().is_in(key, pod)) continue;
+      const std::int64_t theirs =
+          slots_if_empty(cluster, node, cluster.facts().load(pod.load).requested);
+      slots = std::max(
+          slots, (group.missing() * slots_if_empty(cluster, node, own) + theirs - 1) / theirs);
+    }
+  }
+  return slots;
+}
+
 }  // namespace
 
 bool DomainFacts::find_domains(const Cycle& cycle) {
@@ -30,6 +57,7 @@ bool DomainFacts::find_domains(const Cycle& cycle) {
   label_version_.reset();
   const Texts& texts = cluster.facts().texts();
   const TextId key = texts.find(cycle.profile.domain_key);
+  if (key == Texts::kNone) return false;  // Most clusters have never seen the label.
   std::map<std::string_view, std::vector<NodeId>> by_value;
   for (NodeId node = 0; node < cluster.nodes().size(); ++node) {
     const TextId* const value = find_label(cluster.node(node).labels, key);
@@ -89,7 +117,9 @@ void DomainFacts::count_owed(const Cycle& cycle, TextId own_group) {
     const auto last =
         std::ranges::min_element(members, {}, [](const auto& each) { return each.second; });
     std::int32_t& owed = question_.domains[last->first].owed;
-    owed += std::min(group.missing(), INT32_MAX - owed);
+    const std::int64_t slots = missing_slots(
+        cycle.cluster, key, cycle.cluster.facts().amounts_of(cycle.pod.filter_request));
+    owed = static_cast<std::int32_t>(std::min<std::int64_t>(owed + slots, INT32_MAX));
   }
 }
 
@@ -100,8 +130,10 @@ void DomainFacts::count_slots(const Cycle& cycle, std::span<const NodeId> nodes)
   count_claimed_devices(cluster, cycle.profile, counted);
   std::optional<ResourceColumns> scored;  // Only these know the devices of DRA.
   for (std::size_t i = 0; i < nodes.size(); ++i) {
-    if (question_.nodes[i].domain == kOutsideDomains) continue;
     const NodeId node = nodes[i];
+    if (question_.nodes[i].domain == kOutsideDomains ||
+        untolerated_preferences(cluster.node(node).taints, cycle.pod.tolerations) > 0)
+      continue;
     std::int32_t& slots = question_.nodes[i].slots;
     slots =
         static_cast<std::int32_t>(std::clamp<std::int64_t>(cluster.room(node).pods, 1, INT32_MAX));

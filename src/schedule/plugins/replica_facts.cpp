@@ -7,7 +7,6 @@
 
 #include "api/label_selector.hpp"
 #include "api/workload_kind.hpp"
-#include "core/domain_spreading.hpp"
 #include "schedule/plugins/domain_facts.hpp"
 #include "schedule/plugins/plugins.hpp"
 #include "schedule/plugins/replica_counts.hpp"

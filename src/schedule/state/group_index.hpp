@@ -38,6 +38,9 @@ class GroupIndex {
     return 1 + known_.insert(
                    Known{texts.insert(key_of(pod)), pod.membership.size, pod.membership.created});
   }
+  bool is_in(TextId key, const PodState& pod) const {
+    return pod.membership != 0 && !pod.terminating && known_[pod.membership - 1].key == key;
+  }
   std::size_t number_count() const { return known_.size(); }
 
   // Counts a pod that has been added to its node, or (sign -1) that is removed from it.

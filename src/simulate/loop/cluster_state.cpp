@@ -24,6 +24,7 @@ ClusterState::ClusterState(const Scene& scene, const Prices& prices, Semantics s
     : StateRecords(scene.snapshot(), semantics),
       scene_(&scene),
       semantics_(semantics),
+      taken_(latest_time(scene.snapshot())),
       cluster_(scene.cluster()) {
   indexes_.assign(cluster_.pods().size(), kNoIndex);
   for (NodeId id = 0; id < scene.node_count(); ++id) {
@@ -62,10 +63,10 @@ PodIndex ClusterState::insert(LivePod pod) {
   return index;
 }
 
-void ClusterState::adopt(LivePod pod, std::optional<schedule::PodId> id, std::int64_t taken) {
+void ClusterState::adopt(LivePod pod, std::optional<schedule::PodId> id) {
   const SnapshotPod& source = *pod.source;
   const auto since_taken = [&](std::int64_t seconds) {
-    return seconds == 0 ? -kSecond : (seconds - taken - 1) * kSecond;
+    return seconds == 0 ? -kSecond : (seconds - taken_ - 1) * kSecond;
   };
   pod.in_input = true;
   pod.created = since_taken(source.creation_time != 0 ? source.creation_time : source.start_time);
@@ -268,6 +269,18 @@ void ClusterState::note_wait(const LivePod& pod, Millis wait) {
   workload.longest_wait = std::max(workload.longest_wait, wait);
 }
 
+std::optional<schedule::Pod> ClusterState::dated_spec(PodIndex index,
+                                                      const schedule::Profile* profile) const {
+  const LivePod& pod = pods_[index];
+  if (profile == nullptr || profile->domain_key.empty() || !pod.spec->membership.counts() ||
+      (pod.in_input && pod.source->creation_time != 0)) {
+    return std::nullopt;
+  }
+  schedule::Pod dated = *pod.spec;
+  dated.membership.created = taken_ + pod.created / kSecond;
+  return dated;
+}
+
 void ClusterState::bind(PodIndex index, NodeId node, const schedule::Profile* profile,
                         std::uint32_t ties) {
   LivePod& pod = pods_[index];
@@ -275,7 +288,8 @@ void ClusterState::bind(PodIndex index, NodeId node, const schedule::Profile* pr
   if (profile != nullptr && profile->sets_deletion_cost) {
     pod.binding_cost = deletion_costs_.of(*this, index, node);
   }
-  pod.id = cluster_.place_pod(*pod.spec, node);
+  const std::optional<schedule::Pod> dated = dated_spec(index, profile);
+  pod.id = cluster_.place_pod(dated ? *dated : *pod.spec, node);
   note_node(pod, node);
   pod.ties = ties;
   if (pod.id >= indexes_.size()) indexes_.resize(pod.id + 1, kNoIndex);

@@ -136,8 +136,11 @@ class ClusterState : public StateRecords {
 
   WorkloadIndex add_workload(LiveWorkload workload);
   // Adds a pod of the input; `id`: in the scene's cluster, if it has a node. Call it in the order
-  // in which the pods started. `taken`: the time of the input, in seconds since 1970.
-  void adopt(LivePod pod, std::optional<schedule::PodId> id, std::int64_t taken);
+  // in which the pods started.
+  void adopt(LivePod pod, std::optional<schedule::PodId> id);
+  // The pods of a workload share one spec. This returns a copy with the pod's own time of creation,
+  // if the profile needs that to let the room expire that is owed to a group.
+  std::optional<schedule::Pod> dated_spec(PodIndex index, const schedule::Profile* profile) const;
   // Starts the clock. Call it once, before any change.
   void start(const Timing& timing);
 
@@ -234,6 +237,7 @@ class ClusterState : public StateRecords {
 
   const Scene* scene_;
   Semantics semantics_;
+  std::int64_t taken_;  // the time of the input, in seconds since 1970
   schedule::Cluster cluster_;
   std::uint64_t versions_ = 0;  // It is not rolled back, so that no version has two meanings.
 };

@@ -350,7 +350,7 @@ class Loader {
     std::stable_sort(order.begin(), order.end(), [](const InputPod* a, const InputPod* b) {
       return starts_before(*a->pod.source, *b->pod.source);
     });
-    for (const InputPod* input : order) loaded_.state.adopt(input->pod, input->id, loaded_.taken);
+    for (const InputPod* input : order) loaded_.state.adopt(input->pod, input->id);
   }
 
   const Scene& scene_;

@@ -143,7 +143,8 @@ bool SchedulingQueue::try_pod(ClusterState& state, schedule::Schedulers& schedul
   if (state.is_random() && cluster.node_count() > 0) {
     schedulers.memory().next_start = state.random() % cluster.node_count();
   }
-  const schedule::Decision decision = schedulers.decide(profile, pod);
+  const std::optional<schedule::Pod> dated = state.dated_spec(index, &rules);
+  const schedule::Decision decision = schedulers.decide(profile, dated ? *dated : pod);
   if (decision.outcome == schedule::Outcome::kScheduled) {
     state.bind(index, decision.node, &rules, static_cast<std::uint32_t>(decision.tied_nodes));
     return true;

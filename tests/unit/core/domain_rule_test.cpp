@@ -6,8 +6,6 @@
 #include <cstdint>
 #include <vector>
 
-#include "core/domain_spreading.hpp"
-
 namespace tightfit {
 namespace {
 
@@ -69,6 +67,49 @@ TEST(DomainRule, AvoidedNodesCountOnlyIfThereAreNoOthers) {
   EXPECT_EQ(choose_domain(racks_with({2, 9}, 2), facts).domain, 1);
   facts[1].is_avoided = true;
   EXPECT_EQ(choose_domain(racks_with({2, 9}, 2), facts).domain, 0);
+}
+
+TEST(DomainRule, RepellingNodesCountOnlyIfThereAreNoOthers) {
+  DomainQuestion question = racks_with({1, 3}, 2);
+  question.nodes.push_back({0, 0});
+  EXPECT_EQ(chosen_rack(question), 1);
+  question = racks_with({0, 0}, 2);
+  question.nodes.push_back({1, 0});
+  EXPECT_EQ(chosen_rack(question), 1);
+  EXPECT_EQ(choose_domain(question, std::vector<ReplicaNode>(3, {.is_avoided = true})).room, 2);
+}
+
+TEST(DomainRule, AMemberBeyondTheSizeNeedsOneSlot) {
+  DomainQuestion question = racks_with({1, 0}, 2);
+  question.placed = question.domains[1].peers = 2;
+  const DomainChoice choice = choose_domain(question, std::vector<ReplicaNode>(2));
+  EXPECT_EQ(choice.domain, 0);
+  EXPECT_EQ(choice.rest, 1);
+}
+
+TEST(DomainRule, NodesOutsideTheDomainsAreNeverCrowded) {
+  DomainQuestion question = racks_with({1, 1});
+  question.nodes[1].domain = kOutsideDomains;
+  question.domains[0].peers = 1;
+  EXPECT_EQ(ranked_in_racks(question, {90, 10}, {.placed = 1}), DomainScores({50, 100}));
+  EXPECT_EQ(ranked_in_racks(question, {90, 10}), DomainScores({90, 10}));
+  question.nodes[0].domain = kOutsideDomains;
+  EXPECT_EQ(ranked_in_racks(question, {0, 0}), DomainScores({0, 0}));
+}
+
+TEST(DomainRule, WithoutDomainsOnlyTheReplicaRuleCounts) {
+  const std::vector<ReplicaNode> facts = {{.on_node = 1, .in_zone = 1}, {.is_empty = true}, {}};
+  for (const bool spreads : {false, true}) {
+    const Replica pod{.placed = 1, .lone_nodes = 1, .only_spreads_itself = spreads};
+    DomainScores expected = {90, 10, 10};
+    DomainScores scores = expected;
+    rank_after_preferences(pod, facts, expected);
+    rank_with_domains({2, 0, {}, {}}, pod, facts, scores);
+    EXPECT_EQ(scores, expected);
+    rank_before_preferences(pod, facts, expected);
+    spread_with_domains({}, pod, facts, scores);
+    EXPECT_EQ(scores, expected);
+  }
 }
 
 TEST(DomainRule, OtherPodsOnlyBreakTies) {
