@@ -165,7 +165,7 @@ class Exports(unittest.TestCase):
             done = simulate(text)
             self.assertEqual(done.returncode, 0, done.stderr)
             return json.loads(done.stdout)["outcome"]["median"]
-        heading = "JobID|Start|Elapsed|ReqCPUS|ReqMem|NNodes|AllocNodes|AllocTRES\n"
+        heading = "JobID|START|Elapsed|ReqCPUS|ReqMem|NNodes|AllocNodes|AllocTRES\n"
         for slurm, plain in {
             "6|12G|3|3|cpu=6,mem=12G,node=3": "2,4Gi,,3",
             "6|4Gn|3|3|cpu=6,mem=12G,node=3": "2,4Gi,,3",

@@ -184,11 +184,8 @@ class JobTableReader {
   // Slurm writes these words for a job that still waits, or that was cancelled while it did.
   bool has_never_started(const TableRow& row) const {
     if (row.size() != width_) return false;
-    for (std::size_t place = 0; place < width_; ++place) {
-      if (columns_->all[place].heading != "Start") continue;
-      return row[place].text == "Unknown" || row[place].text == "None";
-    }
-    return false;
+    const std::string& start = row[columns_->start.place].text;
+    return start == "Unknown" || start == "None";
   }
 
   // Slurm lists the steps of a job again, and adds up the cpus of its nodes.
