@@ -37,7 +37,7 @@ std::optional<Failure> read_record(const std::string& path, const HpaInputs& inp
   if (summary.different > 0) {
     log_warning(path + ": " + std::to_string(summary.different) + " of " +
                 std::to_string(summary.syncs) +
-                " decisions differ from the recorded ones: other flags, another release, or lines "
+                " decisions differ from the recorded ones: other flags, another version, or lines "
                 "are missing");
   }
   return std::nullopt;

@@ -121,8 +121,8 @@ void Program::define_shared_options() {
        {"auto", "always", "never"});
   only(
       app_.add_option("--semantics", semantics_,
-                      "Apply the rules of this Kubernetes release. Default: the cluster's release.")
-          ->type_name("RELEASE")
+                      "Apply the rules of this Kubernetes version. Default: the cluster's version.")
+          ->type_name("VERSION")
           ->group(kShared),
       {kSemanticsNames.begin(), kSemanticsNames.end()},
       [](std::string_view name) { return parse_release(name).has_value(); });
@@ -215,10 +215,10 @@ class VersionCommand final : public Command {
     return {
         .name = "version",
         .group = CommandGroup::kOther,
-        .summary = "Print the version, and the supported Kubernetes releases",
+        .summary = "Print the version, and the supported Kubernetes versions",
         .description =
             "Prints the version of tightfit, the version of its C ABI, and the Kubernetes\n"
-            "releases whose rules it knows. The flag --semantics chooses one of these releases.",
+            "versions whose rules it knows. The flag --semantics chooses one of these versions.",
         .examples = "",
         .arguments = ""};
   }

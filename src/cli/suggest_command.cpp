@@ -105,7 +105,7 @@ class SuggestCommand final : public Command {
       if (std::ranges::count(targets, name) == 0) targets.push_back(name);
     }
     only(app.add_option("--target", search_.target,
-                        "Offer only what this provider or this release of kube-scheduler allows. "
+                        "Offer only what this provider or this version of kube-scheduler allows. "
                         "Default: the provider that the nodes show.")
              ->type_name("PLATFORM")
              ->group("Configuration"),

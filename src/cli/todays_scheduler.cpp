@@ -32,19 +32,21 @@ void doubt_routing(const Snapshot& snapshot, TodaysScheduler& today) {
   }
   if (2 * placed >= all) return;
   if (2 * (placed + routed) >= all) {
-    today.caveats.push_back({CaveatKind::kAssumption,
-                             fmt::format("the release {} has only {} of {} pods, and gets {} more "
-                                         "when they are created again; restart them, and ask again",
-                                         today.release->title(), placed, all, routed),
-                             kMayDiffer});
+    today.caveats.push_back(
+        {CaveatKind::kAssumption,
+         fmt::format("the Helm release {} has only {} of {} pods, and gets {} more "
+                     "when they are created again; restart them, and ask again",
+                     today.release->title(), placed, all, routed),
+         kMayDiffer});
     return;
   }
   today.caveats.push_back(
       {CaveatKind::kAssumption,
-       fmt::format("the release {} has only {} of {} pods, and this assumes that the others stay "
-                   "with their scheduler; check that its routing.pods covers them, restart them, "
-                   "and ask again",
-                   today.release->title(), placed, all),
+       fmt::format(
+           "the Helm release {} has only {} of {} pods, and this assumes that the others stay "
+           "with their scheduler; check that its routing.pods covers them, restart them, "
+           "and ask again",
+           today.release->title(), placed, all),
        kMayDiffer});
 }
 

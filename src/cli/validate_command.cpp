@@ -76,7 +76,7 @@ class ValidateCommand final : public Command {
     std::vector<std::string> targets = target_names();
     targets.emplace_back("gke");
     only(app.add_option("--target", target_,
-                        "Check what this provider or this release of kube-scheduler accepts.")
+                        "Check what this provider or this version of kube-scheduler accepts.")
              ->type_name("PLATFORM"),
          targets, [](std::string_view name) { return parse_target(name).has_value(); });
     filled(app.add_option(

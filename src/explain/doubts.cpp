@@ -275,7 +275,7 @@ std::vector<Doubt> find_doubts(const SnapshotCluster& cluster, const Placement& 
       (only_excludes_namespaces(placement.asked.pod_affinity) ||
        only_excludes_namespaces(placement.asked.pod_anti_affinity))) {
     doubts.push_back({DoubtKind::kPlugin,
-                      "the patch release, which decides what its namespaceSelector selects", true,
+                      "the patch version, which decides what its namespaceSelector selects", true,
                       true});
   }
 

@@ -138,7 +138,7 @@ class EveryChange(InputCase):
         route = next(self.routes())
         for tool in "kubectl", "helm", "tightfit", "bash", "sleep":
             self.write(f"bin/{tool}", '#!/bin/sh\nprintf "%s\\n" "${0##*/}" "$@" >>words\n').chmod(0o755)
-        first = (self.folder / "my files/steps.md").read_text().split("## Route 2")[0]
+        first = (self.folder / "my files/steps.md").read_text().split("## Procedure 2")[0]
         wanted = [word for line in route["next"] + route["undo"] for word in shlex.split(line, comments=True)]
         for shell, flag in ("bash", "--norc"), ("zsh", "-f"):
             words = self.write("words", "")

@@ -455,7 +455,7 @@ class Options(unittest.TestCase):
         page = said(
             SSD, "suggest", "--fixed-nodes", "--cluster-name", "<b>prod", "--price=1", "--currency=<i>", "-o", "html"
         )
-        marks = ["&lt;b&gt;prod: 12 nodes", "<h1>Schedule with", "<svg", "<h2>Route 1", "<h2>Assumptions"]
+        marks = ["&lt;b&gt;prod: 12 nodes", "<h1>Schedule with", "<svg", "<h2>Procedure 1", "<h2>Assumptions"]
         self.assertRegex(page, ".*".join(map(re.escape, marks)))
         self.assertNotRegex(re.sub("<(dd|figcaption)><b>", "", page), "<b>|<i>")  # Key figures and captions are bold.
 

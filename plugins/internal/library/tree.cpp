@@ -63,7 +63,7 @@ extern "C" tightfit_status tightfit_go_read_tree(tightfit_semantics semantics, c
                                                  tightfit_finding* finding, tightfit_error* error) {
   return guarded(error, [&]() -> tightfit_status {
     const auto release = to_semantics(semantics);
-    if (!release) return invalid_argument(error, "semantics is not a known release");
+    if (!release) return invalid_argument(error, "semantics is not a known Kubernetes version");
     TreeReader reader(tree);
     auto read = read_pod_or_node(*reader.member().value, *release, is_stored != 0);
     if (!read.ok()) {

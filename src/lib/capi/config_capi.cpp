@@ -69,7 +69,8 @@ Result<tightfit::SchedulerConfig> load(tightfit_semantics semantics, const char*
                                        size_t text_length, Wrapper wrapper = Wrapper::kRefused) {
   const auto release = tightfit::capi::to_semantics(semantics);
   if (!release)
-    return Status{StatusCode::kInvalidArgument, 0, 0, "semantics is not a known release"};
+    return Status{StatusCode::kInvalidArgument, 0, 0,
+                  "semantics is not a known Kubernetes version"};
   if (!tightfit::capi::text_given(text, text_length)) {
     return Status{StatusCode::kInvalidArgument, 0, 0, "text is NULL"};
   }
@@ -104,7 +105,8 @@ Result<std::vector<tightfit::Finding>> judge(tightfit_semantics semantics, const
                                              size_t plugins_length) {
   const auto release = tightfit::capi::to_semantics(semantics);
   if (!release) {
-    return Status{StatusCode::kInvalidArgument, 0, 0, "semantics is not a known release"};
+    return Status{StatusCode::kInvalidArgument, 0, 0,
+                  "semantics is not a known Kubernetes version"};
   }
   if (!tightfit::capi::text_given(text, text_length) ||
       !tightfit::capi::text_given(plugins, plugins_length)) {

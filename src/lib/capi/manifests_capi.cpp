@@ -33,7 +33,7 @@ TIGHTFIT_API tightfit_status tightfit_manifests_new(tightfit_semantics semantics
                                                     tightfit_error* error) noexcept {
   return guarded(error, [&]() -> tightfit_status {
     const auto release = to_semantics(semantics);
-    if (!release) return invalid_argument(error, "semantics is not a known release");
+    if (!release) return invalid_argument(error, "semantics is not a known Kubernetes version");
     if (!text_given(text, text_length) || out_manifests == nullptr) {
       return invalid_argument(error, "text or out_manifests is NULL");
     }

@@ -67,7 +67,7 @@ tightfit_status tightfit_policy_new_from(tightfit_semantics semantics, const cha
                                          tightfit_error* error) noexcept {
   return guarded(error, [&]() -> tightfit_status {
     const auto release = tightfit::capi::to_semantics(semantics);
-    if (!release) return invalid_argument(error, "semantics is not a known release");
+    if (!release) return invalid_argument(error, "semantics is not a known Kubernetes version");
     if (resource_count == 0 || resource_count > tightfit::capi::kMaxResources) {
       return invalid_argument(error, "resource_count must be between 1 and 1024");
     }

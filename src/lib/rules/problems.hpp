@@ -161,8 +161,8 @@ inline constexpr Rule kIgnoreUnknown{"ignore-unknown", kWarning,
 inline constexpr Rule kIgnoreUnused{"ignore-unused", kWarning, "A comment silences nothing"};
 
 // Targets.
-inline constexpr Rule kTargetEks{"target-eks", kError, "Amazon EKS has no place for it"};
-inline constexpr Rule kTargetAks{"target-aks", kError, "Azure AKS does not accept it"};
+inline constexpr Rule kTargetEks{"target-eks", kError, "Amazon EKS does not accept this setting"};
+inline constexpr Rule kTargetAks{"target-aks", kError, "Azure AKS does not accept this setting"};
 
 }  // namespace tightfit::rules
 

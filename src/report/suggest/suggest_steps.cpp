@@ -49,7 +49,7 @@ bool has_placeholders(const UserStep& step) {
 std::string route_lead(const SuggestView& view, const AdvisedRoute& route) {
   std::vector<std::string_view> sentences;
   if (&route != &view.advice.routes.front()) {
-    sentences.emplace_back("Take these steps instead of those of the other routes.");
+    sentences.emplace_back("Take these steps instead of those of the other procedures.");
   }
   if (!is_certain(view.advice.caveats)) {
     sentences.emplace_back("Take the steps only if the doubts of the answer do not apply.");
@@ -100,11 +100,11 @@ std::vector<StepSection> route_sections(const SuggestView& view) {
   std::size_t number = 0;
   for (const AdvisedRoute& route : view.advice.routes) {
     ++number;
-    sections.push_back({fmt::format("Route {} applies the option \"{}\"{}", number,
+    sections.push_back({fmt::format("Procedure {} applies the option \"{}\"{}", number,
                                     rows[route.option].name, kMeans[static_cast<int>(route.means)]),
                         route_lead(view, route), route.procedure.steps, folder + route.subfolder});
     sections.push_back(
-        {fmt::format("To undo route {}", number),
+        {fmt::format("To undo procedure {}", number),
          route.procedure.undo.size() > 1 ? "Keep this order, and skip what you have not done." : "",
          route.procedure.undo, folder + route.subfolder});
   }

@@ -35,10 +35,11 @@ std::vector<UserStep> requests_for_input(const Suggestion& suggestion, const Adv
   }
   if (advice.unjudged == Unjudged::kUnknownRelease) {
     const ChartRelease& release = *suggestion.situation->today.release;
-    steps.push_back({"Save the configuration of the release, and ask again with -c today.yaml.",
-                     {{.arguments = {"get", "configmap", "-n", release.namespace_name,
-                                     release.name + "-config", "-o", "yaml"},
-                       .output = "today.yaml"}}});
+    steps.push_back(
+        {"Save the configuration of the Helm release, and ask again with -c today.yaml.",
+         {{.arguments = {"get", "configmap", "-n", release.namespace_name, release.name + "-config",
+                         "-o", "yaml"},
+           .output = "today.yaml"}}});
   }
   return steps;
 }

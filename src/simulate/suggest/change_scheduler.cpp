@@ -39,7 +39,7 @@ std::pair<std::string, std::string> scheduler_action(const Situation& cluster,
     case Route::kSecondScheduler:
       return {"run a second scheduler with " + policy, "new scheduler"};
     case Route::kRelease:
-      return {fmt::format("upgrade the release {} to {}", cluster.today.release->name, policy),
+      return {fmt::format("upgrade the Helm release {} to {}", cluster.today.release->name, policy),
               "chart values"};
     case Route::kTaint:
       return {

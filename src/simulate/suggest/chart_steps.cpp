@@ -120,7 +120,7 @@ void upgrade_release(const ChartPlan& plan, const ToolArgument& values, Procedur
   out.steps.push_back({"For the undo, note the revision whose status is deployed.",
                        {{Tool::kHelm, {"history", plan.name, "-n", plan.namespace_name}}}});
   out.change(
-      {fmt::format("Change the scoring of the release, and keep its {}other values.{}",
+      {fmt::format("Change the scoring of the Helm release, and keep its {}other values.{}",
                    plan.needs_build ? "" : "image and its ",
                    plan.needs_plugin && !plan.kept_tag.empty()
                        ? fmt::format(" That image must be of tightfit {} or later.", kVersion)
