@@ -286,7 +286,7 @@ std::string guard_text(const Proposal& proposal, const Tolerances& tolerances) {
 }
 
 std::string metric_line(const MetricOutcome& metric, const Decision& decision) {
-  std::string out = "  " + metric.shown() + ": ";
+  std::string out = metric.shown() + ": ";
   if (metric.error) return out + describe(*metric.error);
   const Proposal& proposal = metric.proposal;
   const std::string guessed = guessed_text(metric);
@@ -442,14 +442,22 @@ std::string_view guard_name(Guard guard) noexcept {
   return "";
 }
 
+std::vector<std::string> explain_lines(const Decision& decision, std::string_view autoscaler,
+                                       bool sure, std::string_view reason) {
+  // Names come from outside and must not contain line breaks.
+  std::vector<std::string> lines = {visible_text(
+      std::string(autoscaler) + (sure ? ": " : ": probably ") + outcome(decision, reason))};
+  for (const MetricOutcome& metric : decision.metrics) {
+    lines.push_back(visible_text(metric_line(metric, decision)));
+  }
+  return lines;
+}
+
 std::string explain_text(const Decision& decision, std::string_view autoscaler, bool sure,
                          std::string_view reason) {
-  // Names come from outside and must not contain line breaks.
-  std::string out = visible_text(std::string(autoscaler) + (sure ? ": " : ": probably ") +
-                                 outcome(decision, reason)) +
-                    "\n";
-  for (const MetricOutcome& metric : decision.metrics) {
-    out += visible_text(metric_line(metric, decision)) + "\n";
+  std::string out;
+  for (const std::string& line : explain_lines(decision, autoscaler, sure, reason)) {
+    out += (out.empty() ? "" : "  ") + line + "\n";
   }
   return out;
 }

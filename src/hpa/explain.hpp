@@ -30,6 +30,9 @@ std::string explain_json(const Decision& decision, std::string_view autoscaler,
 
 // The same for people, in some lines. The first one has the outcome and its reason; if `sure` is
 // false, it says that the outcome is only probable. `reason` replaces the decision's own.
+std::vector<std::string> explain_lines(const Decision& decision, std::string_view autoscaler,
+                                       bool sure, std::string_view reason);
+// Joins those lines, and indents all but the first.
 std::string explain_text(const Decision& decision, std::string_view autoscaler, bool sure = true,
                          std::string_view reason = {});
 

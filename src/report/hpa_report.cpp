@@ -8,7 +8,6 @@
 #include <cstdio>
 #include <optional>
 #include <set>
-#include <sstream>
 #include <string>
 
 #include "hpa/autoscaler_model.hpp"
@@ -28,28 +27,26 @@ std::string autoscaler_line(const std::string& autoscaler) {
 namespace {
 
 // If the input lacks the metrics, the status knows more than a sync does.
-std::string verdict_text(const hpa::Explanation& each, const std::string& reason) {
+std::vector<std::string> verdict_lines(const hpa::Explanation& each, std::string reason) {
   const hpa::Decision& decision = each.decision;
-  if (!each.failure)
-    return hpa::explain_text(decision, each.autoscaler, each.notes.empty(), reason);
-  const std::string status = visible_text(each.failure->text());
+  bool agrees = !each.failure || decision.path != hpa::SyncPath::kEvaluated || !reason.empty();
   const bool lacks_values = std::ranges::any_of(decision.metrics, [](const auto& metric) {
     return metric.error && metric.error->kind == hpa::MetricErrorKind::kApiFailed;
   });
-  if (lacks_values && decision.path == hpa::SyncPath::kMetricsFailed && reason.empty()) {
+  if (each.failure && lacks_values && decision.path == hpa::SyncPath::kMetricsFailed &&
+      reason.empty()) {
     if (decision.failed_metrics == decision.metrics.size()) {
-      return visible_text(each.autoscaler) + ": " + status + "\n";
+      return {each.autoscaler + ": " + each.failure->text()};
     }
     // Whether the controller gets the values that the input lacks, only the status tells.
     const std::optional<std::size_t> failing = each.diagnosis.failing_in_status;
-    const std::string why =
-        failing ? "nothing scales down while " + decision.metrics[*failing].shown() + " fails" : "";
-    return hpa::explain_text(decision, each.autoscaler, each.notes.empty() && failing, why) +
-           "  its status: " + status + "\n";
+    agrees = failing.has_value();
+    if (failing)
+      reason = "nothing scales down while " + decision.metrics[*failing].shown() + " fails";
   }
-  const bool agrees = decision.path != hpa::SyncPath::kEvaluated || !reason.empty();
-  return hpa::explain_text(decision, each.autoscaler, each.notes.empty() && agrees, reason) +
-         "  its status: " + status + "\n";
+  auto lines = hpa::explain_lines(decision, each.autoscaler, each.notes.empty() && agrees, reason);
+  if (each.failure) lines.push_back("its status: " + each.failure->text());
+  return lines;
 }
 
 // Says in few words what the sync would do, because the reasons that follow are long.
@@ -115,16 +112,14 @@ void add_calculation(const hpa::Explanation& each, bool is_alone, Answer& out) {
   const auto line = [&](const std::string& text) {
     if (!text.empty()) out.add(Paragraph{text, Tone::kPlain, is_alone ? "" : "  ", true});
   };
-  // The library writes its explanation as lines, for the C ABI too.
-  std::istringstream lines(verdict_text(each, keda.decides ? keda.message : ""));
-  std::string text;
-  std::getline(lines, text);
+  const std::vector<std::string> lines = verdict_lines(each, keda.decides ? keda.message : "");
   out.put("\n");
-  is_alone ? out.why.push_back(text) : out.say(text);
-  while (std::getline(lines >> std::ws, text)) line(text);
+  is_alone ? out.why.push_back(lines.front()) : out.say(lines.front());
+  std::for_each(lines.begin() + 1, lines.end(), line);
   if (!keda.decides && !keda.message.empty()) line("KEDA: " + keda.message);
-  text = each.foreign.empty() ? ""
-                              : "the selector also matches " + hpa::foreign_pods_text(each.foreign);
+  std::string text = each.foreign.empty()
+                         ? ""
+                         : "the selector also matches " + hpa::foreign_pods_text(each.foreign);
   for (const auto& [resource, share] : each.foreign_usage) {
     text += ", with " + decimal_text(100 * share, 0) + " % of the " + resource + " usage";
   }

@@ -55,6 +55,8 @@ std::string without_rollouts(const SuggestView& view) {
                      rollout_rate(*view.period()), percent_text(*left));
 }
 
+}  // namespace
+
 std::string by_draining(const SuggestView& view) {
   const Suggestion& found = view.suggestion;
   if (!found.drainable || found.drainable->empty()) return "";
@@ -71,8 +73,6 @@ std::string by_draining(const SuggestView& view) {
                      found.nodes, has_peaks ? ", which later pods may need" : "",
                      listed_names(*found.drainable, 3));
 }
-
-}  // namespace
 
 std::string mean_text(double mean) {
   const bool is_whole = mean >= 10 || std::llround(mean * 10) % 10 == 0;

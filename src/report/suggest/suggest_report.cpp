@@ -148,7 +148,7 @@ Answer shaped_suggestion(const SuggestView& view, const SuggestWords& words) {
         {fmt::format("The files are in the folder {}. Follow {} there, which also has the undo.",
                      view.folder, kStepsFile)});
   }
-  out.fixes.push_back({gain_qualifiers(view, words.rows).back()});
+  out.fixes.push_back({by_draining(view)});
   for (const SavingBound& each : words.bounds) out.remarks.push_back(each.detail);
   out.remarks.insert(out.remarks.end(), words.details.begin(), words.details.end());
   if (choice.chosen != 0) out.risks = words.risks[choice.chosen];

@@ -60,8 +60,9 @@ std::string mean_text(double mean);
 // What the option gains, as a clause.
 std::string option_gain(const SuggestView& view, const std::vector<OptionRow>& rows,
                         std::size_t place);
-// How the saving changes with time and with rollouts, and last what `drain` can free. Some may be
-// "".
+// What `drain` can free; may be "".
+std::string by_draining(const SuggestView& view);
+// How the saving changes with time and with rollouts, and by_draining(). Some may be "".
 std::vector<std::string> gain_qualifiers(const SuggestView& view,
                                          const std::vector<OptionRow>& rows);
 // How "change nothing" differs from today; may be "".
