@@ -6,6 +6,7 @@
 #include "cli/command.hpp"
 #include "cli/log.hpp"
 #include "cli/scheduler_choice.hpp"
+#include "cli/simulate_options.hpp"
 #include "explain/causes.hpp"
 #include "explain/scheduler_caveats.hpp"
 #include "report/cluster_report.hpp"
@@ -85,7 +86,8 @@ class NodesCommand final : public Command {
     if (format == OutputFormat::kCsv && !left_out.empty()) log_note(left_out);
     NodeListing listing{invocation.style, invocation.semantics, label_, sort_by_};
     if (listing.style.is_text() && listing.style.headers && selector_.empty()) {
-      listing.gpus = find_free_gpus(snapshot);
+      ASSIGN_OR_RETURN(stock, load_configuration(ConfigOptions(), invocation.semantics));
+      listing.gpus = find_free_gpus(snapshot, stock.profiles.front());
     }
     return node_report(snapshot, std::move(uses), listing);
   }

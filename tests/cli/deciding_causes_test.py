@@ -112,6 +112,8 @@ def test_scattered_gpus():
     items += [with_gpus("x-1", "a", "1"), with_gpus("x-2", "b", "1"), with_gpus("train-1", "", "4")]
     assert re.search("scattered.*Packing keeps free GPUs together", explained(items))
     assert "Of 6 GPUs free, the Pending pods can use 0." in said(items, "nodes")
+    for spec, usable in ({}, 8), ({"taints": [{"key": "team", "effect": "NoSchedule"}]}, 0):
+        assert f"Pending pods can use {usable}." in said([*items, node("c", has={GPU: "8"}, **spec)], "nodes")
     assert "Free GPUs: 6." in said(items, "simulate", "-o", "html")
     assert document([*items, node("c", has={GPU: "8"}, taints=taints)], "capacity", "--gpu", "4")["pods"] == 2
 
