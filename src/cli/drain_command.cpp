@@ -3,6 +3,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <array>
 
 #include "cli/cluster_input.hpp"
 #include "cli/command.hpp"
@@ -39,6 +40,33 @@ bool is_worth_another_try(const DrainPlan& plan) {
   return plan.nodes.size() <= kMostNodes && std::ranges::any_of(plan.nodes, [](const auto& one) {
            return std::ranges::count(one.holds, HoldReason::kEmptyDir, &Hold::reason) > 0;
          });
+}
+
+// Follows the advice for the holds that a flag or a budget causes. Returns whether there are any.
+bool lift_rules(const DrainPlan& plan, DrainRules& rules) {
+  const auto holds = [&](HoldReason reason) {
+    return std::ranges::any_of(plan.nodes, [&](const DrainedNode& one) {
+      return std::ranges::count(one.holds, reason, &Hold::reason) > 0;
+    });
+  };
+  using enum HoldReason;
+  rules.force = rules.delete_emptydir_data = rules.disable_eviction = true;
+  if (holds(kMaxUtilization)) rules.max_utilization = 100;
+  return std::ranges::any_of(
+      std::array{kNoController, kEmptyDir, kDisruptionBudget, kSeveralBudgets, kMaxUtilization},
+      holds);
+}
+
+// Returns the blocked nodes of `before` that have other holds in `after`, with only those holds.
+std::vector<DrainedNode> with_new_holds(const DrainPlan& before, DrainPlan after) {
+  for (DrainedNode& one : after.nodes) {
+    const auto& known = std::ranges::find(before.nodes, one.node, &DrainedNode::node)->holds;
+    std::erase_if(one.holds, [&](const Hold& each) {
+      return known.empty() || std::ranges::count(known, each.reason, &Hold::reason) > 0;
+    });
+  }
+  std::erase_if(after.nodes, [](const DrainedNode& one) { return one.holds.empty(); });
+  return std::move(after.nodes);
 }
 
 class DrainCommand final : public Command {
@@ -144,6 +172,10 @@ class DrainCommand final : public Command {
       rules.delete_emptydir_data = true;
       listing.without_empty_dirs = std::ranges::count_if(
           make_plan().nodes, [](const auto& one) { return one.holds.empty(); });
+    }
+    if (!nodes.empty() && (listing.style.is_text() || format == OutputFormat::kHtml) &&
+        lift_rules(plan, rules)) {
+      listing.behind_rules = with_new_holds(plan, make_plan());
     }
     std::vector<const SnapshotPod*> moved;
     for (const DrainedNode& node : plan.nodes) {

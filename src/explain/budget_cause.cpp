@@ -92,6 +92,7 @@ BudgetCause find_budget_cause(const Snapshot& snapshot, const schedule::Disrupti
     cause.kind = kNoReplicas;
   } else if (budget.desired_healthy > 0 && budget.desired_healthy >= cause.pods) {
     cause.kind = kNever;
+    cause.allows_if_relaxed = budget.current_healthy > cause.pods - 1;
     const std::optional<std::int64_t> replicas = replicas_for_eviction(budget, cause.pods);
     // Nothing says that an operator's kind has replicas, unless its object is in the input.
     if (replicas && has_one_workload &&

@@ -35,6 +35,7 @@ struct BudgetCause {
     const schedule::ControllerReference* owner = nullptr;
   };
   std::optional<MoreReplicas> more;
+  bool allows_if_relaxed = false;  // For kNever: the controller's result with maxUnavailable: 1.
 };
 
 // Reads all pods of the snapshot. Thread-safe.

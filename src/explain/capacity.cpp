@@ -13,6 +13,7 @@
 #include "cluster/node_fit.hpp"
 #include "cluster/replacement.hpp"
 #include "core/arithmetic.hpp"
+#include "explain/ways_out.hpp"
 #include "kube/devices/device_counts.hpp"
 #include "schedule/cycle/decide.hpp"
 #include "schedule/cycle/scheduler.hpp"
@@ -125,6 +126,41 @@ std::pair<std::int64_t, std::optional<CreationRefusal>> count_created(
   return {kMostPods, std::nullopt};
 }
 
+// Tries a copy of each kind of node that the pod may use, and keeps the one that takes most pods.
+// Nodes with fewer extended resources come first, because nobody buys GPUs to get cpu.
+void try_new_nodes(SnapshotCluster& cluster, const schedule::Profile& profile,
+                   const std::vector<schedule::Pod>& shapes, std::int64_t admitted,
+                   Capacity& capacity) {
+  constexpr std::size_t kMostKinds = 12;
+  constexpr std::int64_t kMostTried = 1000;
+  std::vector<std::pair<schedule::Resources, std::string_view>> kinds;
+  std::pair<std::ptrdiff_t, std::int64_t> best;
+  schedule::Cluster& scheduled = cluster.scheduled();
+  for (const schedule::NodeId node :
+       NodeRules(scheduled, &profile, shapes[capacity.stopper]).allowed()) {
+    const SnapshotNode& like = cluster.node(node);
+    const std::pair kind(like.allocatable, value_at(like.labels, "topology.kubernetes.io/zone"));
+    if (kinds.size() == kMostKinds || std::ranges::count(kinds, kind) > 0) continue;
+    kinds.push_back(kind);
+    const schedule::Trial trial(scheduled);
+    add_node_like(cluster, node, static_cast<const schedule::Node&>(like));
+    schedule::Scheduler scheduler(scheduled, profile);
+    std::int64_t pods = 0;
+    for (; pods < std::min(admitted, kMostTried); ++pods) {
+      const schedule::Pod& pod =
+          shapes[(capacity.stopper + static_cast<std::size_t>(pods)) % shapes.size()];
+      const schedule::Decision decision = scheduler.decide(pod);
+      if (decision.outcome != schedule::Outcome::kScheduled) break;
+      scheduled.place_pod(pod, decision.node);
+    }
+    const auto is_offered = [](const auto& each) { return each.amount > 0; };
+    const std::pair merit(-std::ranges::count_if(like.allocatable.scalars, is_offered), pods);
+    if (pods == 0 || (capacity.with_new_node.pods > 0 && merit <= best)) continue;
+    best = merit;
+    capacity.with_new_node = {node, pods, std::nullopt};
+  }
+}
+
 // The resource that is insufficient on most nodes; "" if most nodes have another reason.
 std::string most_missed(const schedule::Account& account, const Guests& guests) {
   std::map<std::string_view, std::int64_t> nodes;
@@ -184,6 +220,8 @@ Capacity find_capacity(SnapshotCluster& cluster, const schedule::Profile& profil
                               : schedule::failure_text(account, cluster.scheduled().node_count());
   }
   capacity.refusals = std::move(account.refusals);
+  if (capacity.cause.may_need_node)
+    try_new_nodes(cluster, profile, shapes, created - capacity.pods, capacity);
   return capacity;
 }
 

@@ -34,6 +34,7 @@ struct Capacity {
   std::string short_of;
   std::string message;  // kube-scheduler's message
   DecidingCause cause;
+  FilledNode with_new_node;  // So many more pods, up to 1,000, fit with a new node like this one.
   std::vector<schedule::Refusal> refusals;  // each once
   bool complete = true;                     // false: there is room for more
   // Set if the next pod never reaches kube-scheduler: `message` is not the scheduler's then.

@@ -32,11 +32,20 @@ std::string missing_class_text(const SnapshotCluster& cluster, const Placement& 
 void add_device_doubts(const Snapshot& snapshot, const Placement& placement,
                        std::vector<Doubt>& doubts);
 
-// What would lift all of a node's obstacles, each sentence once. An obstacle names only the first
-// taint or label; these are all of them. "" stands for an obstacle without a known change.
-std::vector<std::string> changes_for_node(const SnapshotCluster& cluster, schedule::NodeId id,
-                                          const schedule::Pod& pod,
-                                          const std::vector<Obstacle>& obstacles);
+// The node's obstacles, and the required nodeAffinity if a nodeSelector hides it: they share a
+// plugin.
+std::vector<Obstacle> all_obstacles(SnapshotCluster& cluster, const Placement& placement,
+                                    schedule::NodeId node);
+
+// Returns what would lift an obstacle, unless it is about volumes or devices.
+WaysOut obstacle_ways(SnapshotCluster& cluster, const Placement& placement, schedule::NodeId node,
+                      const Obstacle& obstacle);
+
+// Returns what would lift all of a node's obstacles. An obstacle names only the first taint or
+// label, but these are all of them. An entry is empty if no way is known.
+std::vector<WaysOut> ways_for_node(const SnapshotCluster& cluster, schedule::NodeId id,
+                                   const schedule::Pod& pod,
+                                   const std::vector<Obstacle>& obstacles);
 
 // Returns the label of some node that an entry of a nodeSelector clearly misspells, or else that
 // entry.
@@ -44,9 +53,6 @@ schedule::Label meant_label(const SnapshotCluster& cluster, const schedule::Labe
 
 // "topology.kubernetes.io/zone=a"; "" if the volume is null, or all nodes can use it.
 std::string place_of_volume(const schedule::PersistentVolume* volume);
-
-// What to do about a taint that a pod does not tolerate, as a sentence.
-std::string taint_change(const std::string& key);
 
 // Sets PodAnswer::missing_spread_keys and missing_affinity_keys.
 void find_missing_keys(SnapshotCluster& cluster, PodAnswer& answer);

@@ -8,6 +8,7 @@
 #include <optional>
 
 #include "base/names.hpp"
+#include "base/text.hpp"
 #include "cluster/taints.hpp"
 #include "explain/causes.hpp"
 #include "explain/phrases.hpp"
@@ -60,7 +61,7 @@ class CauseSearch {
               const schedule::Pod& pod)
       : cluster_(cluster), profile_(profile), pod_(pod) {}
 
-  DecidingCause find() {
+  std::string find() {
     const schedule::Cycle cycle = make_cycle(cluster_, profile_, pod_);
     if (cluster_.node_count() == 0 || schedule::NodeFilters(cycle).refused_pod()) return {};
     run_filters();
@@ -72,6 +73,66 @@ class CauseSearch {
     }
     if (last_ == Hurdle::kRoom || last_ == Hurdle::kSize) find_lacking();
     return word();
+  }
+
+  bool lacks_room() const { return last_ == Hurdle::kRoom; }
+
+  // Frees `pod` of the rule that find() has named, and returns what a user does for that. Returns
+  // "" if no change of the pod stands for it.
+  std::string relax(schedule::Pod& pod) const {
+    using enum schedule::Reason;
+    const schedule::Refusal& refusal = refused_.at(closest_.front()).at(last_);
+    const schedule::Reason reason = refusal.verdict.reason;
+    if (last_ == Hurdle::kPlaceOfVolumes) {
+      pod.claims.clear();
+      return "run a replica whose volume is elsewhere";
+    }
+    if (last_ == Hurdle::kCordon) {
+      pod = tolerant_;
+      return "uncordon the nodes";
+    }
+    if (last_ == Hurdle::kSize) {
+      const std::string& name = refusal.resources.front();
+      if (amount_of(pod.filter_request, name) <= 1) return "";
+      set_amount(pod.filter_request, name, 1);
+      return "request less " + name;
+    }
+    if (last_ == Hurdle::kTaints) {
+      const std::string key = taint_keys().front();
+      pod.tolerations.push_back({key, schedule::TolerationOperator::kExists, ""});
+      if (is_reserving_taint(key)) return "";
+      return (is_transient_taint(key) ? "repair the nodes with the taint "
+                                      : "tolerate the taint ") +
+             key;
+    }
+    if (reason == kExistingPodsAntiAffinity) {
+      pod.labels.clear();
+      return "replace the pods whose podAntiAffinity selects it";
+    }
+    if (reason == kPorts) {
+      pod.host_ports.clear();
+      return "use another hostPort";
+    }
+    if (const auto label = reason == kNodeAffinity ? missing_label() : std::nullopt) {
+      std::erase(pod.node_selector, *label);
+      return "change its nodeSelector";
+    }
+    // The node affinity of a DaemonSet's pod is no choice of the user.
+    if (reason == kNodeAffinity && !is_owned_by(pod, "DaemonSet")) {
+      pod.node_affinity.required ? pod.node_affinity.required.reset() : pod.node_selector.clear();
+    }
+    if (last_ == Hurdle::kSpread) pod.spread_constraints.clear();
+    if (reason == kPodAffinity) pod.pod_affinity.required.clear();
+    if (reason == kPodAntiAffinity) pod.pod_anti_affinity.required.clear();
+    return static_cast<const schedule::PodRequirements&>(pod) == pod_
+               ? ""
+               : "relax " + rule_text(last_, refusal);
+  }
+
+  bool is_held_by_volume() const { return last_ == Hurdle::kPlaceOfVolumes; }
+  bool may_need_node() const {
+    const bool is_of_nodes = last_ == Hurdle::kCordon || last_ == Hurdle::kTaints;
+    return !is_of_nodes && !is_held_by_volume() && !is_owned_by(pod_, "DaemonSet");
   }
 
  private:
@@ -182,7 +243,7 @@ class CauseSearch {
     return rules.empty() ? "node" : "eligible node";
   }
 
-  DecidingCause word_resources(const std::string& node) const {
+  std::string word_resources(const std::string& node) const {
     std::vector<std::string> amounts;
     amounts.reserve(lacking_.size());
     for (const std::string& name : lacking_) {
@@ -191,12 +252,10 @@ class CauseSearch {
     }
     const std::string lack = fmt::format("no {} has {}{}", node, amounts.size() == 2 ? "both " : "",
                                          first_few(amounts, " and "));
-    if (last_ == Hurdle::kRoom) return {lack + " free", "", true};
-    return {lack + ", even if it is empty",
-            "Lower the request, or add a node that is large enough."};
+    return lack + (lacks_room() ? " free" : ", even if it is empty");
   }
 
-  DecidingCause word_taints(const std::string& node) const {
+  std::vector<std::string> taint_keys() const {
     std::vector<std::string> keys;
     for (const schedule::NodeId id : closest_) {
       const std::string& key =
@@ -205,9 +264,7 @@ class CauseSearch {
     }
     std::ranges::stable_partition(keys,
                                   [](const std::string& key) { return !is_reserving_taint(key); });
-    return {fmt::format("every {} has {} {}", node,
-                        keys.size() > 1 ? "a taint such as" : "the taint", keys.front()),
-            taint_change(keys.front())};
+    return keys;
   }
 
   std::optional<schedule::Label> missing_label() const {
@@ -223,38 +280,35 @@ class CauseSearch {
     return std::nullopt;
   }
 
-  DecidingCause word() const {
+  std::string word() const {
     const std::string node = node_text();
     const schedule::Refusal& refusal = refused_.at(closest_.front()).at(last_);
     if (!lacking_.empty()) return word_resources(node);
-    if (last_ == Hurdle::kTaints) return word_taints(node);
-    if (last_ == Hurdle::kCordon) {
-      return {fmt::format("every {} is cordoned", node), "Uncordon the nodes (kubectl uncordon)."};
+    if (last_ == Hurdle::kTaints) {
+      const std::vector<std::string> keys = taint_keys();
+      return fmt::format("every {} has {} {}", node,
+                         keys.size() > 1 ? "a taint such as" : "the taint", keys.front());
     }
+    if (last_ == Hurdle::kCordon) return fmt::format("every {} is cordoned", node);
     if (last_ == Hurdle::kPlaceOfVolumes) {
-      return {fmt::format("no node can reach its {} in {}",
-                          places_.size() > 1 ? "volumes" : "volume", first_few(places_, " and ")),
-              "Run a replica whose volume is elsewhere. More nodes elsewhere would not help."};
+      return fmt::format("no node can reach its {} in {}",
+                         places_.size() > 1 ? "volumes" : "volume", first_few(places_, " and "));
     }
     if (const auto label = last_ == Hurdle::kSelector ? missing_label() : std::nullopt) {
-      return {fmt::format("no node has the label {}={}", label->key, label->value),
-              "Change the nodeSelector, or add a node with that label."};
+      return fmt::format("no node has the label {}={}", label->key, label->value);
     }
     if (const std::string rule = rule_text(last_, refusal); !rule.empty()) {
-      return {fmt::format("{} rules out every {}", rule, node),
-              last_ == Hurdle::kPorts
-                  ? "Use another hostPort, or run fewer replicas."
-                  : fmt::format("Add a node that meets {}, or relax that rule.", rule)};
+      return fmt::format("{} rules out every {}", rule, node);
     }
     if (refusal.verdict.reason == schedule::Reason::kDevices) {
-      return {fmt::format("no {} has the devices free that it claims", node)};
+      return fmt::format("no {} has the devices free that it claims", node);
     }
     if (refusal.verdict.reason != schedule::Reason::kVolumes ||
         refusal.plugin == schedule::Plugin::kVolumeRestrictions) {
-      return {};
+      return "";
     }
-    return {fmt::format("no {} can {} its volumes", node,
-                        refusal.plugin == schedule::Plugin::kVolumeBinding ? "provide" : "attach")};
+    return fmt::format("no {} can {} its volumes", node,
+                       refusal.plugin == schedule::Plugin::kVolumeBinding ? "provide" : "attach");
   }
 
   schedule::Cluster& cluster_;
@@ -268,11 +322,41 @@ class CauseSearch {
   std::vector<std::string> lacking_;
 };
 
+// Lifts one cause after another until the pod passes the filters or lacks only room, and returns
+// all of these steps as a sentence. Returns "" if a few steps are not enough.
+std::string tried_change(schedule::Cluster& cluster, const schedule::Profile& profile,
+                         schedule::Pod pod, const CauseSearch& first) {
+  constexpr std::size_t kMostSteps = 4;
+  std::vector<std::string> steps = {first.relax(pod)};
+  while (!steps.back().empty() && steps.size() <= kMostSteps) {
+    schedule::Memory memory;
+    if (decide(cluster, profile, pod, memory).outcome == schedule::Outcome::kScheduled) {
+      return ways_text({{joined_with_and(steps)}});
+    }
+    const schedule::Pod before = pod;
+    CauseSearch next(cluster, profile, before);
+    if (next.find().empty()) break;
+    steps.push_back(next.lacks_room() ? "make room on the nodes that it may then use"
+                                      : next.relax(pod));
+    if (next.lacks_room()) return ways_text({{joined_with_and(steps)}});
+  }
+  return "";
+}
+
 }  // namespace
 
 DecidingCause find_deciding_cause(schedule::Cluster& cluster, const schedule::Profile& profile,
                                   const schedule::Pod& pod) {
-  return CauseSearch(cluster, profile, pod).find();
+  CauseSearch search(cluster, profile, pod);
+  DecidingCause cause{search.find()};
+  if (cause.clause.empty()) return cause;
+  cause.change = tried_change(cluster, profile, pod, search);
+  cause.may_need_node = search.may_need_node();
+  if (search.is_held_by_volume()) {
+    cause.change += cause.change.empty() ? "" : " ";
+    cause.change += "A new node helps the waiting pod only where its volume is.";
+  }
+  return cause;
 }
 
 DecidingCause PendingCauses::cause_of(const schedule::Pod& pod, const std::string& message,

@@ -14,9 +14,9 @@
 namespace tightfit {
 
 struct DecidingCause {
-  std::string clause{};     // "no node that its volume in zone-a allows has 8 cores free"
-  std::string change{};     // A sentence, which was not tried. It may be "".
-  bool lacks_room = false;  // More nodes like those that suit the pod would help.
+  std::string clause{};        // "no node that its volume in zone-a allows has 8 cores free"
+  std::string change{};        // With this, the pod has passed the filters. It may be "".
+  bool may_need_node = false;  // A new node is worth a try.
 };
 
 // Runs each filter once for every node, and changes nothing but the cluster's caches. The clause is

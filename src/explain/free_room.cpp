@@ -98,7 +98,7 @@ FreeRoom find_free_room(schedule::Cluster& cluster, const schedule::Profile& pro
     if (shortage->allocatable <= 0) continue;
     const std::int64_t free = saturating_subtract(shortage->allocatable, shortage->used);
     room.nodes.push_back({id, std::string(cluster.node_name(id)), std::max<std::int64_t>(free, 0),
-                          shortage->allocatable});
+                          shortage->allocatable, shortages.size() > 1});
   }
   std::ranges::stable_sort(room.nodes, std::greater<>(), &FreeRoom::OnNode::free);
   return room;

@@ -19,6 +19,7 @@ struct FreeRoom {
     std::string name;
     std::int64_t free = 0;
     std::int64_t allocatable = 0;
+    bool lacks_more = false;  // It lacks another resource too.
   };
   std::size_t suitable = 0;  // how many nodes pass all filters but NodeResourcesFit
   std::string resource;      // that all of `nodes` lack; "" if they lack different ones

@@ -117,24 +117,6 @@ std::vector<NodeKind> node_kinds(SnapshotCluster& cluster, const Placement& plac
   return kinds;
 }
 
-// The node's obstacles, and the required nodeAffinity if a nodeSelector hides it: they share a
-// plugin.
-std::vector<Obstacle> all_obstacles(SnapshotCluster& cluster, const Placement& placement,
-                                    schedule::NodeId node) {
-  std::vector<Obstacle> obstacles = find_obstacles(cluster, placement, node);
-  const auto is_selector = [](const Obstacle& each) { return each.selector.has_value(); };
-  if (!placement.asked.node_affinity.required || std::ranges::none_of(obstacles, is_selector)) {
-    return obstacles;
-  }
-  const schedule::Profile alone =
-      with_only_filter(*placement.profile, schedule::Plugin::kNodeAffinity);
-  Placement without = placement;
-  without.profile = &alone;
-  without.asked.node_selector.clear();
-  std::ranges::move(find_obstacles(cluster, without, node), std::back_inserter(obstacles));
-  return obstacles;
-}
-
 // A fix, and what it needs: one sentence about resources may stand for several needs.
 struct NeedyFix {
   Fix fix;
@@ -144,7 +126,9 @@ struct NeedyFix {
 NeedyFix fix_for(SnapshotCluster& cluster, const Placement& placement, const NodeKind& kind) {
   const schedule::NodeId node = kind.nodes.front();
   const std::vector<Obstacle> obstacles = all_obstacles(cluster, placement, node);
-  Fix fix{changes_for_node(cluster, node, placement.asked, obstacles), kind.nodes};
+  Fix fix{{}, kind.nodes};
+  fix.ways = ways_for_node(cluster, node, placement.asked, obstacles);
+  std::ranges::transform(fix.ways, std::back_inserter(fix.changes), ways_text);
   std::set<std::string> needs(fix.changes.begin(), fix.changes.end());
   for (const Obstacle& obstacle : obstacles) {
     fix.refusals.push_back(obstacle.refusal);
@@ -187,6 +171,22 @@ std::vector<Fix> find_fixes(SnapshotCluster& cluster, const Placement& placement
 }
 
 }  // namespace
+
+std::vector<Obstacle> all_obstacles(SnapshotCluster& cluster, const Placement& placement,
+                                    schedule::NodeId node) {
+  std::vector<Obstacle> obstacles = find_obstacles(cluster, placement, node);
+  const auto is_selector = [](const Obstacle& each) { return each.selector.has_value(); };
+  if (!placement.asked.node_affinity.required || std::ranges::none_of(obstacles, is_selector)) {
+    return obstacles;
+  }
+  const schedule::Profile alone =
+      with_only_filter(*placement.profile, schedule::Plugin::kNodeAffinity);
+  Placement without = placement;
+  without.profile = &alone;
+  without.asked.node_selector.clear();
+  std::ranges::move(find_obstacles(cluster, without, node), std::back_inserter(obstacles));
+  return obstacles;
+}
 
 HiddenReasons find_hidden_reasons(SnapshotCluster& cluster, const Placement& placement,
                                   const std::vector<RefusedNodes>& refused) {

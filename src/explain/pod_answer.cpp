@@ -78,6 +78,10 @@ void choose_rival(SnapshotCluster& cluster, std::optional<schedule::NodeId> aske
       answer.refused_rival = other;
       answer.obstacles = find_obstacles(cluster, placement, *other);
       add_holders(cluster, *other, answer);
+      answer.to_rival = try_ways(cluster, placement, *other,
+                                 ways_for_node(cluster, *other, placement.asked,
+                                               all_obstacles(cluster, placement, *other)),
+                                 true);
     }
   }
   // There is no point in comparing a node with itself.
@@ -234,7 +238,12 @@ PodAnswer explain_pod(SnapshotCluster& cluster, const SnapshotPod& pod,
   }
   answer.influence = find_fit_influence(placement);
   if (!placement.placed()) find_ways_out(cluster, answer);
-  if (competitors == Competitors::kCount) answer.surprises = find_surprises(cluster, answer);
+  if (competitors == Competitors::kIgnore) return answer;
+  answer.surprises = find_surprises(cluster, answer);
+  for (Fix& fix : answer.hidden.fixes) {
+    fix.tried = try_ways(cluster, placement, fix.nodes.front(), fix.ways, false);
+  }
+  std::erase_if(answer.hidden.fixes, [](const Fix& fix) { return fix.tried.sentences.empty(); });
   return answer;
 }
 

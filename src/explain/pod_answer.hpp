@@ -21,6 +21,7 @@
 #include "explain/free_room.hpp"
 #include "explain/idle_scheduler.hpp"
 #include "explain/surprises.hpp"
+#include "explain/ways_out.hpp"
 #include "explain/workload_cause.hpp"
 #include "schedule/cycle/decide.hpp"
 #include "schedule/plugins/plugins.hpp"
@@ -151,6 +152,7 @@ struct Obstacle {
   // For the other reasons: the claim, label or feature at fault. For pod affinity: the selector.
   std::string cause;
   std::string change;  // what would lift this obstacle, as a sentence
+  WaysOut ways;        // the parts of that sentence
 };
 
 // Nodes that are refused for the same reason, and for the same taint.
@@ -183,6 +185,8 @@ struct Fix {
   // Of the first node, which is the one of its kind that lacks the least.
   std::vector<schedule::Refusal> refusals{};
   std::vector<schedule::Shortage> shortages{};
+  std::vector<WaysOut> ways{};  // by change
+  TriedWays tried{};            // The answer about one pod shows these sentences.
 };
 
 // What holds behind the first refusal of each node, which is all that kube-scheduler reports.
@@ -321,6 +325,7 @@ struct PodAnswer {
   // The requested node, or the node that the pod runs on, if the pod would not fit there now.
   std::optional<schedule::NodeId> refused_rival;
   std::vector<Obstacle> obstacles;  // all reasons why it does not fit there
+  TriedWays to_rival;               // what would bring it there
 
   // Set if the pod fits nowhere because it is too large for every node.
   std::optional<Oversize> oversize;

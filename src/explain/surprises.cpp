@@ -14,13 +14,6 @@
 namespace tightfit {
 namespace {
 
-bool passes_filters(SnapshotCluster& cluster, const schedule::Profile& profile,
-                    const schedule::Pod& pod, schedule::NodeId node) {
-  const schedule::Cycle cycle = make_cycle(cluster, profile, pod);
-  schedule::NodeFilters filters(cycle);
-  return !filters.refused_pod() && !filters.refuse(node);
-}
-
 // Returns the pods that would have to go beside those of a lower priority. Returns none if a few
 // are not enough.
 std::vector<const SnapshotPod*> unpreemptable_on(SnapshotCluster& cluster, const Placement& asked,
@@ -133,8 +126,9 @@ std::optional<Surprise> judge_preference(SnapshotCluster& cluster, const Placeme
     const DecidingCause cause = find_deciding_cause(cluster.scheduled(), *asked.profile, strict);
     if (cause.clause.empty()) return std::nullopt;
     return Surprise{fmt::format("{}: {}.", unmet, cause.clause),
-                    cause.lacks_room ? "Make room on a node that meets the preference, or add one."
-                                     : cause.change,
+                    cause.may_need_node
+                        ? "Make room on a node that meets the preference, or add one."
+                        : cause.change,
                     true};
   }
   if (is_met_on(asked.decision.node)) {
@@ -226,7 +220,7 @@ std::optional<Surprise> find_held_volume(const SnapshotCluster& cluster, const S
                       other.node_name, pod_title(other)),
           is_rollout ? "Set the Deployment's strategy to Recreate, so that the old pod stops first."
                      : "Stop the other pod, or give this one its own claim.",
-          true};
+          true, true};
     }
   }
   return std::nullopt;

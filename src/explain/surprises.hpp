@@ -18,6 +18,7 @@ struct Surprise {
   std::string why;
   std::string fix{};  // may be ""
   bool is_untried = false;
+  bool keeps_from_starting = false;  // The pod has its node already.
 };
 
 // Changes nothing but the cluster's caches. Not thread-safe.

@@ -60,7 +60,7 @@ std::string scheduler_pod_text(const IdleScheduler& idle) {
   if (!idle.release.empty()) {
     text += fmt::format(
         " It runs kube-scheduler {} beside kubelets of {}, so it may wait for an API that the "
-        "cluster lacks: use the cluster's release.",
+        "cluster lacks: use the cluster's version.",
         idle.release, idle.kubelet_release);
   }
   if (!idle.is_ready) return text + " Look in its log for the reason.";
@@ -276,18 +276,18 @@ std::string fix_text(const SnapshotCluster& cluster, const Fix& fix) {
   const std::string free = free_on_node_text(cluster, fix);
   const bool needs_new_node =
       std::ranges::count(fix.shortages, 0, &schedule::Shortage::allocatable) > 0;
-  if (fix.changes.size() == 1 && (!fix.not_everywhere || needs_new_node)) {
-    return fix.changes.front() + free;
+  if (fix.tried.sentences.size() == 1 && (!fix.not_everywhere || needs_new_node)) {
+    return fix.tried.sentences.front() + free;
   }
   const std::size_t more = fix.nodes.size() - 1;
   return fmt::format("For {}{}{}: {}{}", cluster.node(fix.nodes.front()).name,
                      more == 0 ? "" : fmt::format(" or {} more like it", more),
-                     fix.changes.size() == 1 ? "" : ", all of these", fmt::join(fix.changes, " "),
-                     free);
+                     fix.tried.sentences.size() == 1 ? "" : ", all of these",
+                     fmt::join(fix.tried.sentences, " "), free);
 }
 
 Json fix_json(const SnapshotCluster& cluster, const Fix& fix) {
-  Json json = {{"changes", fix.changes}};
+  Json json = {{"changes", fix.tried.sentences}};
   for (const schedule::NodeId node : fix.nodes) json["nodes"].push_back(cluster.node(node).name);
   return json;
 }

@@ -12,7 +12,6 @@
 #include "base/names.hpp"
 #include "cluster/predicates.hpp"
 #include "cluster/protection.hpp"
-#include "cluster/scheduler_names.hpp"
 #include "cluster/snapshot_cluster.hpp"
 #include "report/cluster_report.hpp"
 #include "report/explain_words.hpp"
@@ -22,7 +21,7 @@
 #include "report/render/document_text.hpp"
 #include "report/render/table.hpp"
 #include "report/scale_down_report.hpp"
-#include "schedule/device_model.hpp"
+#include "simulate/drain_effects.hpp"
 
 namespace tightfit {
 namespace {
@@ -146,69 +145,11 @@ Money monthly_saving(const Scene& scene, const DrainPlan& plan, const Prices& pr
   return saturated(price * kHoursAMonth);
 }
 
-// The workloads that run on several nodes now, and afterwards on one: "shop/web (3)".
-std::vector<std::string> workloads_on_one_node(const DrainPlan& plan) {
-  std::set<std::string> names;
-  for (const Hold& each : plan.gathered) {
-    names.insert(fmt::format("{} ({})", workload_title(workload_name(*each.pod)), each.detail));
-  }
-  return {names.begin(), names.end()};
-}
-
 std::vector<std::string> hopeless_pods(const DrainPlan& plan) {
   std::vector<std::string> titles;
   titles.reserve(plan.hopeless.size());
   for (const SnapshotPod* pod : plan.hopeless) titles.push_back(pod_title(*pod));
   return titles;
-}
-
-// Replays may keep no room for these, or keep it on a node that cannot run them.
-std::vector<std::string> unjudged_pending_pods(const Scene& scene, const DrainPlan& plan) {
-  std::map<WorkloadName, std::int64_t> members;
-  for (const SnapshotPod& pod : scene.snapshot().pods) {
-    if (pod.state != PodState::kTemplate && is_owned_by(pod, "StatefulSet"))
-      ++members[workload_name(pod)];
-  }
-  const SchedulerNames served = served_names(scene.snapshot());
-  std::vector<std::string> names;
-  for (const SnapshotPod& pod : scene.snapshot().pods) {
-    if (pod.state != PodState::kPending || pod.terminating) continue;
-    const bool has_doubts =
-        pod.devices != 0 &&
-        !scene.snapshot().surroundings.devices->needs[pod.devices].doubts.empty();
-    // A StatefulSet creates its later pods only once this one is Ready.
-    const Workload* const set = is_owned_by(pod, "StatefulSet")
-                                    ? stored_workload(scene.snapshot(), workload_name(pod))
-                                    : nullptr;
-    const bool has_followers = set != nullptr && set->replicas > members[workload_name(pod)] &&
-                               std::ranges::count(plan.hopeless, &pod) == 0;
-    if (pod.gated || !pod.unmodelled.empty() || has_doubts || has_followers ||
-        !served.contains(pod.scheduler_name)) {
-      names.push_back(pod_title(pod));
-    }
-  }
-  return names;
-}
-
-// kubectl drain waits until every pod is gone, and operators often keep their budgets until then.
-std::vector<std::string> overdue_pods(const Scene& scene, const DrainPlan& plan,
-                                      const DrainListing& listing) {
-  constexpr std::int64_t kPatienceSeconds = 300;
-  std::set<std::string_view> nodes;
-  for (const DrainedNode& one : plan.nodes) {
-    if (one.holds.empty() || listing.has_named_nodes) nodes.insert(scene.node(one.node).name);
-  }
-  const std::int64_t now = latest_time(scene.snapshot());
-  std::vector<std::string> pods;
-  for (const SnapshotPod& pod : scene.snapshot().pods) {
-    const std::int64_t overdue = now - pod.deletion_time;
-    if (pod.deletion_time > 0 && overdue > kPatienceSeconds && !belongs_to_node(pod) &&
-        nodes.contains(pod.node_name)) {
-      pods.push_back(fmt::format("{} ({} after its grace period)", pod_title(pod),
-                                 counted(overdue / 60, "minute")));
-    }
-  }
-  return pods;
 }
 
 std::string held_pod(const Hold& hold) { return hold.pod != nullptr ? pod_title(*hold.pod) : ""; }
@@ -243,7 +184,8 @@ class HoldCauses {
             percent > 100
                 ? ""
                 : fmt::format("To check the node without this limit, pass --max-utilization {}.",
-                              percent)};
+                              percent),
+            false};
   }
 
   const Snapshot& snapshot_;
@@ -286,7 +228,7 @@ void add_hold_causes(const Scene& scene, const DrainPlan& plan, const DrainListi
         continue;
       }
       if (!words.cause.empty()) out.why.push_back(start + words.cause);
-      out.fixes.push_back({words.change, true});
+      out.fixes.push_back({words.change, words.is_untried});
     }
   }
 }
@@ -508,6 +450,11 @@ Answer drain_tables(const Scene& scene, const DrainPlan& plan, const DrainListin
   out.add_section(std::move(held));
   out.put(names.legend());
   if (listing.scale_down) add_scale_down(*listing.scale_down, listing.prices, style, out);
+  for (const DrainedNode& one : listing.behind_rules) {
+    out.why.push_back(fmt::format("Lifting that is not enough for {}: {}",
+                                  names.shown(scene.node(one.node).name),
+                                  holds_text({one.holds.front()})));
+  }
   add_hold_causes(scene, plan, listing, out);
   if (!plan.hopeless.empty()) {
     out.remarks.push_back(fmt::format(
@@ -529,49 +476,31 @@ std::vector<std::string> DrainWarnings::all() const {
 DrainWarnings drain_warnings(const Scene& scene, const DrainPlan& plan,
                              const DrainListing& listing) {
   DrainWarnings warnings;
-  std::vector<std::string> deleted;
-  std::vector<std::string> jobs;
-  std::vector<std::string> other_platform;
-  std::set<std::string> controllers;
-  std::map<const SnapshotPod*, schedule::NodeId> moves;
+  const DrainEffects found = find_drain_effects(scene, plan, listing.has_named_nodes);
   for (const DrainedNode& one : plan.nodes) {
     if (!one.warnings.empty()) {
       warnings.doubts.push_back(scene.node(one.node).name + ": " + holds_text(one.warnings));
-    }
-    for (const SnapshotPod* pod : one.deleted) deleted.push_back(pod_title(*pod));
-    for (const MovedPod& moved : one.moved) {
-      moves[moved.pod] = moved.to;
-      const auto& controller = moved.pod->controller;
-      if (controller && !is_built_in(*controller)) controllers.insert(controller->kind);
-      if (controller && controller->kind == "Job") jobs.push_back(pod_title(*moved.pod));
-      const auto differs = [&](std::string_view key) {
-        return value_at(scene.node(one.node).labels, key) !=
-               value_at(scene.node(moved.to).labels, key);
-      };
-      if (differs("kubernetes.io/os") || differs("kubernetes.io/arch")) {
-        other_platform.push_back(pod_title(*moved.pod));
-      }
     }
   }
   const auto add_list = [](std::vector<std::string>& to, const char* words,
                            const std::vector<std::string>& names) {
     if (!names.empty()) to.push_back(words + listed_names(names));
   };
-  if (const auto overdue = overdue_pods(scene, plan, listing); !overdue.empty()) {
+  if (!found.overdue.empty()) {
     warnings.doubts.push_back(fmt::format(
         "kubectl drain will wait for pods that are stuck in Terminating: {}. An operator's budget "
         "may wait for them, too. Look at their finalizers, and at the kubelet",
-        listed_names(overdue)));
+        listed_names(found.overdue)));
   }
-  add_list(warnings.effects, "deleted for good, having no controller: ", deleted);
+  add_list(warnings.effects, "deleted for good, having no controller: ", found.deleted);
   add_list(warnings.doubts, "assumed to recreate their pods unchanged: controllers of the kind ",
-           {controllers.begin(), controllers.end()});
-  add_list(warnings.effects, "Jobs lose their work, and may reach their backoffLimit: ", jobs);
-  add_list(warnings.effects, "may move to another OS or architecture: ", other_platform);
-  add_list(warnings.effects, "all replicas may end up on one node: ", workloads_on_one_node(plan));
-
+           found.controllers);
   add_list(warnings.effects,
-           "the quorum may come to depend on one node: ", quorums_put_on_one_node(scene, moves));
+           "Jobs lose their work, and may reach their backoffLimit: ", found.jobs);
+  add_list(warnings.effects, "may move to another OS or architecture: ", found.other_platform);
+  add_list(warnings.effects, "all replicas may end up on one node: ", found.gathered);
+
+  add_list(warnings.effects, "the quorum may come to depend on one node: ", found.quorums);
   const bool drains = plan.replays > 0;
   const std::int64_t limit = listing.rules.max_utilization;
   // An idle pool behind a taint can hide that the others are full.
@@ -580,8 +509,7 @@ DrainWarnings drain_warnings(const Scene& scene, const DrainPlan& plan,
                                plan.untainted.above(limit));
   }
   if (drains) {
-    add_list(warnings.doubts,
-             "Pending, and may need a drained node: ", unjudged_pending_pods(scene, plan));
+    add_list(warnings.doubts, "Pending, and may need a drained node: ", found.unjudged);
   }
 
   return warnings;

@@ -19,8 +19,9 @@ struct DrainListing {
   Prices prices;
   DrainRules rules;
   bool has_named_nodes = false;
-  std::int64_t without_empty_dirs =
-      0;  // nodes that --delete-emptydir-data frees, if that was tried
+  std::int64_t without_empty_dirs = 0;  // --delete-emptydir-data frees so many nodes.
+  std::vector<DrainedNode>
+      behind_rules;  // These have new holds once no rule or budget is in the way.
   std::optional<ScaleDownAnswer> scale_down;  // what the node autoscaler would do by itself
 };
 

@@ -59,7 +59,7 @@ class TextAnswer {
     if (answer_.unserved) return std::move(out_);
     for (const Surprise& each : answer_.surprises) why(each.why);
     // Where it would go otherwise is beside the point then.
-    if (find_held_volume(cluster_, *answer_.placement.pod))
+    if (std::ranges::any_of(answer_.surprises, &Surprise::keeps_from_starting))
       remark(std::exchange(out_.verdict.rest, ""));
     why(claim_text(cluster_, answer_.placement));
     if (answer_.oversize) why(oversize_text(*answer_.oversize));
@@ -351,19 +351,26 @@ class TextAnswer {
     for (const Surprise& each : answer_.surprises) {
       fixes.insert(fixes.begin() + place++, {each.fix, each.is_untried});
     }
-    // The pod's owner may have no say in where other pods run.
-    const bool has_remedy = answer_.remedy && answer_.remedy->kind != RemedyKind::kMove;
     const bool is_outdated = std::holds_alternative<OutdatedPod>(answer_.workload_cause);
-    if (has_remedy || is_outdated || answer_.departure || answer_.victims) return;
+    if (is_outdated || answer_.departure || answer_.victims) return;
+    // A move covers no node, because the pod's owner may have no say in where other pods run.
+    const auto is_covered = [&](schedule::NodeId node) {
+      return std::ranges::any_of(answer_.remedies, [&](const Remedy& each) {
+        return each.kind != RemedyKind::kMove &&
+               (each.node == node || each.kind < RemedyKind::kRequest);
+      });
+    };
     if (answer_.refused_rival && !answer_.rival) {
-      auto changes = changes_for_node(cluster_, *answer_.refused_rival, answer_.placement.asked,
-                                      answer_.obstacles);
-      std::erase(changes, "");
-      return fixes.push_back({fmt::format("{}", fmt::join(changes, " ")), true});
+      const TriedWays& ways = answer_.to_rival;
+      if (is_covered(*answer_.refused_rival)) return;
+      return fixes.push_back({fmt::format("{}", fmt::join(ways.sentences, " ")), ways.is_untried});
     }
     for (const Fix& fix : answer_.hidden.fixes) {
-      if (fixes.size() < kReasonsShownWide) fixes.push_back({fix_text(cluster_, fix), true});
+      if (std::ranges::any_of(fix.nodes, is_covered)) continue;
+      fixes.push_back({fix_text(cluster_, fix), fix.tried.is_untried});
     }
+    if (fixes.empty()) fixes.push_back({answer_.cause.change});
+    if (!answer_.creation) std::ranges::stable_sort(fixes, {}, &ProposedFix::is_untried);
   }
 
   // Says how much the other plugins can outvote NodeResourcesFit.

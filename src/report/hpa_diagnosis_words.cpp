@@ -78,6 +78,11 @@ std::string single_value_text(const hpa::SingleValue& single, const hpa::MetricS
   return fmt::format("{}. It is divided by {}.", text, counted(single.divisor, "replica"));
 }
 
+template <typename... Kinds>
+bool is_one_of(const hpa::DiagnosedCause& cause) {
+  return (std::holds_alternative<Kinds>(cause) || ...);
+}
+
 // Words each kind of cause. Refers to the explanation.
 class HpaCauseWords {
  public:
@@ -364,6 +369,11 @@ std::vector<WordedCause> worded_causes(const hpa::Explanation& explanation) {
           }
         },
         cause);
+    // These only name the next thing to look at.
+    if (is_one_of<hpa::DownServer, hpa::cause::ApiFails, hpa::cause::NoSuchValue,
+                  hpa::cause::MissingSamples, hpa::cause::PendingPods>(cause)) {
+      next.is_untried = false;
+    }
     // cpu and memory often fail for one reason.
     if (std::ranges::count(worded, next.message, &WordedCause::message) == 0) {
       worded.push_back(std::move(next));

@@ -226,9 +226,9 @@ Answer node_report(const Snapshot& snapshot, std::vector<NodeUse> uses,
         "Of {} free, {} can use {}. No node has more than {} free.{}",
         spelled_amount(each.resource, each.free),
         each.has_pending ? "the Pending pods" : "pods like today's", each.usable, each.most_on_node,
-        each.usable == each.free
-            ? ""
-            : " The rest are scattered, or lack cpu or memory. tightfit suggest tries packing."));
+        each.usable == each.free ? ""
+                                 : " The rest are scattered, lack cpu or memory, or are on nodes "
+                                   "that the pods may not use. tightfit suggest tries packing."));
   }
   return out;
 }
@@ -379,10 +379,13 @@ Answer capacity_report(const SnapshotCluster& cluster, const Capacity& capacity,
   const DecidingCause& cause = capacity.cause;
   if (!cause.clause.empty()) out.why = {"For the next pod, " + cause.clause + "."};
   (out.why.empty() ? out.why : out.remarks).push_back(stop_sentence(capacity, listing.shapes));
-  out.fixes = {{capacity.creation  ? capacity.creation->change
-                : cause.lacks_room ? "For more copies, add such nodes or lower the requests."
-                                   : cause.change,
-                true}};
+  out.fixes = {{cause.change}};
+  if (capacity.creation) out.fixes = {{capacity.creation->change, true}};
+  if (const FilledNode& added = capacity.with_new_node; added.pods > 0) {
+    out.fixes.insert(out.fixes.begin(),
+                     {fmt::format("One more node like {} would make room for {}.",
+                                  cluster.node(added.node).name, counted(added.pods, "more pod"))});
+  }
   out.add_section(std::move(table));
   if (!pools) out.put(names.legend());
   if (shown < rows.size()) {

@@ -55,8 +55,9 @@ CauseWords never_words(const BudgetCause& cause, const std::string& subject) {
                   cause.pods == 1 ? ", if its only pod may be down for a while" : "");
   return {fmt::format("{} {} and covers {}, so it never allows an eviction. Waiting does not help.",
                       subject, bound_text(budget), counted(cause.pods, "pod")),
-          cause.more ? fmt::format("{}. Or set {}.", more_replicas_text(*cause.more), relax)
-                     : fmt::format("Set {}.", relax)};
+          fmt::format("{} {}.{}", cause.more ? more_replicas_text(*cause.more) + ". Or set" : "Set",
+                      relax, cause.allows_if_relaxed ? "" : " All of its pods must also be Ready."),
+          false};
 }
 
 CauseWords unready_words(const BudgetCause& cause, const std::string& subject) {
@@ -64,7 +65,7 @@ CauseWords unready_words(const BudgetCause& cause, const std::string& subject) {
   std::vector<std::string> names;
   names.reserve(cause.unready.size());
   for (const SnapshotPod* pod : cause.unready) names.push_back(pod_title(*pod));
-  CauseWords words;
+  CauseWords words{"", "", false};  // It only names the next step.
   words.cause = fmt::format(
       "{} requires {} of its {} to stay Ready, and {} Ready now.", subject, budget.desired_healthy,
       counted(cause.pods, "pod"),
@@ -104,10 +105,9 @@ std::string threshold_change(const ThresholdCause& cause) {
   if (cause.placeholder != nullptr) {
     return "Placeholders hold spare room on purpose. If you need less of it, run fewer of them.";
   }
-  const std::string lower = used.of_devices ? "release some of the devices"
+  const std::string lower = used.of_devices ? "free some of the devices"
                                             : "lower the requests of these pods if they use less";
-  // In whole percent, and above the share also where the threshold itself keeps a node.
-  const double enough = (std::floor(used.share * 100 + 1e-9) + 1) / 100;
+  const double enough = cause.enough;
   const std::string raise = fmt::format("--scale-down-{}utilization-threshold to {:.2f}",
                                         used.of_gpus ? "gpu-" : "", enough);
   if (!cause.flags.empty()) {
@@ -204,16 +204,18 @@ CauseWords no_place_words(const FreeRoom& room) {
     return {fmt::format("No other node that suits the pod has any {}.", room.resource), ""};
   }
   if (room.resource == kPods) return {"", "Raise maxPods of the other nodes, or run fewer pods."};
-  const auto large_enough = std::ranges::find_if(
-      room.nodes, [&](const FreeRoom::OnNode& node) { return node.allocatable >= room.requested; });
-  if (large_enough == room.nodes.end()) {
+  const auto large_enough = std::ranges::min_element(room.nodes, {}, [&](const auto& node) {
+    return std::pair(node.allocatable < room.requested, node.lacks_more);
+  });
+  if (large_enough->allocatable < room.requested) {
     return {free_room_text(room), "Lower that request, or add a node that is large enough."};
   }
   // The node's next pod may be stuck then, so this promises no more than a place for this one.
   return {free_room_text(room),
           fmt::format("To place this pod, free {} more on {}, or lower its request.",
                       spelled_amount(room.resource, room.requested - large_enough->free),
-                      large_enough->name)};
+                      large_enough->name),
+          large_enough->lacks_more};
 }
 
 CauseWords blocker_words(const Blocker& blocker) {
@@ -226,6 +228,7 @@ CauseWords blocker_words(const Blocker& blocker) {
     words = no_place_words(*room);
   }
   if (words.change.empty()) words.change = blocker.remedy;
+  words.is_untried = words.is_untried && !blocker.is_tried;
   return words;
 }
 

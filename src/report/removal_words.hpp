@@ -14,6 +14,7 @@ namespace tightfit {
 struct CauseWords {
   std::string cause;
   std::string change;
+  bool is_untried = true;
 
   std::string text() const;  // both
 };

@@ -121,7 +121,7 @@ Answer node_answer_text(const NodeAnswer& answer, const NodeAutoscaling& autosca
     const CauseWords words = blocker_words(*blockers[i].first);
     out.why.push_back(i == 0 ? words.cause
                              : CauseWords{"Also: " + blockers[i].text(), words.cause}.text());
-    out.fixes.push_back({words.change, true});
+    out.fixes.push_back({words.change, words.is_untried});
   }
   if (blockers.size() > 1) {
     out.verdict.add(

@@ -217,7 +217,7 @@ void tell_causes(const std::vector<PendingCause>& causes, const std::string& sta
         "{}{} of {}{} waits: {}.", start,
         each.pods == 1 ? "a pod" : fmt::format("each of {} pods", each.pods),
         each.workloads.front(), each.workloads.size() > 1 ? " and " + others : "", each.clause)));
-    out.fixes.push_back(each.lacks_room ? ProposedFix{kFindNodes} : ProposedFix{each.change, true});
+    out.fixes.insert(out.fixes.end(), {{each.change}, {each.may_need_node ? kFindNodes : ""}});
   }
   if (old == 0) return;
   out.remarks.push_back(

@@ -243,7 +243,7 @@ class Advice(unittest.TestCase):
         items = [self.PLANE, self.CORDONED, node("w-2"), waiting]
         text = said(items, "explain", "p", "--assume-complete")
         self.assertIn("fits nowhere: no node has the label storage=fast.", text)
-        self.assertIn("Fix For w-2: Change the pod's nodeSelector, or label a node with storage=fast. (not", text)
+        self.assertIn("Fix For w-2: Change the pod's nodeSelector, or label a node with storage=fast. NODES", text)
         self.assertNotIn("no longer", text)
         self.assertEqual(
             [each["node"] for each in document(items, "explain", "p")["causes"] if each["change"]], ["w-2"]

@@ -506,6 +506,7 @@ ThresholdCause threshold_cause(const NodeAutoscaling& autoscaling, const Snapsho
                                const NodePods& pods, const NodeUtilization& used) {
   ThresholdCause cause;
   cause.used = used;
+  cause.enough = (std::floor(used.share * 100 + 1e-9) + 1) / 100;
   if (used.of_devices) return cause;
   for (const SnapshotPod* pod : pods) {
     if (is_ignored(autoscaling.flags, *pod) || has_ended(autoscaling, *pod)) continue;

@@ -7,6 +7,7 @@
 #include "base/require.hpp"
 #include "cluster/node_fit.hpp"
 #include "cluster/predicates.hpp"
+#include "disruption/autoscaler/remedy_trial.hpp"
 #include "disruption/autoscaler/removal_trial.hpp"
 #include "explain/not_considered.hpp"
 
@@ -94,12 +95,14 @@ NodeAnswer explain_node_removal(const SnapshotCluster& cluster, const schedule::
     if (!is_control_plane(*answer.node)) answer.caveats = autoscaling.unmatched;
     return answer;
   }
+  try_remedies(cluster.snapshot(), autoscaling, *answer.node, blockers);
   if (answer.autoscaler->has_threshold) {
     answer.threshold = answer.utilization.emplace(removal.utilization(node)).threshold;
   }
   if (auto blocker = removal.check_group(node)) blockers.push_back(std::move(*blocker));
   if (auto blocker = removal.check_threshold(node, answer.threshold)) {
-    blocker->cause = removal.threshold_cause(node);
+    const auto& cause = blocker->cause.emplace<ThresholdCause>(removal.threshold_cause(node));
+    blocker->is_tried = cause.enough <= 1 && !removal.check_threshold(node, cause.enough);
     blockers.push_back(std::move(*blocker));
   }
   for (Blocker& blocker : blockers) add_budget_cause(cluster.snapshot(), blocker);

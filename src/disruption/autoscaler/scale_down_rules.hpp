@@ -45,6 +45,8 @@ struct ThresholdCause {
   // A placeholder pod, if the node is below the threshold without these, and its share then.
   const SnapshotPod* placeholder = nullptr;
   double without_placeholders = 0;
+  double enough =
+      0;  // The lowest threshold in whole percent that is above the node. It may exceed 1.
 };
 
 // One reason why a node stays.
@@ -56,6 +58,7 @@ struct Blocker {
   const schedule::DisruptionBudget* budget = nullptr;  // of NotEnoughPdb
   // Only the blockers of answers have a cause, because simulations would spend too much time on it.
   std::variant<std::monostate, BudgetCause, ThresholdCause, FreeRoom> cause{};
+  bool is_tried = false;  // The rules have confirmed `remedy`.
 };
 
 // What the rules say about one node.

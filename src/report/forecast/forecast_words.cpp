@@ -203,7 +203,7 @@ class Story {
       told.fixes.push_back({kFindNodes});
     }
     for (const ProposedFix& each : told.fixes) told.add(each.text);
-    if (settings.empty()) told.fixes.insert(told.fixes.begin() + 1, {stall.deciding.change, true});
+    if (settings.empty()) told.fixes.insert(told.fixes.begin() + 1, {stall.deciding.change});
     say(std::move(told), true);
   }
 

@@ -115,6 +115,7 @@ void tell_zones(std::vector<ZoneLoss> zones, Answer& out) {
     out.risks.push_back(fmt::format("The loss of {} takes all replicas of {}.", zone.name,
                                     listed_names({zone.down.begin(), zone.down.end()}, 5)));
   }
+  std::set<std::string> advised;  // A workload gets the fix for its worst zone only.
   for (const bool of_outage : {true, false}) {
     for (const ZoneLoss& zone : zones) {
       std::vector<PendingCause> causes = zone.causes;
@@ -125,6 +126,11 @@ void tell_zones(std::vector<ZoneLoss> zones, Answer& out) {
       std::erase_if(causes, [&](const auto& each) {
         return zone.stays_down.contains(each.workloads.front()) != of_outage;
       });
+      for (PendingCause& each : causes) {
+        if (!each.change.empty() && !advised.insert(each.workloads.front()).second) {
+          each.change.clear();
+        }
+      }
       tell_causes(causes, "Without " + zone.name + ", ", false, out);
     }
   }

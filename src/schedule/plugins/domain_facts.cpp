@@ -132,8 +132,9 @@ void DomainFacts::count_slots(const Cycle& cycle, std::span<const NodeId> nodes)
   for (std::size_t i = 0; i < nodes.size(); ++i) {
     const NodeId node = nodes[i];
     if (question_.nodes[i].domain == kOutsideDomains ||
-        untolerated_preferences(cluster.node(node).taints, cycle.pod.tolerations) > 0)
+        untolerated_preferences(cluster.node(node).taints, cycle.pod.tolerations) > 0) {
       continue;
+    }
     std::int32_t& slots = question_.nodes[i].slots;
     slots =
         static_cast<std::int32_t>(std::clamp<std::int64_t>(cluster.room(node).pods, 1, INT32_MAX));

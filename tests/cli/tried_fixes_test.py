@@ -1,0 +1,113 @@
+# SPDX-License-Identifier: Apache-2.0
+"""An answer offers only the remedies that help in the engine, and marks those that it cannot try."""
+
+import pytest
+from small_cluster import bound_claim, document, meta, node, pdb, persistent_volume, pod, run, said
+
+HOST, ZONE, UNTRIED = "kubernetes.io/hostname", "topology.kubernetes.io/zone", "(not tried)"
+DATA = [{"name": "data", "persistentVolumeClaim": {"claimName": "data"}}]
+DISK = [bound_claim("data", "disk"), persistent_volume("disk", {ZONE: ["west"]})]
+WEB = {"matchLabels": {"app": "web"}}
+
+
+def apart(key):
+    return {"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [
+        {"labelSelector": WEB, "topologyKey": key}]}}
+
+
+def told(items, *words):
+    return " ".join(run(items, *words, "--assume-complete").stdout.split())
+
+
+def changes(items):
+    return [each for fix in document(items, "explain").get("fixes", []) for each in fix["changes"]]
+
+
+def test_a_new_zone_is_no_fix_for_a_pod_with_a_zonal_volume():
+    items = [node(name, {ZONE: "west"}) for name in "ab"] + [*DISK, pod("web-1", "a")]
+    free, held = pod("web-2", affinity=apart(ZONE)), pod("web-2", affinity=apart(ZONE), volumes=DATA)
+    assert changes([*items, free]) == [f"Add a node with another {ZONE}, or make the podAntiAffinity preferred."]
+    assert changes([*items, held]) == ["Make the podAntiAffinity preferred."]
+    for each, place in (free, "c"), (held, None):
+        assert UNTRIED not in told([*items, each], "explain")
+        assert document([*items, each, node("c", {ZONE: "east"})], "explain")["node"] == place
+
+
+def test_running_pods_keep_their_anti_affinity():
+    items = [node("a"), pod("web-1", "a", affinity=apart(HOST))]
+    assert "preferred and replace the running pods" in changes([*items, pod("web-2", affinity=apart(HOST))])[0]
+    assert document([*items, pod("web-2")], "explain")["node"] is None
+
+
+@pytest.mark.parametrize(("owner", "helps"), [("ReplicaSet", True), ("DaemonSet", False)])
+def test_a_new_node_gets_the_pods_of_daemon_sets(owner, helps):
+    text = told([node("a"), pod("agent-1", "a", owner, cpu="4"), pod("web-1")], "explain")
+    assert ("or add a node." in text) == helps
+
+
+@pytest.mark.parametrize(("cores", "helps"), [("4", True), ("1", False)])
+def test_room_can_be_made_only_on_nodes_that_are_large_enough(cores, helps):
+    spread = [{"maxSkew": 1, "topologyKey": ZONE, "whenUnsatisfiable": "DoNotSchedule", "labelSelector": WEB}]
+    items = [node("a", {ZONE: "east"}), node("b", {ZONE: "west"}, {"cpu": cores}), pod("web-1", "a"),
+             pod("full-1", "b", cpu=cores), pod("web-2", cpu="2", topologySpreadConstraints=spread)]
+    [advice] = [each for each in changes(items) if "maxSkew" in each]
+    assert (f"Make room in {ZONE}=west" in advice) == helps
+
+
+@pytest.mark.parametrize("used", ["1", "4"])
+def test_a_simulation_names_the_cause_behind_the_first(used):
+    items = [node("a", taints=[{"key": "team", "effect": "NoSchedule"}]), pod("old-1", "a", cpu=used), pod("web-1")]
+    text = said(items, "simulate")
+    assert "Tolerate the taint team" in text
+    assert UNTRIED not in text
+    assert ("team and make room on the nodes" in text) == (used == "4")
+
+
+def test_a_simulation_names_every_step():
+    gpus = {"nvidia.com/gpu": "2"}
+    tainted = node("a", has={"nvidia.com/gpu": "1"}, taints=[{"key": "team", "effect": "NoSchedule"}])
+    text = said([tainted, node("b"), pod("web-1", more=gpus, limits=gpus)], "simulate")
+    assert "Request less nvidia.com/gpu and tolerate the taint team." in text
+
+
+def test_a_toleration_hides_no_other_fix():
+    spread = [{"maxSkew": 1, "topologyKey": ZONE, "whenUnsatisfiable": "DoNotSchedule", "labelSelector": WEB}]
+    items = [node("a", {ZONE: "east"}), node("b", {ZONE: "west"}, taints=[{"key": "team", "effect": "NoSchedule"}]),
+             pod("web-1", "a"), pod("web-2", topologySpreadConstraints=spread)]
+    for words in (), ("--node", "a"):
+        assert "nodeTaintsPolicy: Honor" in told(items, "explain", *words)
+
+
+def test_capacity_tries_a_new_node():
+    items = [node("a"), pod("agent-1", "a", "DaemonSet"), pod("web-1", "a")]
+    assert "One more node like a would make room for 3 more pods." in said(items, "capacity", "--cpu", "1")
+    with_gpus = node("g", has={"cpu": "64", "nvidia.com/gpu": "8"})
+    assert "One more node like a " in said([with_gpus, *items], "capacity", "--cpu", "1")
+    added = [node("b"), pod("agent-2", "b", "DaemonSet")]
+    assert [document(each, "capacity", "--cpu", "1")["pods"] for each in (items, items + added)] == [2, 5]
+
+
+def test_the_autoscaler_is_asked_again():
+    kept = meta(pod("web-1", "a", cpu="3"), annotations={"cluster-autoscaler.kubernetes.io/safe-to-evict": "false"})
+    text = told([node("a"), node("b"), kept], "explain", "node/a")
+    assert "threshold to 0.76" in text
+    assert "Remove the annotation" in text
+    assert UNTRIED not in text
+    assert document([node("a"), node("b"), pod("web-1", "a", cpu="3")], "explain", "node/a",
+                    "--autoscaler-flag", "scale-down-utilization-threshold=0.76")["removable"]
+
+
+@pytest.mark.parametrize("ready", [1, 2])
+def test_a_relaxed_budget_needs_ready_pods(ready):
+    budget = pdb("web", 0, {"currentHealthy": ready, "desiredHealthy": 2, "expectedPods": 2}, minAvailable=2)
+    items = [node("a"), node("b"), pod("web-1", "a"), pod("web-2", "b", ready=str(ready == 2)), budget]
+    assert ("All of its pods must also be Ready." in told(items, "drain", "a")) == (ready == 1)
+
+
+@pytest.mark.parametrize("has_place", [True, False])
+def test_drain_looks_behind_a_budget(has_place):
+    budget = pdb("web", 0, {"currentHealthy": 1, "desiredHealthy": 1, "expectedPods": 1}, minAvailable=1)
+    items = [node("a", {"pool": "x"}), node("b", {"pool": "x" if has_place else "y"}), budget,
+             pod("web-1", "a", nodeSelector={"pool": "x"})]
+    assert ("no other node" not in told(items, "drain", "a")) == has_place
+    assert (run(items, "drain", "a", "--disable-eviction", "--assume-complete").returncode == 0) == has_place
