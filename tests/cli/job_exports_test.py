@@ -178,6 +178,11 @@ class Exports(unittest.TestCase):
                     outcome(f"name,start,duration,cpu,memory,gpu,count\n7,2026-11-30T05:01:00,1h,{plain}\n"),
                 )
 
+    def test_an_unknown_start_is_an_error_outside_of_slurm(self):
+        done = simulate("name,start,duration,cpu,memory\na,2026-11-30T05:01:00,1h,1,1Gi\nb,None,1h,1,1Gi\n")
+        self.assertEqual(done.returncode, 3)
+        self.assertRegex(done.stderr, r":3:.*start")
+
     def test_a_row_that_stands_twice_is_doubted(self):
         clean = (EXAMPLE / "jobs.csv").read_text()
         self.assertRegex(simulate(clean + clean.partition("\n")[2], "--duration=1m").stderr, "not sure:.*repeat")

@@ -185,7 +185,13 @@ class JobTableReader {
   bool has_never_started(const TableRow& row) const {
     if (row.size() != width_) return false;
     const std::string& start = row[columns_->start.place].text;
-    return start == "Unknown" || start == "None";
+    const auto is_of_slurm = [](const ReadColumn& each) {
+      const std::string heading = lower_case(each.heading);
+      return heading.starts_with("jobid") || heading.starts_with("elapsed") ||
+             heading == "reqmem" || heading.ends_with("tres");
+    };
+    return (start == "Unknown" || start == "None") &&
+           std::ranges::any_of(columns_->all, is_of_slurm);
   }
 
   // Slurm lists the steps of a job again, and adds up the cpus of its nodes.
