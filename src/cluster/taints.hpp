@@ -7,6 +7,7 @@
 
 namespace tightfit {
 
+inline constexpr const char* kCordonTaintKey = "node.kubernetes.io/unschedulable";
 inline constexpr const char* kToBeDeletedTaint = "ToBeDeletedByClusterAutoscaler";
 inline constexpr const char* kDeletionCandidateTaint = "DeletionCandidateOfClusterAutoscaler";
 inline constexpr const char* kDisruptedTaint = "karpenter.sh/disrupted";

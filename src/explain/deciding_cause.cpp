@@ -158,8 +158,7 @@ class CauseSearch {
       return place.empty();
     });
     // The taint of a cordoned node belongs to its cordon.
-    tolerant_.tolerations.push_back({"node.kubernetes.io/unschedulable",
-                                     schedule::TolerationOperator::kExists, "",
+    tolerant_.tolerations.push_back({kCordonTaintKey, schedule::TolerationOperator::kExists, "",
                                      schedule::TaintEffect::kNoSchedule});
     for (const schedule::Plugin plugin : profile_.filter) {
       run_filter(plugin, hurdle_of(plugin) == Hurdle::kTaints ? tolerant_ : pod_,

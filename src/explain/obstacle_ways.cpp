@@ -20,8 +20,6 @@ namespace {
 using Deed = std::function<void(ChangedScene&)>;
 using SpreadRule = schedule::TopologySpreadConstraint;
 
-constexpr const char* kCordonTaintKey = "node.kubernetes.io/unschedulable";
-
 void lift_taint(ChangedScene& scene, const std::string& key) {
   std::erase_if(scene.node.taints, [&](const schedule::Taint& each) { return each.key == key; });
 }

@@ -122,8 +122,7 @@ std::optional<Remedy> try_selector(SnapshotCluster& cluster, const Placement& pl
 
 std::optional<Remedy> try_uncordon(SnapshotCluster& cluster, const Placement& placement) {
   // A cordoned node has this taint, too.
-  const schedule::Toleration cordon{"node.kubernetes.io/unschedulable",
-                                    schedule::TolerationOperator::kExists, "",
+  const schedule::Toleration cordon{kCordonTaintKey, schedule::TolerationOperator::kExists, "",
                                     schedule::TaintEffect::kNoSchedule};
   if (!refused_by(placement, schedule::Reason::kUnschedulable)) return std::nullopt;
   Remedy remedy;

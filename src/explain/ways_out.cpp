@@ -6,6 +6,7 @@
 #include <optional>
 #include <set>
 
+#include "cluster/node_names.hpp"
 #include "schedule/cycle/decide.hpp"
 
 namespace tightfit {
@@ -114,10 +115,12 @@ TriedWays try_ways(SnapshotCluster& cluster, const Placement& placement, schedul
   }
   TriedWays tried{{}, !tries || !std::ranges::includes(helping, unknown)};
   for (WaysOut& ways : obstacles) {
+    std::string& left = tried.by_advice[ways_text(ways)];
     std::erase_if(ways, [&](const WayOut& way) {
       return tries && !helping.contains(way.clause) && !unknown.contains(way.clause);
     });
-    if (!ways.empty()) tried.sentences.push_back(ways_text(ways));
+    left = ways_text(ways);
+    if (!left.empty()) tried.sentences.push_back(left);
   }
   return tried;
 }
@@ -127,8 +130,7 @@ schedule::NodeId add_node_like(SnapshotCluster& cluster, schedule::NodeId like,
   const SnapshotNode& old = cluster.node(like);
   node.name += " (new)";  // No real node can have this name.
   for (schedule::Label& label : node.labels) {
-    const std::string_view host = value_at(old.labels, "kubernetes.io/hostname");
-    if (label.key.ends_with("hostname") && label.value == host) label.value = node.name;
+    if (names_node(label, old)) label.value = node.name;
   }
   const schedule::NodeId added = cluster.scheduled().set_node(node);
   for (const SnapshotPod& pod : cluster.snapshot().pods) {

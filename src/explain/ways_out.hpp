@@ -5,6 +5,7 @@
 // the scheduler can try it before anybody reads it.
 
 #include <functional>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -39,8 +40,14 @@ using WaysOut = std::vector<WayOut>;
 std::string ways_text(const WaysOut& ways);
 
 struct TriedWays {
-  std::vector<std::string> sentences;  // There are none if the advice does not help.
-  bool is_untried = false;             // Some of what is left could not be simulated.
+  std::vector<std::string> sentences;              // There are none if the advice does not help.
+  bool is_untried = false;                         // Some of what is left could not be simulated.
+  std::map<std::string, std::string> by_advice{};  // The keys are the sentences before the trial.
+
+  // Returns what the trial has left of a sentence, or the sentence if it was not part of the trial.
+  std::string left_of(const std::string& advice) const {
+    return by_advice.contains(advice) ? by_advice.at(advice) : advice;
+  }
 };
 
 // Takes one way of each of the node's obstacles at a time, and keeps the ways with which the pod

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "cluster/node_names.hpp"
 #include "cluster/predicates.hpp"
 #include "cluster/taints.hpp"
 #include "kube/objects/autoscaler_names.hpp"
@@ -40,6 +41,9 @@ std::string shape_name(const NodeShape& shape) {
 schedule::Node node_like(const NodeShape& shape, const std::string& name) {
   schedule::Node node = static_cast<const schedule::Node&>(shape.node);
   node.name = name;
+  for (schedule::Label& label : node.labels) {
+    if (names_node(label, shape.node)) label.value = name;
+  }
   node.labels.push_back({std::string(kHostnameLabel), name});
   return node;
 }
