@@ -31,6 +31,13 @@ const Workload* Workloads::controller_of(const SnapshotPod& pod) const {
   return own != entries_.end() ? own->second.object : nullptr;
 }
 
+std::vector<std::string> pod_titles(const std::vector<const SnapshotPod*>& pods) {
+  std::vector<std::string> titles;
+  titles.reserve(pods.size());
+  for (const SnapshotPod* pod : pods) titles.push_back(pod_title(*pod));
+  return titles;
+}
+
 std::string pod_title(const SnapshotPod& pod) {
   return workload_title({pod.namespace_name, pod.workload_kind, pod.name});
 }

@@ -31,5 +31,6 @@ class Workloads {
 
 // "shop/web-7f", or "shop/deployment/web" for the pod of a template: the form that commands accept.
 std::string pod_title(const SnapshotPod& pod);
+std::vector<std::string> pod_titles(const std::vector<const SnapshotPod*>& pods);
 
 }  // namespace tightfit

@@ -17,9 +17,6 @@ std::string gib_text(std::int64_t bytes, int decimals) {
   return fmt::format("{:.{}f}", static_cast<double>(bytes) / (1 << 30), decimals);
 }
 
-}  // namespace
-namespace {
-
 constexpr std::int64_t kSecondMillis = 1000;
 constexpr std::int64_t kMinuteMillis = 60 * kSecondMillis;
 constexpr std::int64_t kHourMillis = 60 * kMinuteMillis;
@@ -28,6 +25,15 @@ constexpr std::int64_t kHourMillis = 60 * kMinuteMillis;
 
 std::string counted(std::int64_t count, const std::string& one) {
   return std::to_string(count) + " " + one + (count == 1 ? "" : "s");
+}
+
+std::string joined(const std::vector<std::string>& texts, std::string_view separator) {
+  std::string all;
+  for (const std::string& text : texts) {
+    if (!all.empty() && !text.empty()) all += separator;
+    all += text;
+  }
+  return all;
 }
 
 std::string listed_names(const std::vector<std::string>& names, std::size_t most) {

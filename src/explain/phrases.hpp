@@ -3,16 +3,33 @@
 // functions are thread-safe.
 #pragma once
 
+#include <concepts>
 #include <cstddef>
 #include <cstdint>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "explain/lists.hpp"
+
 namespace tightfit {
 
 // "3 pods".
 std::string counted(std::int64_t count, const std::string& one);
+inline std::string counted(std::unsigned_integral auto count, const std::string& one) {
+  return counted(static_cast<std::int64_t>(count), one);
+}
+
+// Joins the texts that are not empty.
+std::string joined(const std::vector<std::string>& texts, std::string_view separator = " ");
+
+// Returns "2 Insufficient cpu, 1 Too many pods" for pairs of a name and its count.
+inline std::string tally_text(const auto& counts) {
+  const auto text = [](const auto& each) {
+    return std::to_string(each.second).append(" ").append(each.first);
+  };
+  return joined(mapped(counts, text), ", ");
+}
 
 // The first `most` names: "cpu, memory, a.com/b, a.com/c and 5 more".
 std::string listed_names(const std::vector<std::string>& names, std::size_t most = 4);

@@ -157,7 +157,7 @@ std::string scheduler_text(const PodAnswer& answer) {
   if (answer.unserved && (!shows_pod || answer.idle->is_ready)) {
     sentences.push_back(scheduler_name_text(answer, shows_pod));
   }
-  return fmt::format("{}", fmt::join(sentences, " "));
+  return joined(sentences);
 }
 
 std::string scheduler_log_command(const PodAnswer& answer) {
@@ -249,11 +249,8 @@ std::vector<std::string> missing_key_texts(const PodAnswer& answer) {
 }
 
 std::string common_cause_text(const PodAnswer& answer) {
-  std::vector<std::string> labels;
-  labels.reserve(answer.hidden.missing_labels.size());
-  for (const schedule::Label& label : answer.hidden.missing_labels) {
-    labels.push_back(fmt::format("{}={}", label.key, label.value));
-  }
+  const auto labels = mapped(answer.hidden.missing_labels,
+                             [](const auto& label) { return label.key + "=" + label.value; });
   if (answer.remedy && answer.remedy->kind == RemedyKind::kSelector) return "";  // it says so
   if (!labels.empty()) return fmt::format("No node has the label {}.", fmt::join(labels, " or "));
   if (answer.hidden.everywhere.empty() || answer.oversize) return "";
@@ -262,14 +259,9 @@ std::string common_cause_text(const PodAnswer& answer) {
 
 std::string reasons_gone_text(const SnapshotCluster& cluster, const PodAnswer& answer) {
   if (answer.placement.placed()) return "";
-  std::vector<std::string> counts;
-  counts.reserve(answer.hidden.nodes.size());
-  for (const auto& [reason, nodes] : answer.hidden.nodes) {
-    counts.push_back(fmt::format("{} {}", nodes, reason));
-  }
   return reasons_gone(schedule_message(*answer.placement.pod),
                       fmt::format("0/{} nodes are available: {}.", cluster.scheduled().node_count(),
-                                  fmt::join(counts, ", ")));
+                                  tally_text(answer.hidden.nodes)));
 }
 
 std::string fix_text(const SnapshotCluster& cluster, const Fix& fix) {
@@ -287,9 +279,8 @@ std::string fix_text(const SnapshotCluster& cluster, const Fix& fix) {
 }
 
 Json fix_json(const SnapshotCluster& cluster, const Fix& fix) {
-  Json json = {{"changes", fix.tried.sentences}};
-  for (const schedule::NodeId node : fix.nodes) json["nodes"].push_back(cluster.node(node).name);
-  return json;
+  const auto name = [&](schedule::NodeId node) { return cluster.node(node).name; };
+  return {{"changes", fix.tried.sentences}, {"nodes", json_list(fix.nodes, name)}};
 }
 
 Json creation_json(const CreationRefusal& refusal) {

@@ -110,11 +110,8 @@ void tell_causes(const std::vector<PendingCause>& causes, const std::string& sta
 
 Json pod_json(const SnapshotPod& pod);
 Json profile_json(const Placement& placement);
-// A node where the pod fits, with the scores of all plugins.
-Json fitting_json(const SnapshotCluster& cluster, const Placement& placement, std::size_t rank);
-// A node that refuses it, and the plugin that does.
-Json refused_json(const SnapshotCluster& cluster, schedule::NodeId node,
-                  const schedule::Refusal& refusal);
+// Appends each node that refuses the pod, with the plugin that does.
+void add_refused_nodes(const SnapshotCluster& cluster, const Placement& placement, Json& nodes);
 
 // 1 + the number of nodes with a higher score; and whether another node shares it.
 struct Standing {
@@ -123,6 +120,9 @@ struct Standing {
 };
 // The standings of all ranks.
 std::vector<Standing> standings(const Placement& placement);
+// A node where the pod fits, with the scores of all plugins.
+Json fitting_json(const SnapshotCluster& cluster, const Placement& placement, std::size_t rank,
+                  const Standing& standing);
 
 // What a cluster would look like over time: in one or two lines, as curves, which pods would wait
 // and why, and each measure's mean with its range. CSV and documents have every step, and SVG
@@ -137,6 +137,10 @@ bool is_harm(const Measure& measure);
 
 // "12", "61.4%", "1562.20", "1.5Gi". In kCsv plain numbers.
 std::string measure_text(const Measure& measure, std::int64_t value, OutputFormat format);
+
+// Returns the cells of a row of CSV, followed by one for each measure.
+std::vector<Cell> csv_row(std::vector<Cell> cells, const std::vector<Measure>& measures,
+                          const std::vector<std::int64_t>& values);
 
 // Members by the names of the measures. Those of resources are grouped: "stranded": {"cpu": 1.5}.
 Json measures_json(const std::vector<Measure>& measures, const std::vector<std::int64_t>& values);

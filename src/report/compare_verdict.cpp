@@ -39,8 +39,7 @@ std::string protected_nodes_text(const Measurer& measurer, const SimulationRun& 
   for (schedule::NodeId node = 0; node < fill.size(); ++node) check(node, scene.node(node));
   for (const ScenePod& pod : scene.pods()) check(pod.before, *pod.source);
   if (nodes.empty()) return "";
-  return fmt::format(" It empties {} protected by {}.",
-                     counted(static_cast<std::int64_t>(nodes.size()), "node"),
+  return fmt::format(" It empties {} protected by {}.", counted(nodes.size(), "node"),
                      listed_names({annotations.begin(), annotations.end()}));
 }
 
@@ -58,17 +57,6 @@ std::int64_t most_on_one_node(const Scene& scene, const SimulationRun& run) {
     if (host) ++workloads[*host];
   }
   return *std::max_element(workloads.begin(), workloads.end());
-}
-
-// The cost of packing; "" if it is not higher than with the first configuration.
-std::string exposure_text(const Scene& scene, const ComparedConfiguration& first,
-                          const ComparedConfiguration& other) {
-  const std::int64_t before = most_on_one_node(scene, first.first);
-  const std::int64_t after = most_on_one_node(scene, other.first);
-  if (after <= before) return "";
-  return fmt::format(
-      "With {}, the loss of one node takes all replicas of up to {}; with {}, of {}.", other.name,
-      counted(after, "workload"), first.name, before);
 }
 
 // Returns the titles of the workloads whose several replicas are all on one node, or in one zone.
@@ -139,7 +127,9 @@ std::string consequences(const Measurer& measurer, const ComparedConfiguration& 
   if (price == 0 && more(MeasureId::kNodesUsed) >= 0) return text;
   if (lost > 0 || waiting > 0) return text + " That is no saving.";
   if (price < 0) text += " Its nodes cost " + money_text(-price, currency) + " less a month.";
-  out.risks.push_back(exposure_text(measurer.scene(), first, other));
+  out.risks.push_back(exposure_text("node", first.name,
+                                    most_on_one_node(measurer.scene(), first.first), other.name,
+                                    most_on_one_node(measurer.scene(), other.first)));
   text += protected_nodes_text(measurer, other.first);
   return other.drain_suffices ? text + " Draining alone frees the same nodes." : text;
 }
@@ -163,9 +153,9 @@ void tell_comparison(const Measurer& measurer, const Comparison& comparison,
   if (harm.empty() && !is_first_worse && added.quorums.excess.is_frequent()) {
     harm = " but risks a quorum";
   }
-  const std::string outcome = fmt::format(
-      "If all pods are placed again, {} uses {} of {}{}", other.name, other.median(used),
-      counted(static_cast<std::int64_t>(measurer.scene().node_count()), "node"), harm);
+  const std::string outcome =
+      fmt::format("If all pods are placed again, {} uses {} of {}{}", other.name,
+                  other.median(used), counted(measurer.scene().node_count(), "node"), harm);
   if (configuration == 0) return out.tell({outcome + "."});
   const std::string sentence =
       fmt::format("{}; {} uses {}{}.", outcome, first.name, first.median(used),

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "report/deprecated_members.hpp"
 
+#include <fmt/format.h>
+
 #include <cstddef>
 #include <string>
 #include <utility>
@@ -60,11 +62,10 @@ Json candidates_json(const SnapshotCluster& cluster, const FitRanking& ranking) 
   for (std::size_t i = 0; i < all.size(); ++i) {
     const NodeExplanation& node = all[i].fit.node;
     if (node.score != all[first].fit.node.score) first = i;
-    Json json;
-    json["node"] = cluster.node(all[i].node).name;
-    json["rank"] = first + 1;
-    json["tied"] = first + 1 < all.size() && all[first + 1].fit.node.score == node.score;
-    json["score"] = node.score;
+    Json json = {{"node", cluster.node(all[i].node).name},
+                 {"rank", first + 1},
+                 {"tied", first + 1 < all.size() && all[first + 1].fit.node.score == node.score},
+                 {"score", node.score}};
     if (cluster.node(all[i].node).unschedulable) json["unschedulable"] = true;
     json["weightedSum"] = node.mean.weighted_sum;
     json["weightSum"] = node.mean.weight_sum;
@@ -77,16 +78,15 @@ Json candidates_json(const SnapshotCluster& cluster, const FitRanking& ranking) 
 Json filtered_json(const SnapshotCluster& cluster, const FitRanking& ranking) {
   Json list = Json::array();
   for (const FitRanking::Filtered& filtered : ranking.filtered) {
-    Json json;
-    json["node"] = cluster.node(filtered.node).name;
+    Json json = {{"node", cluster.node(filtered.node).name}};
     for (const auto& [name, requested, used, allocatable] : filtered.shortages) {
-      Json& reason = json["reasons"].emplace_back();
-      reason["reason"] = name == "pods" ? "Too many pods" : "Insufficient " + name;
-      reason["resource"] = name;
-      reason["requested"] = amount_json(name, requested);
-      reason["used"] = amount_json(name, used);
-      reason["capacity"] = amount_json(name, allocatable);
-      reason["unresolvable"] = name != "pods" && requested > allocatable;
+      json["reasons"].push_back(
+          {{"reason", name == "pods" ? "Too many pods" : "Insufficient " + name},
+           {"resource", name},
+           {"requested", amount_json(name, requested)},
+           {"used", amount_json(name, used)},
+           {"capacity", amount_json(name, allocatable)},
+           {"unresolvable", name != "pods" && requested > allocatable}});
     }
     list.push_back(std::move(json));
   }
@@ -117,29 +117,29 @@ std::string changed_use_text(const Counterfactual& change, const std::string& no
 Json counterfactual_json(const SnapshotCluster& cluster, const Pod& pod,
                          const Counterfactual& change) {
   const std::string& name = change.resource;
+  const auto amount = [&](std::int64_t value) { return amount_json(name, value); };
   Json json;
   std::string text;
   switch (change.kind) {
     case Counterfactual::Kind::kWeight:
       json = {{"kind", "Weight"}, {"resource", name}, {"from", change.from}, {"to", change.to}};
-      text = "weight of " + name + " " + std::to_string(change.to) + " instead of " +
-             std::to_string(change.from);
+      text = fmt::format("weight of {} {} instead of {}", name, change.to, change.from);
       break;
     case Counterfactual::Kind::kRequest:
       json = {{"kind", "Request"},
               {"resource", name},
               {"requester", change.requester == Requester::kPod ? "Pod" : "Containers"},
-              {"from", amount_json(name, change.from)},
-              {"counted", amount_json(name, change.stated.counted)},
-              {"to", amount_json(name, change.to)}};
+              {"from", amount(change.from)},
+              {"counted", amount(change.stated.counted)},
+              {"to", amount(change.to)}};
       text = changed_request_text(change, pod);
       break;
     case Counterfactual::Kind::kNodeUse:
       json = {{"kind", "NodeUse"},
               {"resource", name},
               {"node", cluster.node(change.node).name},
-              {"from", amount_json(name, change.from)},
-              {"to", amount_json(name, change.to)}};
+              {"from", amount(change.from)},
+              {"to", amount(change.to)}};
       text = changed_use_text(change, cluster.node(change.node).name);
       break;
     case Counterfactual::Kind::kStrategy:
@@ -150,7 +150,7 @@ Json counterfactual_json(const SnapshotCluster& cluster, const Pod& pod,
   }
   json["runnerUpScore"] = change.runner_up_score;
   json["ties"] = change.ties;
-  json["winnerScore"] = change.winner_score ? Json(*change.winner_score) : Json();
+  json["winnerScore"] = or_null(change.winner_score);
   json["text"] = text;
   return json;
 }
@@ -183,18 +183,16 @@ std::vector<std::string> why_sentences(const SnapshotCluster& cluster, const Fit
 void add_deprecated_members(const SnapshotCluster& cluster, const Placement& placement,
                             const FitRanking& ranking, Json& explanation) {
   const auto name = [&](std::size_t i) { return cluster.node(ranking.candidates[i].node).name; };
-  std::vector<std::string> winners(ranking.winners);
-  for (std::size_t i = 0; i < winners.size(); ++i) winners[i] = name(i);
+  const std::vector<std::string> winners = mapped(indexes(ranking.winners), name);
   explanation["filtered"] = filtered_json(cluster, ranking);
   explanation["candidates"] = candidates_json(cluster, ranking);
   explanation["winners"] = winners;
-  explanation["runnerUp"] = ranking.runner_up ? Json(name(*ranking.runner_up)) : Json();
+  explanation["runnerUp"] = or_null(ranking.runner_up, name);
   explanation["why"] = why_sentences(cluster, ranking, winners);
-  explanation["counterfactuals"] = Json::array();
-  for (const Counterfactual& change : ranking.counterfactuals) {
-    explanation["counterfactuals"].push_back(
-        counterfactual_json(cluster, placement.pod->pod, change));
-  }
+  explanation["counterfactuals"] =
+      json_list(ranking.counterfactuals, [&](const Counterfactual& change) {
+        return counterfactual_json(cluster, placement.pod->pod, change);
+      });
   explanation["notes"] = ranking.notes;
   explanation["scope"] = Json::array(
       {"Requests count, real load does not.",

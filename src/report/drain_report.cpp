@@ -11,7 +11,6 @@
 
 #include "base/names.hpp"
 #include "cluster/predicates.hpp"
-#include "cluster/protection.hpp"
 #include "cluster/snapshot_cluster.hpp"
 #include "report/cluster_report.hpp"
 #include "report/explain_words.hpp"
@@ -127,12 +126,9 @@ std::string holds_text(const std::vector<Hold>& holds, bool is_brief = false) {
 }
 
 std::string places_text(const Scene& scene, const DrainedNode& drained, const NodeNames& names) {
-  std::vector<schedule::NodeId> nodes(drained.moved.size());
-  std::ranges::transform(drained.moved, nodes.begin(), &MovedPod::to);
-  std::string text = nodes_text(scene, nodes, names);
+  const std::string text = nodes_text(scene, mapped(drained.moved, &MovedPod::to), names);
   if (drained.deleted.empty()) return text;
-  return fmt::format("{}{}deleted for good ({})", text, text.empty() ? "" : ", ",
-                     drained.deleted.size());
+  return joined({text, fmt::format("deleted for good ({})", drained.deleted.size())}, ", ");
 }
 
 // A control-plane node is drained for maintenance, and stays on the bill.
@@ -143,13 +139,6 @@ Money monthly_saving(const Scene& scene, const DrainPlan& plan, const Prices& pr
     if (one.holds.empty() && !is_control_plane(node)) price += prices.of(node).value_or(0);
   }
   return saturated(price * kHoursAMonth);
-}
-
-std::vector<std::string> hopeless_pods(const DrainPlan& plan) {
-  std::vector<std::string> titles;
-  titles.reserve(plan.hopeless.size());
-  for (const SnapshotPod* pod : plan.hopeless) titles.push_back(pod_title(*pod));
-  return titles;
 }
 
 std::string held_pod(const Hold& hold) { return hold.pod != nullptr ? pod_title(*hold.pod) : ""; }
@@ -212,9 +201,12 @@ void add_hold_causes(const Scene& scene, const DrainPlan& plan, const DrainListi
                      Answer& out) {
   HoldCauses causes(scene.snapshot(), listing.rules);
   std::set<std::string> seen;
-  for (const DrainedNode& one : plan.nodes) {
+  for (const DrainedNode& one : concatenated(plan.nodes, listing.behind_rules)) {
     for (const Hold& hold : one.holds) {
       const bool is_budget = hold.reason == HoldReason::kDisruptionBudget;
+      if (hold.reason == HoldReason::kNoController && listing.has_named_nodes) {
+        out.fixes.push_back({"Start pods without a controller elsewhere. --force deletes them."});
+      }
       const CauseWords words = causes.of(hold);
       const std::string about = hold.pod != nullptr ? held_pod(hold) : scene.node(one.node).name;
       const std::string& scope = is_budget ? hold.pod->namespace_name : about;
@@ -256,10 +248,8 @@ double remaining_percent(const DrainPlan& plan, std::size_t resource) {
 
 Answer drain_document(const Scene& scene, const DrainPlan& plan, const DrainListing& listing) {
   Json document = make_document("Drain");
-  document["warnings"] = drain_warnings(scene, plan, listing).all();
-  for (const std::string& each : caveat_sentences(listing.caveats)) {
-    document["warnings"].push_back(each);
-  }
+  document["warnings"] =
+      concatenated(drain_warnings(scene, plan, listing).all(), caveat_sentences(listing.caveats));
   document["semantics"] = semantics_name(listing.semantics);
   document["notConsidered"] = Json::array();
   if (!listing.prices.empty()) {
@@ -269,20 +259,15 @@ Answer drain_document(const Scene& scene, const DrainPlan& plan, const DrainList
   document["replays"] = plan.replays;
   document["requested"] = {{"cpu", remaining_percent(plan, 0)},
                            {"memory", remaining_percent(plan, 1)}};
-  document["pendingAnyway"] = hopeless_pods(plan);
+  document["pendingAnyway"] = pod_titles(plan.hopeless);
   document["nodes"] = Json::array();
   HoldCauses causes(scene.snapshot(), listing.rules);
   for (const DrainedNode& one : plan.nodes) {
-    Json item;
-    item["name"] = scene.node(one.node).name;
-    item["drained"] = one.holds.empty();
-    item["pods"] = Json::array();
-    for (const MovedPod& moved : one.moved) {
-      item["pods"].push_back(
-          Json{{"pod", pod_title(*moved.pod)}, {"node", scene.node(moved.to).name}});
-    }
-    item["deleted"] = Json::array();
-    for (const SnapshotPod* pod : one.deleted) item["deleted"].push_back(pod_title(*pod));
+    Json item = {{"name", scene.node(one.node).name}, {"drained", one.holds.empty()}};
+    item["pods"] = json_list(one.moved, [&](const MovedPod& moved) -> Json {
+      return {{"pod", pod_title(*moved.pod)}, {"node", scene.node(moved.to).name}};
+    });
+    item["deleted"] = pod_titles(one.deleted);
     item["holds"] = holds_json(one.holds, causes);
     item["warnings"] = holds_json(one.warnings, causes);
     document["nodes"].push_back(std::move(item));
@@ -332,8 +317,7 @@ Statement drain_verdict(const Scene& scene, const DrainPlan& plan, const Prices&
   const auto& nodes = plan.nodes;
   const auto drained = drained_count(plan);
   Statement verdict{fmt::format("{} of {} could be drained{}.", drained,
-                                counted(static_cast<std::int64_t>(nodes.size()), "node"),
-                                drained > 1 ? " together" : "")};
+                                counted(nodes.size(), "node"), drained > 1 ? " together" : "")};
   if (drained == 0) return verdict;
   const Money saved = monthly_saving(scene, plan, prices);
   if (saved > 0) verdict.add("It saves " + money_text(saved, prices.currency) + " a month.");
@@ -382,7 +366,7 @@ void add_page_parts(const Scene& scene, const DrainPlan& plan, const DrainListin
                     Answer& out) {
   PageParts& page = out.page;
   page.title = "Which nodes can be drained?";
-  page.facts = "A cluster of " + counted(static_cast<std::int64_t>(scene.node_count()), "node");
+  page.facts = "A cluster of " + counted(scene.node_count(), "node");
   const auto drained = drained_count(plan);
   page.key_figures = {{"nodes",
                        {{std::to_string(drained), "can be drained"},
@@ -457,9 +441,10 @@ Answer drain_tables(const Scene& scene, const DrainPlan& plan, const DrainListin
   }
   add_hold_causes(scene, plan, listing, out);
   if (!plan.hopeless.empty()) {
-    out.remarks.push_back(fmt::format(
-        "No node is kept for {} that would not start even if all batch pods ended: {}.",
-        counted(std::ssize(plan.hopeless), "Pending pod"), listed_names(hopeless_pods(plan), 3)));
+    out.remarks.push_back(
+        fmt::format("No node is kept for {} that would not start even if all batch pods ended: {}.",
+                    counted(std::ssize(plan.hopeless), "Pending pod"),
+                    listed_names(pod_titles(plan.hopeless), 3)));
   }
   if (is_page) add_page_parts(scene, plan, listing, out);
   return out;
@@ -467,11 +452,7 @@ Answer drain_tables(const Scene& scene, const DrainPlan& plan, const DrainListin
 
 }  // namespace
 
-std::vector<std::string> DrainWarnings::all() const {
-  std::vector<std::string> texts = doubts;
-  texts.insert(texts.end(), effects.begin(), effects.end());
-  return texts;
-}
+std::vector<std::string> DrainWarnings::all() const { return concatenated(doubts, effects); }
 
 DrainWarnings drain_warnings(const Scene& scene, const DrainPlan& plan,
                              const DrainListing& listing) {
@@ -508,9 +489,7 @@ DrainWarnings drain_warnings(const Scene& scene, const DrainPlan& plan,
     warnings.effects.push_back("the nodes without a taint or cordon would be at " +
                                plan.untainted.above(limit));
   }
-  if (drains) {
-    add_list(warnings.doubts, "Pending, and may need a drained node: ", found.unjudged);
-  }
+  if (drains) add_list(warnings.doubts, "Pending, and may need a drained node: ", found.unjudged);
 
   return warnings;
 }

@@ -14,7 +14,6 @@
 #include "api/pod_request.hpp"
 #include "base/names.hpp"
 #include "base/text.hpp"
-#include "explain/causes.hpp"
 #include "explain/status_message.hpp"
 #include "report/cause_words.hpp"
 #include "report/cluster_report.hpp"
@@ -63,14 +62,14 @@ class TextAnswer {
       remark(std::exchange(out_.verdict.rest, ""));
     why(claim_text(cluster_, answer_.placement));
     if (answer_.oversize) why(oversize_text(*answer_.oversize));
-    why(fmt::format("{}", fmt::join(offer_sentences(answer_), " ")));
+    why(joined(offer_sentences(answer_)));
     why(workload_cause_text(cluster_, answer_));
     list_obstacles();
     why(room_text(answer_));
     for (const std::string& note : missing_key_texts(answer_)) why(note);
     why(replica_limit_text(cluster_, answer_));
     (answer_.surprises.empty() ? out_.why : out_.remarks)
-        .push_back(fmt::format("{}", fmt::join(lead_sentences(cluster_, answer_), " ")));
+        .push_back(joined(lead_sentences(cluster_, answer_)));
     if (answer_.holders && !answer_.holders->pods.empty())
       remark(holders_text(cluster_, *answer_.holders, style_.format));
     out_.details.push_back(common_cause_text(answer_));
@@ -212,8 +211,7 @@ class TextAnswer {
     if ((!wide() && groups_ == 0) || !answer_.placement.placed()) return;
     std::vector<std::size_t> ranks = {0};
     if (answer_.rival) ranks.push_back(*answer_.rival);
-    std::vector<std::string> names;
-    for (const std::size_t rank : ranks) names.push_back(shortened(ranked(rank)));
+    const auto names = mapped(ranks, [&](std::size_t rank) { return shortened(ranked(rank)); });
     name_rule();
     if (groups_ > 0) {
       add_fit_groups();
@@ -248,24 +246,17 @@ class TextAnswer {
 
   // Names the pods for which scoring counts more than `kubectl describe` shows.
   void name_defaulted(schedule::NodeId node, const FitArithmetic& fit) {
-    const auto counts = [&fit](std::string_view resource) {
-      for (std::size_t i = 0; i < fit.node.resources.size(); ++i) {
-        if (fit.node.resources[i].spec->name == resource && fit.defaults(i) > 0) return true;
+    const auto part = [&fit](std::string_view resource, std::int64_t amount) {
+      for (std::size_t i = 0; i < fit.node.resources.size() && amount > 0; ++i) {
+        if (fit.node.resources[i].spec->name != resource || fit.defaults(i) <= 0) continue;
+        return fmt::format("{} {}", resource, quantity_text(resource, amount));
       }
-      return false;
+      return std::string();
     };
-    const bool cpu = counts(kCpu);
-    const bool memory = counts(kMemory);
     std::vector<std::string> names;
     for (const DefaultedPod& defaulted : defaulted_pods(cluster_, answer_.placement, node)) {
-      std::string amounts;
-      if (cpu && defaulted.milli_cpu > 0) {
-        amounts = "cpu " + quantity_text(kCpu, defaulted.milli_cpu);
-      }
-      if (memory && defaulted.memory > 0) {
-        amounts += (amounts.empty() ? "" : ", ") + std::string("memory ") +
-                   quantity_text(kMemory, defaulted.memory);
-      }
+      const std::string amounts =
+          joined({part(kCpu, defaulted.milli_cpu), part(kMemory, defaulted.memory)}, ", ");
       if (!amounts.empty()) names.push_back(pod_title(*defaulted.pod) + " (" + amounts + ")");
     }
     if (!names.empty()) say("Defaults count for " + listed_names(names) + ".");
@@ -363,7 +354,7 @@ class TextAnswer {
     if (answer_.refused_rival && !answer_.rival) {
       const TriedWays& ways = answer_.to_rival;
       if (is_covered(*answer_.refused_rival)) return;
-      return fixes.push_back({fmt::format("{}", fmt::join(ways.sentences, " ")), ways.is_untried});
+      return fixes.push_back({joined(ways.sentences), ways.is_untried});
     }
     for (const Fix& fix : answer_.hidden.fixes) {
       if (std::ranges::any_of(fix.nodes, is_covered)) continue;
@@ -375,11 +366,11 @@ class TextAnswer {
 
   // Says how much the other plugins can outvote NodeResourcesFit.
   void say_influence(const FitInfluence& influence) {
-    std::string text = "NodeResourcesFit alone would take " + ranked(influence.favourite) +
-                       (influence.outvoted ? "" : ", too") + ". Its scores differ by up to " +
-                       counted(influence.own_spread, "point") +
-                       " here, those of the other plugins by " +
-                       std::to_string(influence.other_spread) + ".";
+    std::string text = fmt::format(
+        "NodeResourcesFit alone would take {}{}. Its scores differ by up to {} here, those of the "
+        "other plugins by {}.",
+        ranked(influence.favourite), influence.outvoted ? "" : ", too",
+        counted(influence.own_spread, "point"), influence.other_spread);
     if (influence.deciding > influence.weight && influence.deciding <= kSensibleWeight) {
       text += " It would decide with a weight of " + std::to_string(influence.deciding) +
               " instead of " + std::to_string(influence.weight) + ".";
@@ -415,20 +406,9 @@ class TextAnswer {
 
 // NodeResourcesFit's arithmetic: a row per node and resource, amounts as plain integers.
 Table explain_csv(const SnapshotCluster& cluster, const PodAnswer& answer) {
-  Table table({{"NODE"},
-               {"RANK"},
-               {"SCORE"},
-               {"RESOURCE"},
-               {"USED"},
-               {"DEFAULTS"},
-               {"POD"},
-               {"SUM"},
-               {"ALLOCATABLE"},
-               {"UTILIZATION"},
-               {"RESOURCE_SCORE"},
-               {"WEIGHT"},
-               {"TERM"},
-               {"LEFT_OUT"}});
+  Table table(plain_columns({"NODE", "RANK", "SCORE", "RESOURCE", "USED", "DEFAULTS", "POD", "SUM",
+                             "ALLOCATABLE", "UTILIZATION", "RESOURCE_SCORE", "WEIGHT", "TERM",
+                             "LEFT_OUT"}));
   const Placement& placement = answer.placement;
   const std::vector<Standing> all = standings(placement);
   for (std::size_t rank = 0; rank < all.size() && !answer.fit.empty(); ++rank) {
@@ -464,13 +444,22 @@ Table explain_csv(const SnapshotCluster& cluster, const PodAnswer& answer) {
 Json outvoted_json(const SnapshotCluster& cluster, const PodAnswer& answer) {
   if (!answer.influence || !answer.influence->outvoted) return {};
   const FitInfluence& influence = *answer.influence;
-  Json json;
-  json["node"] = cluster.node(answer.placement.node(influence.favourite)).name;
-  json["weight"] = influence.weight;
-  json["decidingWeight"] = influence.deciding;
-  json["spread"] = influence.own_spread;
-  json["spreadOfOthers"] = influence.other_spread;
-  return json;
+  return {{"node", cluster.node(answer.placement.node(influence.favourite)).name},
+          {"weight", influence.weight},
+          {"decidingWeight", influence.deciding},
+          {"spread", influence.own_spread},
+          {"spreadOfOthers", influence.other_spread}};
+}
+
+std::string helpful_change(const PodAnswer& answer, const RefusedNodes& group) {
+  const Obstacle& example = group.example;
+  for (const Fix& fix : answer.hidden.fixes) {
+    if (std::ranges::count(fix.changes, example.change) > 0 ||
+        (!example.shortages.empty() && std::ranges::count(fix.nodes, group.nodes.front()) > 0)) {
+      return fix.tried.left_of(example.change);
+    }
+  }
+  return answer.placement.placed() ? example.change : "";
 }
 
 // The members are absent where they have nothing to say.
@@ -478,41 +467,34 @@ void add_causes(const SnapshotCluster& cluster, const PodAnswer& answer, Json& d
   const SnapshotPod& pod = *answer.placement.pod;
   if (answer.creation) document["notCreated"] = creation_json(*answer.creation);
   if (pod.gated) document["schedulingGates"] = pod.gates;
-  for (const std::string& each : lead_sentences(cluster, answer)) document["lead"].push_back(each);
-  if (const std::string text = outvoting_text(answer); !text.empty()) {
-    document["lead"].push_back(text);
-  }
-  for (const std::string& each : offer_sentences(answer)) document["notes"].push_back(each);
-  for (const std::string& note : missing_key_texts(answer)) document["notes"].push_back(note);
-  const auto add = [&](const Obstacle& obstacle, schedule::NodeId node) {
+  const auto set = [&](const char* member, const auto& value) {
+    if (!value.empty()) document[member] = value;
+  };
+  auto lead = concatenated(lead_sentences(cluster, answer), {outvoting_text(answer)});
+  std::erase(lead, "");
+  set("lead", lead);
+  set("notes", concatenated(offer_sentences(answer), missing_key_texts(answer)));
+  const auto add = [&](const Obstacle& obstacle, schedule::NodeId node, const std::string& change) {
     const std::string detail = obstacle_text(obstacle, OutputFormat::kWide);
     document["causes"].push_back(
         {{"node", cluster.node(node).name},
          {"plugin", schedule::plugin_name(obstacle.refusal.plugin)},
          {"message", detail.empty() ? reasons_text(obstacle.refusal) : detail},
-         {"change", text_or_null(obstacle.change)}});
+         {"change", text_or_null(change)}});
   };
-  for (const Obstacle& obstacle : answer.obstacles) add(obstacle, *answer.refused_rival);
+  for (const Obstacle& each : answer.obstacles) {
+    add(each, *answer.refused_rival, answer.to_rival.left_of(each.change));
+  }
   for (const RefusedNodes& group : answer.refused) {
     if (group.nodes.front() == answer.refused_rival) continue;
-    add(group.example, group.nodes.front());
-    const bool helps = std::ranges::any_of(answer.hidden.fixes, [&](const Fix& fix) {
-      return std::ranges::count(fix.changes, group.example.change) > 0 ||
-             (!group.example.shortages.empty() &&
-              std::ranges::count(fix.nodes, group.nodes.front()) > 0);
-    });
-    if (!helps && !answer.placement.placed()) document["causes"].back()["change"] = nullptr;
+    add(group.example, group.nodes.front(), helpful_change(answer, group));
   }
-  if (const std::string cause = common_cause_text(answer); !cause.empty()) {
-    document["commonCause"] = cause;
-  }
-  if (const std::string own = workload_cause_text(cluster, answer); !own.empty()) {
-    document["workloadCause"] = own;
-  }
-  if (const std::string room = room_text(answer); !room.empty()) document["freeRoom"] = room;
+  set("commonCause", common_cause_text(answer));
+  set("workloadCause", workload_cause_text(cluster, answer));
+  set("freeRoom", room_text(answer));
   if (answer.idle) {
     const SnapshotPod* const own = answer.idle->pod;
-    document["idleScheduler"] = {{"pod", own != nullptr ? Json(pod_title(*own)) : Json()},
+    document["idleScheduler"] = {{"pod", or_null(own, pod_title)},
                                  {"ready", own != nullptr ? Json(answer.idle->is_ready) : Json()},
                                  {"message", scheduler_text(answer)}};
   }
@@ -520,18 +502,14 @@ void add_causes(const SnapshotCluster& cluster, const PodAnswer& answer, Json& d
 }
 
 Json holders_json(const SnapshotCluster& cluster, const Holders& holders) {
-  Json json;
-  json["node"] = cluster.node(holders.node).name;
-  json["resource"] = holders.resource;
-  json["allocatable"] = amount_json(holders.resource, holders.allocatable);
-  json["pods"] = Json::array();
-  for (const Holder& holder : holders.pods) {
-    Json pod;
-    pod["namespace"] = holder.pod->namespace_name;
-    pod["name"] = holder.pod->name;
-    pod["requests"] = amount_json(holders.resource, holder.amount);
-    json["pods"].push_back(std::move(pod));
-  }
+  Json json = {{"node", cluster.node(holders.node).name},
+               {"resource", holders.resource},
+               {"allocatable", amount_json(holders.resource, holders.allocatable)}};
+  json["pods"] = json_list(holders.pods, [&](const Holder& holder) -> Json {
+    return {{"namespace", holder.pod->namespace_name},
+            {"name", holder.pod->name},
+            {"requests", amount_json(holders.resource, holder.amount)}};
+  });
   return json;
 }
 
@@ -550,21 +528,15 @@ Json explain_document(const SnapshotCluster& cluster, const PodAnswer& answer,
   if (answer.unserved) message = "no profile for schedulerName " + placement.pod->scheduler_name;
   if (answer.creation) message = answer.creation->message;
   document["message"] = text_or_null(message);
-  const std::string_view status = schedule_message(*placement.pod);
-  document["statusMessage"] = text_or_null(status);
+  document["statusMessage"] = text_or_null(schedule_message(*placement.pod));
   document["nodes"] = Json::array();
   const std::vector<Standing> all = standings(placement);
   for (std::size_t rank = 0; rank < all.size(); ++rank) {
-    Json node = fitting_json(cluster, placement, rank);
-    node["rank"] = all[rank].place;
-    node["tied"] = all[rank].tied;
+    Json node = fitting_json(cluster, placement, rank, all[rank]);
     if (!answer.fit.empty()) add_replica_members(answer.fit[placement.ranking[rank]], node);
     document["nodes"].push_back(std::move(node));
   }
-  for (const schedule::RefusedNode& refused : placement.account.refused) {
-    document["nodes"].push_back(
-        refused_json(cluster, refused.node, placement.account.refusals[refused.refusal]));
-  }
+  add_refused_nodes(cluster, placement, document["nodes"]);
   document["nodeResourcesFitPrefers"] = outvoted_json(cluster, answer);
   document["holders"] = answer.holders ? holders_json(cluster, *answer.holders) : Json();
   document["preemption"] = Json();

@@ -28,21 +28,14 @@ const std::string& node_name(const SnapshotCluster& cluster, schedule::NodeId no
 // How many resources of a refusal are named.
 constexpr std::size_t kResourcesShown = 4;
 
-std::string and_more(std::size_t count) {
-  return count == 0 ? "" : " and " + std::to_string(count) + " more";
-}
-
 std::int64_t free_amount(const schedule::Shortage& shortage) {
   return std::max<std::int64_t>(0, shortage.allocatable - shortage.used);
 }
 
 // The reasons of all plugins that refuse a node.
 std::string obstacles_text(const std::vector<Obstacle>& obstacles) {
-  std::string text;
-  for (const Obstacle& obstacle : obstacles) {
-    text += (text.empty() ? "" : ", ") + short_reasons_text(obstacle.refusal);
-  }
-  return text;
+  const auto reasons = [](const Obstacle& each) { return short_reasons_text(each.refusal); };
+  return joined(mapped(obstacles, reasons), ", ");
 }
 
 std::string taint_text(const schedule::Taint& taint) {
@@ -104,27 +97,20 @@ std::string competitors_sentence(const PodAnswer& answer) {
 std::string preemption_text(const SnapshotCluster& cluster, const PodAnswer& answer) {
   if (!answer.victims) return "";
   constexpr std::size_t kPodsShown = 2;
-  const std::vector<schedule::PodId>& pods = answer.victims->pods;
-  std::vector<std::string> names;
-  for (std::size_t i = 0; i < std::min(kPodsShown, pods.size()); ++i) {
-    names.push_back(pod_title(cluster.pod(pods[i])));
-  }
+  const auto names =
+      mapped(answer.victims->pods, [&](auto pod) { return pod_title(cluster.pod(pod)); });
   const bool is_sure = cluster.snapshot().present.disruption_budgets || !answer.other_victims;
-  std::string text = std::string("To make room it ") + (is_sure ? "would" : "may") + " preempt " +
-                     listed_names(names);
-  if (pods.size() > kPodsShown) text += and_more(pods.size() - kPodsShown);
-  text += " on " + node_name(cluster, answer.victims->node);
-  return text +
-         (is_sure ? "." : "; PodDisruptionBudgets, which are not in the input, can change that.");
+  return fmt::format(
+      "To make room it {} preempt {} on {}{}.", is_sure ? "would" : "may",
+      listed_names(names, kPodsShown), node_name(cluster, answer.victims->node),
+      is_sure ? "" : "; PodDisruptionBudgets, which are not in the input, can change that");
 }
 
 // For which pods the pod waits, and where: what follows its name.
 std::string departure_text(const SnapshotCluster& cluster, const PodAnswer& answer) {
   const Departure& departure = *answer.departure;
-  std::vector<std::string> names;
-  for (const SnapshotPod* pod : departure.pods) names.push_back(pod_title(*pod));
   const std::string& node = node_name(cluster, departure.node);
-  return " waits for " + listed_names(names) + " to end on " + node +
+  return " waits for " + listed_names(pod_titles(departure.pods)) + " to end on " + node +
          (answer.placement.asked.nominated_node_name == node ? ", its nominated node." : ".");
 }
 
@@ -191,12 +177,8 @@ std::string pods_text(const PodChoice& pods) {
 }
 
 std::string shape_text(const std::vector<UtilizationShapePoint>& shape) {
-  std::string text;
-  for (const UtilizationShapePoint& point : shape) {
-    if (!text.empty()) text += ", ";
-    text += std::to_string(point.utilization) + ":" + std::to_string(point.score);
-  }
-  return text;
+  const auto point = [](auto each) { return fmt::format("{}:{}", each.utilization, each.score); };
+  return joined(mapped(shape, point), ", ");
 }
 
 std::string_view unconsidered_reason(const PodAnswer& answer) {
@@ -296,20 +278,12 @@ Statement headline(const SnapshotCluster& cluster, const PodAnswer& answer,
 }
 
 std::string failure_message(const SnapshotCluster& cluster, const Placement& placement) {
-  if (is_static(*placement.pod)) return "";
-  switch (placement.decision.outcome) {
-    case schedule::Outcome::kScheduled:
-      return "";
-    case schedule::Outcome::kError: {
-      const schedule::Account& account = placement.account;
-      const schedule::Refusal& refusal =
-          account.refused_pod ? *account.refused_pod : account.refusals.back();
-      return "running " + std::string(schedule::plugin_name(refusal.plugin)) +
-             " fails: " + reasons_text(refusal) + ".";
-    }
-    case schedule::Outcome::kNoNodes:
-    case schedule::Outcome::kUnschedulable:
-      break;
+  const schedule::Outcome outcome = placement.decision.outcome;
+  if (is_static(*placement.pod) || outcome == schedule::Outcome::kScheduled) return "";
+  if (const schedule::Account& account = placement.account; outcome == schedule::Outcome::kError) {
+    const auto& refusal = account.refused_pod ? *account.refused_pod : account.refusals.back();
+    return fmt::format("running {} fails: {}.", schedule::plugin_name(refusal.plugin),
+                       reasons_text(refusal));
   }
   return schedule::failure_text(placement.account, cluster.scheduled().node_count());
 }
@@ -388,7 +362,8 @@ std::string obstacle_text(const Obstacle& obstacle, OutputFormat format) {
       text += amount(free_amount(shortage)) + " of " + amount(shortage.allocatable) + " free";
     }
   }
-  text += and_more(obstacle.shortages.size() - shown);
+  if (const std::size_t more = obstacle.shortages.size() - shown)
+    text += fmt::format(" and {} more", more);
   if (obstacle.taint) text = taint_text(*obstacle.taint);
   if (obstacle.selector) {
     text = "wants " + obstacle.selector->key + "=" + obstacle.selector->value + ", " +

@@ -43,28 +43,22 @@ std::string curve_text(const ResourceSpec& spec) {
 std::string division_text(const NodeExplanation& node, Rounding rounding) {
   const WeightedMean& mean = node.mean;
   if (mean.weight_sum == 0) return "No resource counts: the score is 0.";
-  std::string terms;
-  std::string weights;
-  std::size_t counted = 0;
+  std::vector<std::string> terms;
+  std::vector<std::int64_t> weights;
   for (const ResourceExplanation& resource : node.resources) {
     if (!resource.counted()) continue;
-    const std::string weight = std::to_string(resource.spec->weight);
-    terms += (counted > 0 ? " + " : "") + std::to_string(resource.result.score) + " x " + weight;
-    weights += (counted > 0 ? " + " : "") + weight;
-    ++counted;
+    terms.push_back(fmt::format("{} x {}", resource.result.score, resource.spec->weight));
+    weights.push_back(resource.spec->weight);
   }
-  const std::string sums =
-      std::to_string(mean.weighted_sum) + " / " + std::to_string(mean.weight_sum) + " = ";
-  std::string text = counted == 1 ? terms + " / " + weights + " = "
-                                  : "(" + terms + ") / (" + weights + ") = " + sums;
+  const std::string text = fmt::format(
+      fmt::runtime(terms.size() == 1 ? "{} / {}" : "({}) / ({}) = {} / {}"),
+      fmt::join(terms, " + "), fmt::join(weights, " + "), mean.weighted_sum, mean.weight_sum);
   const std::int64_t rest = mean.weighted_sum % mean.weight_sum;
-  if (rest == 0) return text + std::to_string(mean.value(rounding));
-  const std::int64_t hundredths = rest * 100 / mean.weight_sum;
-  text += std::to_string(mean.weighted_sum / mean.weight_sum) + "." + (hundredths < 10 ? "0" : "") +
-          std::to_string(hundredths);
-  if (rest * 100 % mean.weight_sum != 0) text += "...";
-  return text + (rounding == Rounding::kTruncate ? ", truncated: " : ", rounded: ") +
-         std::to_string(mean.value(rounding));
+  if (rest == 0) return fmt::format("{} = {}", text, mean.value(rounding));
+  return fmt::format("{} = {}.{:02}{}, {}: {}", text, mean.weighted_sum / mean.weight_sum,
+                     rest * 100 / mean.weight_sum, rest * 100 % mean.weight_sum != 0 ? "..." : "",
+                     rounding == Rounding::kTruncate ? "truncated" : "rounded",
+                     mean.value(rounding));
 }
 
 // A remark if something is unusual about a resource, or "". `requested` is what pods on the node
@@ -142,17 +136,14 @@ void add_fit_table(const FitArithmetic& arithmetic, Rounding rounding, OutputFor
 }
 
 std::string balance_text(const BalanceArithmetic& arithmetic) {
-  std::string text;
-  for (const BalanceArithmetic::Share& share : arithmetic.shares) {
-    text += (text.empty() ? "" : ", ") + share.resource + " " + std::to_string(share.without_pod) +
-            "% to " + std::to_string(share.with_pod) + "%";
-  }
-  const std::string with_pod = std::to_string(arithmetic.with_pod);
-  if (!arithmetic.by_change) return text + ": " + with_pod + " for how even that is.";
-  const std::string without_pod = std::to_string(arithmetic.without_pod);
-  return text + ": " + with_pod + " for how even that is, " + without_pod +
-         " without the pod; 50 + (50 + " + with_pod + " - " + without_pod +
-         ") / 2 = " + std::to_string(arithmetic.score);
+  const auto shares = mapped(arithmetic.shares, [](const BalanceArithmetic::Share& share) {
+    return fmt::format("{} {}% to {}%", share.resource, share.without_pod, share.with_pod);
+  });
+  const auto text =
+      fmt::format("{}: {} for how even that is", joined(shares, ", "), arithmetic.with_pod);
+  if (!arithmetic.by_change) return text + ".";
+  return fmt::format("{0}, {1} without the pod; 50 + (50 + {2} - {1}) / 2 = {3}", text,
+                     arithmetic.without_pod, arithmetic.with_pod, arithmetic.score);
 }
 
 namespace {
@@ -182,9 +173,7 @@ Table count_table(const Placement& placement, const std::vector<std::size_t>& ra
   columns.insert(columns.end(), {{"LEAST", true}, {"MOST", true}, {"SCORE"}});
   Table table(std::move(columns));
   for (const schedule::PluginScores& scores : placement.account.scores) {
-    const auto* const count =
-        std::find_if(std::begin(kCounts), std::end(kCounts),
-                     [&](const Count& each) { return each.plugin == scores.plugin; });
+    const auto* const count = std::ranges::find(kCounts, scores.plugin, &Count::plugin);
     if (count == std::end(kCounts)) continue;
     std::vector<Cell> row = {{std::string(schedule::plugin_name(scores.plugin))},
                              {std::string(count->what)}};
@@ -234,7 +223,7 @@ Chart curve_chart(const Curve& curve, bool ruled) {
     chart.marks.push_back(
         {dot.percent, static_cast<double>(dot.score), dot.nodes.size(), place_text(dot, curve)});
   }
-  chart.marked = counted(static_cast<std::int64_t>(nodes), "node");
+  chart.marked = counted(nodes, "node");
   if (curve.absent > 0) {
     chart.note = nodes > 0 ? std::to_string(curve.absent) + " have none of it" : "no node has it";
   }
@@ -255,11 +244,8 @@ Json curves_document(const std::vector<Curve>& curves, bool scored) {
     item["scores"] = curve.scores;
     item["nodes"] = Json::array();
     for (const CurveDot& dot : curve.dots) {
-      Json place;
-      place[pairs(curve) ? "freeAlone" : "utilization"] = dot.percent;
-      place["score"] = dot.score;
-      place["names"] = dot.nodes;
-      item["nodes"].push_back(std::move(place));
+      const char* const axis = pairs(curve) ? "freeAlone" : "utilization";
+      item["nodes"].push_back({{axis, dot.percent}, {"score", dot.score}, {"names", dot.nodes}});
     }
     item["nodesWithout"] = curve.absent;
     document["items"].push_back(std::move(item));
@@ -273,8 +259,7 @@ Answer curves_report(const std::vector<Curve>& curves, const schedule::Profile& 
                      const OutputStyle& style) {
   const bool scored = score_weight(profile, schedule::Plugin::kNodeResourcesFit).has_value();
   if (style.is_document()) return Answer{.document = curves_document(curves, scored)};
-  const bool ruled = std::any_of(curves.begin(), curves.end(),
-                                 [](const Curve& curve) { return curve.rule != nullptr; });
+  const bool ruled = std::ranges::any_of(curves, &Curve::rule);
   Figure figure;
   const auto has_nodes = [](const Curve& curve) { return !curve.dots.empty(); };
   const bool draws_all = curves.size() <= 3 || (!ruled && std::ranges::any_of(curves, has_nodes));

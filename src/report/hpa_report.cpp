@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <cmath>
-#include <cstdio>
 #include <optional>
 #include <set>
 #include <string>
@@ -197,15 +196,14 @@ Answer hpa_explanation_report(const std::vector<hpa::Explanation>& explanations,
     for (const auto& [resource, share] : each.foreign_usage)
       entry["foreignUsageShare"][resource] = share;
     if (const auto& failure = each.failure) {
-      entry["statusFailure"] = {
-          {"reason", failure->reason},
-          {"message", failure->message},
-          {"since", failure->since ? Json(time_text(*failure->since)) : Json()}};
+      entry["statusFailure"] = {{"reason", failure->reason},
+                                {"message", failure->message},
+                                {"since", or_null(failure->since, time_text)}};
     }
     add_hpa_diagnosis(each, entry);
     if (!each.keda) continue;
     entry["keda"] = {{"scaledObject", each.keda->scaled_object},
-                     {"active", each.keda->active ? Json(*each.keda->active) : Json()},
+                     {"active", or_null(each.keda->active)},
                      {"decides", each.keda->decides}};
     if (!each.keda->message.empty()) entry["keda"]["message"] = each.keda->message;
   }
@@ -231,53 +229,45 @@ std::string_view change_name(hpa::ReplicaChange change) {
 }
 
 Json totals_json(const ReplayTotals& totals) {
-  Json json;
-  json["syncs"] = totals.syncs;
-  json["failedSyncs"] = totals.failed_syncs;
-  json["spanSeconds"] = static_cast<double>(totals.span) / 1000;
-  json["leastReplicas"] = totals.least;
-  json["mostReplicas"] = totals.most;
-  json["replicaHours"] = totals.replica_hours;
-  json["scalings"] = totals.scalings;
-  json["reversals"] = totals.reversals;
-  json["limitedSeconds"] = static_cast<double>(totals.limited) / 1000;
-  json["aboveTargetSeconds"] = static_cast<double>(totals.above_target) / 1000;
-  json["unmetShare"] = totals.unmet_share ? Json(*totals.unmet_share) : Json();
-  return json;
+  return {{"syncs", totals.syncs},
+          {"failedSyncs", totals.failed_syncs},
+          {"spanSeconds", static_cast<double>(totals.span) / 1000},
+          {"leastReplicas", totals.least},
+          {"mostReplicas", totals.most},
+          {"replicaHours", totals.replica_hours},
+          {"scalings", totals.scalings},
+          {"reversals", totals.reversals},
+          {"limitedSeconds", static_cast<double>(totals.limited) / 1000},
+          {"aboveTargetSeconds", static_cast<double>(totals.above_target) / 1000},
+          {"unmetShare", or_null(totals.unmet_share)}};
 }
 
 Json replay_json(const NamedReplay& replay) {
-  Json json;
-  json["autoscaler"] = replay.autoscaler;
-  json["target"] = replay.target;
-  json["totals"] = totals_json(replay.result.totals);
-  json["metricFailures"] = Json::array();
-  for (const hpa::MetricFailure& each : replay.result.totals.failures) {
-    Json failure;
-    failure["metric"] = each.name;
-    failure["syncs"] = each.syncs;
-    failure["firstTime"] = time_text(each.first);
-    failure["error"] = each.error;
-    json["metricFailures"].push_back(std::move(failure));
-  }
+  Json json = {{"autoscaler", replay.autoscaler},
+               {"target", replay.target},
+               {"totals", totals_json(replay.result.totals)}};
+  json["metricFailures"] =
+      json_list(replay.result.totals.failures, [&](const hpa::MetricFailure& each) -> Json {
+        return {{"metric", each.name},
+                {"syncs", each.syncs},
+                {"firstTime", time_text(each.first)},
+                {"error", each.error}};
+      });
   json["scalings"] = Json::array();
   for (const hpa::Scaling& each : replay.result.scalings) {
-    Json scaling;
-    scaling["time"] = time_text(each.at);
-    scaling["from"] = each.from;
-    scaling["to"] = each.to;
-    scaling["cause"] = hpa::cause_name(each.cause);
+    Json scaling = {{"time", time_text(each.at)},
+                    {"from", each.from},
+                    {"to", each.to},
+                    {"cause", hpa::cause_name(each.cause)}};
     if (!each.metric.empty()) scaling["metric"] = each.metric;
     json["scalings"].push_back(std::move(scaling));
   }
-  json["replicaEvents"] = Json::array();
-  for (const hpa::ReplicaEvent& each : replay.result.replica_events) {
-    Json event;
-    event["time"] = time_text(each.at);
-    event["replica"] = each.replica;
-    event["change"] = change_name(each.change);
-    json["replicaEvents"].push_back(std::move(event));
-  }
+  json["replicaEvents"] =
+      json_list(replay.result.replica_events, [&](const hpa::ReplicaEvent& each) -> Json {
+        return {{"time", time_text(each.at)},
+                {"replica", each.replica},
+                {"change", change_name(each.change)}};
+      });
   return json;
 }
 
@@ -291,56 +281,33 @@ std::string share_text(std::optional<double> share, int decimals, bool csv) {
   return csv ? plain_number(*share) : decimal_text(100 * *share, decimals) + " %";
 }
 
-Table totals_csv(const std::vector<NamedReplay>& replays) {
+// CSV has plain numbers, and so two columns for the range of the replicas.
+Table totals_table(const std::vector<NamedReplay>& replays, bool csv) {
   Table table({{"AUTOSCALER"},
-               {"LEAST"},
-               {"MOST"},
-               {"REPLICA-HOURS"},
-               {"SCALINGS"},
-               {"REVERSALS"},
-               {"UNMET"},
-               {"ABOVE-TARGET"},
-               {"LIMITED"},
-               {"FAILED"},
-               {"SYNCS"}});
-  for (const NamedReplay& replay : replays) {
-    const ReplayTotals& totals = replay.result.totals;
-    table.add({{replay.autoscaler},
-               {std::to_string(totals.least)},
-               {std::to_string(totals.most)},
-               {plain_number(totals.replica_hours)},
-               {std::to_string(totals.scalings)},
-               {std::to_string(totals.reversals)},
-               {share_text(totals.unmet_share, 1, true)},
-               {plain_number(share_of_time(totals.above_target, totals))},
-               {plain_number(share_of_time(totals.limited, totals))},
-               {std::to_string(totals.failed_syncs)},
-               {std::to_string(totals.syncs)}});
-  }
-  return table;
-}
-
-Table totals_table(const std::vector<NamedReplay>& replays) {
-  Table table({{"AUTOSCALER"},
-               {"REPLICAS", true},
+               {csv ? "LEAST" : "REPLICAS", true},
+               {"MOST", true, false, true},
                {"REPLICA-HOURS", true},
                {"SCALINGS", true},
                {"REVERSALS", true},
                {"UNMET", true},
                {"ABOVE-TARGET", true, true},
                {"LIMITED", true, true},
-               {"FAILED", true}});
+               {"FAILED", true},
+               {"SYNCS", true, false, true}});
   for (const NamedReplay& replay : replays) {
     const ReplayTotals& totals = replay.result.totals;
-    table.add({{replay.autoscaler},
-               {std::to_string(totals.least) + "-" + std::to_string(totals.most)},
-               {decimal_text(totals.replica_hours, 1)},
-               {std::to_string(totals.scalings)},
-               {std::to_string(totals.reversals)},
-               {share_text(totals.unmet_share, 1, false)},
-               {share_text(share_of_time(totals.above_target, totals), 1, false)},
-               {share_text(share_of_time(totals.limited, totals), 1, false)},
-               {std::to_string(totals.failed_syncs)}});
+    table.add(
+        {{replay.autoscaler},
+         {csv ? std::to_string(totals.least) : fmt::format("{}-{}", totals.least, totals.most)},
+         {csv ? std::to_string(totals.most) : ""},
+         {csv ? plain_number(totals.replica_hours) : decimal_text(totals.replica_hours, 1)},
+         {std::to_string(totals.scalings)},
+         {std::to_string(totals.reversals)},
+         {share_text(totals.unmet_share, 1, csv)},
+         {share_text(share_of_time(totals.above_target, totals), 1, csv)},
+         {share_text(share_of_time(totals.limited, totals), 1, csv)},
+         {std::to_string(totals.failed_syncs)},
+         {csv ? std::to_string(totals.syncs) : ""}});
   }
   return table;
 }
@@ -382,9 +349,7 @@ Table scalings_table(const std::vector<hpa::Scaling>& scalings, bool wide) {
 Answer replay_report(const std::vector<NamedReplay>& replays, const OutputStyle& style) {
   if (style.is_document()) {
     Json document = make_document("HPAReplay");
-    document["autoscalers"] = Json::array();
-    for (const NamedReplay& replay : replays)
-      document["autoscalers"].push_back(replay_json(replay));
+    document["autoscalers"] = json_list(replays, replay_json);
     return Answer{.document = std::move(document)};
   }
   Answer out;
@@ -392,9 +357,9 @@ Answer replay_report(const std::vector<NamedReplay>& replays, const OutputStyle&
     for (const NamedReplay& replay : replays) out.put(autoscaler_line(replay.autoscaler));
     return out;
   }
-  if (style.format == OutputFormat::kCsv) return Answer::of(totals_csv(replays));
+  if (style.format == OutputFormat::kCsv) return Answer::of(totals_table(replays, true));
   if (style.headers && !replays.empty()) tell_replays(replays, out);
-  out.add(totals_table(replays));
+  out.add(totals_table(replays, false));
   const bool all = style.format == OutputFormat::kWide;
   for (const NamedReplay& replay : replays) {
     const auto& scalings = replay.result.scalings;
@@ -414,52 +379,36 @@ using hpa::SweepSetting;
 struct Axis {
   const char* heading;
   const char* key;
-  std::string (*text)(const SweepSetting&, const hpa::MetricSpec&);
+  std::string text;
+  bool is_number = true;
 };
 
-const Axis kAxes[] = {
-    {"TARGET", "target",
-     [](const SweepSetting& s, const hpa::MetricSpec& metric) {
-       return s.target ? hpa::target_text(*s.target, metric) : "";
-     }},
-    {"TOLERANCE", "tolerance",
-     [](const SweepSetting& s, const hpa::MetricSpec&) {
-       return s.tolerance ? plain_number(*s.tolerance) : "";
-     }},
-    {"UP-WINDOW", "scaleUpStabilizationWindowSeconds",
-     [](const SweepSetting& s, const hpa::MetricSpec&) {
-       return s.up_window ? std::to_string(*s.up_window) : "";
-     }},
-    {"DOWN-WINDOW", "scaleDownStabilizationWindowSeconds",
-     [](const SweepSetting& s, const hpa::MetricSpec&) {
-       return s.down_window ? std::to_string(*s.down_window) : "";
-     }},
-    {"UP-POLICIES", "scaleUpPolicies",
-     [](const SweepSetting& s, const hpa::MetricSpec&) {
-       return s.up ? hpa::policies_text(*s.up) : "";
-     }},
-    {"DOWN-POLICIES", "scaleDownPolicies",
-     [](const SweepSetting& s, const hpa::MetricSpec&) {
-       return s.down ? hpa::policies_text(*s.down) : "";
-     }},
-};
-
-std::vector<const Axis*> swept_axes(const std::vector<SweepRow>& rows,
-                                    const hpa::MetricSpec& metric) {
-  std::vector<const Axis*> axes;
-  for (const Axis& axis : kAxes) {
-    if (!rows.empty() && !axis.text(rows.front().setting, metric).empty()) axes.push_back(&axis);
+// Tables have a target as the spec has it, and CSV has a plain number.
+std::vector<Axis> axes_of(const SweepSetting& s, const hpa::MetricSpec& metric, bool csv) {
+  const auto seconds = [](const auto& window) { return window ? std::to_string(*window) : ""; };
+  std::string target = s.target ? hpa::target_text(*s.target, metric) : "";
+  if (s.target && csv && hpa::effective_type(metric) != hpa::MetricTargetType::kUtilization) {
+    target = plain_number(static_cast<double>(*s.target) / 1000);
   }
-  return axes;
+  return {{"TARGET", "target", target},
+          {"TOLERANCE", "tolerance", s.tolerance ? plain_number(*s.tolerance) : ""},
+          {"UP-WINDOW", "scaleUpStabilizationWindowSeconds", seconds(s.up_window)},
+          {"DOWN-WINDOW", "scaleDownStabilizationWindowSeconds", seconds(s.down_window)},
+          {"UP-POLICIES", "scaleUpPolicies", s.up ? hpa::policies_text(*s.up) : "", false},
+          {"DOWN-POLICIES", "scaleDownPolicies", s.down ? hpa::policies_text(*s.down) : "", false}};
+}
+
+// Returns the places of the axes that the sweep changes.
+std::vector<std::size_t> swept_axes(const std::vector<Axis>& first) {
+  std::vector<std::size_t> swept = indexes(first.size());
+  std::erase_if(swept, [&](std::size_t i) { return first[i].text.empty(); });
+  return swept;
 }
 
 // Indexes sorted by replica hours; equal ones keep their order.
 std::vector<std::size_t> by_cost(const std::vector<SweepRow>& rows) {
-  std::vector<std::size_t> order(rows.size());
-  for (std::size_t i = 0; i < order.size(); ++i) order[i] = i;
-  std::stable_sort(order.begin(), order.end(), [&](std::size_t a, std::size_t b) {
-    return rows[a].totals.replica_hours < rows[b].totals.replica_hours;
-  });
+  std::vector<std::size_t> order = indexes(rows.size());
+  std::ranges::stable_sort(order, {}, [&](std::size_t i) { return rows[i].totals.replica_hours; });
   return order;
 }
 
@@ -470,13 +419,14 @@ Answer document(const std::string& autoscaler, const hpa::MetricSpec& metric,
   const std::optional<hpa::SweepChoice> choice = hpa::choose_setting(rows);
   json["advice"] = sweep_advice(metric, rows, choice).text();
   json["settings"] = Json::array();
-  const auto axes = swept_axes(rows, metric);
+  const auto swept = swept_axes(axes_of(rows.front().setting, metric, false));
   for (const std::size_t i : by_cost(rows)) {
     const hpa::ReplayTotals& totals = rows[i].totals;
     Json row;
-    for (const Axis* axis : axes) row[axis->key] = axis->text(rows[i].setting, metric);
+    const std::vector<Axis> axes = axes_of(rows[i].setting, metric, false);
+    for (const std::size_t axis : swept) row[axes[axis].key] = axes[axis].text;
     row["replicaHours"] = totals.replica_hours;
-    row["unmetShare"] = totals.unmet_share ? Json(*totals.unmet_share) : Json();
+    row["unmetShare"] = or_null(totals.unmet_share);
     row["reversals"] = totals.reversals;
     row["scalings"] = totals.scalings;
     row["mostReplicas"] = totals.most;
@@ -489,26 +439,16 @@ Answer document(const std::string& autoscaler, const hpa::MetricSpec& metric,
   return Answer{.document = std::move(json)};
 }
 
-// In tables as in the spec; in CSV a number.
-std::string setting_text(const Axis& axis, const SweepSetting& setting,
-                         const hpa::MetricSpec& metric, OutputFormat format) {
-  const bool quantity =
-      &axis == kAxes && hpa::effective_type(metric) != hpa::MetricTargetType::kUtilization;
-  return format == OutputFormat::kCsv && quantity
-             ? plain_number(static_cast<double>(*setting.target) / 1000)
-             : axis.text(setting, metric);
-}
-
 }  // namespace
 
 Answer sweep_report(const std::string& autoscaler, const hpa::MetricSpec& metric,
                     const std::vector<SweepRow>& rows, const OutputStyle& style) {
   if (style.is_document()) return document(autoscaler, metric, rows);
   if (style.format == OutputFormat::kName) return Answer::of(Lines{autoscaler_line(autoscaler)});
-  const auto axes = swept_axes(rows, metric);
+  const std::vector<Axis> first = axes_of(rows.front().setting, metric, false);
+  const std::vector<std::size_t> swept = swept_axes(first);
   std::vector<TableColumn> columns{{"CURRENT"}};
-  for (const Axis* axis : axes)
-    columns.push_back({axis->heading, axis != &kAxes[4] && axis != &kAxes[5]});
+  for (const std::size_t i : swept) columns.push_back({first[i].heading, first[i].is_number});
   columns.insert(columns.end(), {{"REPLICA-HOURS", true},
                                  {"UNMET", true},
                                  {"REVERSALS", true},
@@ -521,9 +461,8 @@ Answer sweep_report(const std::string& autoscaler, const hpa::MetricSpec& metric
   for (const std::size_t i : by_cost(rows)) {
     const SweepRow& row = rows[i];
     std::vector<Cell> cells{{csv ? (row.current ? "yes" : "no") : (row.current ? "*" : "")}};
-    for (const Axis* axis : axes) {
-      cells.push_back({setting_text(*axis, row.setting, metric, style.format)});
-    }
+    const std::vector<Axis> axes = axes_of(row.setting, metric, csv);
+    for (const std::size_t axis : swept) cells.push_back({axes[axis].text});
     cells.push_back(
         {csv ? plain_number(row.totals.replica_hours) : decimal_text(row.totals.replica_hours, 1)});
     cells.push_back({share_text(row.totals.unmet_share, 2, csv)});
@@ -545,8 +484,7 @@ Answer sweep_report(const std::string& autoscaler, const hpa::MetricSpec& metric
 namespace {
 
 LintedFile& file_of(std::vector<LintedFile>& files, const std::string& name) {
-  const auto found = std::find_if(files.begin(), files.end(),
-                                  [&](const LintedFile& file) { return file.name == name; });
+  const auto found = std::ranges::find(files, name, &LintedFile::name);
   return found == files.end() ? files.emplace_back(LintedFile{name, {}, {}}) : *found;
 }
 
@@ -606,10 +544,8 @@ using hpa::ReplayStep;
 
 template <typename Value>
 std::vector<double> values(const std::vector<ReplayStep>& steps, Value value) {
-  std::vector<double> result;
-  result.reserve(steps.size());
-  for (const ReplayStep& step : steps) result.push_back(static_cast<double>(value(step)));
-  return result;
+  return mapped(
+      steps, [&](const ReplayStep& step) { return static_cast<double>(std::invoke(value, step)); });
 }
 
 std::vector<double> level(const std::vector<ReplayStep>& steps, double value) {
@@ -621,16 +557,14 @@ std::vector<double> level(const std::vector<ReplayStep>& steps, double value) {
 std::vector<Chart> replay_charts(const std::string& autoscaler, const hpa::AutoscalerSpec& spec,
                                  const hpa::Tolerances& tolerances,
                                  const std::vector<ReplayStep>& steps) {
-  std::vector<std::int64_t> times;
-  for (const ReplayStep& step : steps) times.push_back(step.at);
+  std::vector<std::int64_t> times = mapped(steps, &ReplayStep::at);
   Chart replicas = time_chart(autoscaler + ": replicas", times);
   Chart metric = time_chart(autoscaler + ": usage in percent of the target", std::move(times));
   replicas.series = {
-      {"replicas", '#', ChartColor::kBlue, false,
-       values(steps, [](auto& s) { return s.replicas; })},
-      {"ready", 'o', ChartColor::kGreen, false, values(steps, [](auto& s) { return s.ready; })},
+      {"replicas", '#', ChartColor::kBlue, false, values(steps, &ReplayStep::replicas)},
+      {"ready", 'o', ChartColor::kGreen, false, values(steps, &ReplayStep::ready)},
       {"recommended by the metrics", '.', ChartColor::kOrange, false,
-       values(steps, [](auto& s) { return s.asked; })},
+       values(steps, &ReplayStep::asked)},
       {"maxReplicas", '-', ChartColor::kGrey, true, level(steps, spec.max_replicas)},
       {"minReplicas", '_', ChartColor::kGrey, true, level(steps, spec.min_replicas)},
   };
@@ -647,10 +581,9 @@ std::vector<Chart> replay_charts(const std::string& autoscaler, const hpa::Autos
 std::string replay_steps_csv(const std::vector<ReplayStep>& steps) {
   std::string out = "time,replicas,ready,asked,ratio,limited,failed\n";
   for (const ReplayStep& step : steps) {
-    out += time_text(step.at) + ',' + std::to_string(step.replicas) + ',' +
-           std::to_string(step.ready) + ',' + std::to_string(step.asked) + ',' +
-           (std::isfinite(step.ratio) ? decimal_text(step.ratio, 4) : "") + ',' +
-           (step.limited ? "true," : "false,") + (step.failed ? "true\n" : "false\n");
+    out += fmt::format("{},{},{},{},{},{},{}\n", time_text(step.at), step.replicas, step.ready,
+                       step.asked, std::isfinite(step.ratio) ? decimal_text(step.ratio, 4) : "",
+                       step.limited, step.failed);
   }
   return out;
 }

@@ -22,26 +22,19 @@ std::string_view target_field(const hpa::MetricSpec& metric) {
 std::string changed_fields(const hpa::MetricSpec& metric, const hpa::SweepSetting& setting,
                            const hpa::SweepSetting& current) {
   std::vector<std::string> fields;
-  if (setting.target && setting.target != current.target) {
-    fields.push_back(fmt::format("{}: {} for {}", target_field(metric),
-                                 hpa::target_text(*setting.target, metric), metric.name));
-  }
-  if (setting.tolerance && setting.tolerance != current.tolerance) {
-    fields.push_back("tolerance: " + plain_number(*setting.tolerance));
-  }
-  if (setting.up_window && setting.up_window != current.up_window) {
-    fields.push_back(fmt::format("scaleUp.stabilizationWindowSeconds: {}", *setting.up_window));
-  }
-  if (setting.down_window && setting.down_window != current.down_window) {
-    fields.push_back(fmt::format("scaleDown.stabilizationWindowSeconds: {}", *setting.down_window));
-  }
-  if (setting.up && setting.up != current.up) {
-    fields.push_back("scaleUp.policies " + hpa::policies_text(*setting.up));
-  }
-  if (setting.down && setting.down != current.down) {
-    fields.push_back("scaleDown.policies " + hpa::policies_text(*setting.down));
-  }
-  return fields.empty() ? "the current setting" : fmt::format("{}", fmt::join(fields, " and "));
+  const auto add = [&](auto member, const std::string& start, const auto& text) {
+    const auto& value = setting.*member;
+    if (value && value != current.*member) fields.push_back(start + text(*value));
+  };
+  using Setting = hpa::SweepSetting;
+  add(&Setting::target, fmt::format("{}: ", target_field(metric)),
+      [&](auto target) { return hpa::target_text(target, metric) + " for " + metric.name; });
+  add(&Setting::tolerance, "tolerance: ", plain_number);
+  add(&Setting::up_window, "scaleUp.stabilizationWindowSeconds: ", plain_number);
+  add(&Setting::down_window, "scaleDown.stabilizationWindowSeconds: ", plain_number);
+  add(&Setting::up, "scaleUp.policies ", hpa::policies_text);
+  add(&Setting::down, "scaleDown.policies ", hpa::policies_text);
+  return fields.empty() ? "the current setting" : joined(fields, " and ");
 }
 
 std::string unmet_percent(const hpa::SweepRow& row) {

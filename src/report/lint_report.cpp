@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
 #include <utility>
 
 #include "base/text.hpp"
@@ -49,11 +50,10 @@ std::string lint_as_github(const std::vector<LintedFile>& files) {
   for (const LintedFile& file : files) {
     for (const Finding& problem : file.report.problems) {
       const bool note = problem.rule->severity == Severity::kNote;
-      out += "::" + std::string(note ? "notice" : severity_name(problem.rule->severity)) +
-             " file=" + property_text(file.name) + ",line=" + std::to_string(problem.place.line) +
-             ",col=" + std::to_string(problem.place.column) +
-             ",title=" + property_text(problem.rule->name) +
-             "::" + message_text(problem_line(problem)) + "\n";
+      out += fmt::format("::{} file={},line={},col={},title={}::{}\n",
+                         note ? "notice" : severity_name(problem.rule->severity),
+                         property_text(file.name), problem.place.line, problem.place.column,
+                         property_text(problem.rule->name), message_text(problem_line(problem)));
     }
   }
   return out;
@@ -73,33 +73,24 @@ Json problem_json(const Finding& problem) {
   return json;
 }
 
-Json counts(std::size_t errors, std::size_t warnings, std::size_t notes, std::size_t silenced) {
-  return {{"errors", errors}, {"warnings", warnings}, {"notes", notes}, {"silenced", silenced}};
-}
-
 }  // namespace
 
 Json lint_document(const std::vector<LintedFile>& files) {
   Json document = make_document("ValidationReport");
-  Json list = Json::array();
-  std::size_t errors = 0;
-  std::size_t warnings = 0;
-  std::size_t notes = 0;
+  std::map<Severity, std::size_t> counts;
   std::size_t silenced = 0;
-  for (const LintedFile& file : files) {
-    Json problems = Json::array();
-    for (const Finding& problem : file.report.problems) problems.push_back(problem_json(problem));
-    list.push_back({{"file", file.name},
-                    {"valid", !file.report.refused()},
-                    {"silenced", file.report.silenced},
-                    {"problems", std::move(problems)}});
-    errors += file.report.count(Severity::kError);
-    warnings += file.report.count(Severity::kWarning);
-    notes += file.report.count(Severity::kNote);
+  document["files"] = json_list(files, [&](const LintedFile& file) -> Json {
+    for (const Finding& problem : file.report.problems) ++counts[problem.rule->severity];
     silenced += file.report.silenced;
-  }
-  document["files"] = std::move(list);
-  document["summary"] = counts(errors, warnings, notes, silenced);
+    return {{"file", file.name},
+            {"valid", !file.report.refused()},
+            {"silenced", file.report.silenced},
+            {"problems", json_list(file.report.problems, problem_json)}};
+  });
+  document["summary"] = {{"errors", counts[Severity::kError]},
+                         {"warnings", counts[Severity::kWarning]},
+                         {"notes", counts[Severity::kNote]},
+                         {"silenced", silenced}};
   return document;
 }
 
@@ -111,13 +102,12 @@ bool fails(const Finding& problem, bool strict) {
 }
 
 std::string test_case(const LintedFile& file, const Finding& problem, bool strict) {
-  const std::string at =
-      std::to_string(problem.place.line) + ':' + std::to_string(problem.place.column);
+  const std::string at = fmt::format("{}:{}", problem.place.line, problem.place.column);
   std::string out = "    <testcase classname=\"" + xml_text(file.name) + "\" name=\"" + at + ' ' +
                     xml_text(problem.rule->name) + "\">\n";
-  const std::string line = xml_text(file.name) + ':' + at + ": " +
-                           std::string(severity_name(problem.rule->severity)) + ": " +
-                           xml_text(problem_line(problem));
+  const std::string line =
+      fmt::format("{}:{}: {}: {}", xml_text(file.name), at, severity_name(problem.rule->severity),
+                  xml_text(problem_line(problem)));
   if (fails(problem, strict)) {
     out += "      <failure type=\"" + xml_text(problem.rule->name) + "\" message=\"" +
            xml_text(problem_message(problem)) + "\">" + line + "</failure>\n";
@@ -172,14 +162,12 @@ std::string as_uri(std::string_view path) {
 }
 
 Json rules_json(const Linter& linter) {
-  Json list = Json::array();
-  for (const Rule* rule : linter.rules) {
-    list.push_back({{"id", rule->name},
-                    {"shortDescription", {{"text", rule->summary}}},
-                    {"help", {{"text", "docs/lint.md#" + std::string(rule->name)}}},
-                    {"defaultConfiguration", {{"level", severity_name(rule->severity)}}}});
-  }
-  return list;
+  return json_list(linter.rules, [&](const Rule* rule) -> Json {
+    return {{"id", rule->name},
+            {"shortDescription", {{"text", rule->summary}}},
+            {"help", {{"text", "docs/lint.md#" + std::string(rule->name)}}},
+            {"defaultConfiguration", {{"level", severity_name(rule->severity)}}}};
+  });
 }
 
 Json fix_json(const LintedFile& file, const Json& artifact, const Finding& problem) {
@@ -214,9 +202,7 @@ Json result_json(const LintedFile& file, const Finding& problem, const Linter& l
                  {"level", severity_name(problem.rule->severity)},
                  {"message", {{"text", problem_message(problem)}}},
                  {"locations", Json::array({std::move(place)})}};
-  if (!problem.fix.empty()) {
-    result["fixes"] = Json::array({fix_json(file, artifact, problem)});
-  }
+  if (!problem.fix.empty()) result["fixes"].push_back(fix_json(file, artifact, problem));
   return result;
 }
 

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // The measures of a study, for people and for programs.
+#include <fmt/format.h>
+
 #include <algorithm>
-#include <numeric>
 #include <utility>
 
 #include "base/text.hpp"
@@ -11,10 +12,6 @@
 namespace tightfit {
 
 namespace {
-
-std::string tenths_text(std::int64_t tenths) {
-  return std::to_string(tenths / 10) + "." + std::to_string(tenths % 10);
-}
 
 // Whether to show the row to people even if nothing changes in it.
 bool is_shown(const Measure& measure, const std::vector<MeasureColumn>& columns, std::size_t row) {
@@ -66,13 +63,22 @@ std::string measure_text(const Measure& measure, std::int64_t value, OutputForma
     case MeasureUnit::kCount:
       break;
     case MeasureUnit::kPercent:
-      return tenths_text(value) + (format == OutputFormat::kCsv ? "" : "%");
+      return fmt::format("{}.{}{}", value / 10, value % 10,
+                         format == OutputFormat::kCsv ? "" : "%");
     case MeasureUnit::kMoney:
       return money_text(value);
     case MeasureUnit::kAmount:
       return amount_text(measure.resource(), value, format);
   }
   return std::to_string(value);
+}
+
+std::vector<Cell> csv_row(std::vector<Cell> cells, const std::vector<Measure>& measures,
+                          const std::vector<std::int64_t>& values) {
+  for (std::size_t i = 0; i < measures.size(); ++i) {
+    cells.push_back({measure_text(measures[i], values[i], OutputFormat::kCsv)});
+  }
+  return cells;
 }
 
 Json measures_json(const std::vector<Measure>& measures, const std::vector<std::int64_t>& values) {
@@ -101,8 +107,8 @@ std::string band_name(std::size_t band) {
 
 std::string ties_text(const TieWidth& width) {
   if (width.pods == 0) return "";
-  return counted(width.pods, "pod") + " had a tie between up to " + std::to_string(width.most) +
-         " nodes.";
+  return fmt::format("{} had a tie between up to {} nodes.", counted(width.pods, "pod"),
+                     width.most);
 }
 
 void add_measures(const std::vector<Measure>& measures, const std::vector<MeasureColumn>& columns,
@@ -161,10 +167,7 @@ void add_key_figures(const StudyView& study, const std::vector<MeasureId>& ids, 
 
 void add_compared_measures(const StudyView& study, const std::string& note, Answer& out,
                            std::vector<std::size_t> places) {
-  if (places.empty()) {
-    places.resize(study.measures.size());
-    std::iota(places.begin(), places.end(), std::size_t{0});
-  }
+  if (places.empty()) places = indexes(study.measures.size());
   std::vector<Measure> measures;
   std::vector<MeasureColumn> columns = {{"NOW", {}, {}, {}}};
   for (const std::size_t place : places) {

@@ -44,13 +44,10 @@ const ResourceUse& use_of(const NodeUse& node, const std::string& resource) {
 }
 
 std::string conditions_text(const NodeUse& use) {
-  std::string text;
-  for (const auto& [condition, count] : use.conditions) {
-    text += text.empty() ? "" : ",";
-    if (use.nodes > 1) text += std::to_string(count) + " ";
-    text += condition;
-  }
-  return text;
+  const auto text = [&](const auto& each) {
+    return use.nodes > 1 ? fmt::format("{} {}", each.second, each.first) : std::string(each.first);
+  };
+  return joined(mapped(use.conditions, text), ",");
 }
 
 bool is_common(const std::string& resource) { return resource == kCpu || resource == kMemory; }
@@ -142,11 +139,10 @@ class NodeTable {
 };
 
 Json use_json(const std::string& resource, const ResourceUse& use) {
-  Json json;
-  json["allocatable"] = amount_json(resource, use.allocatable);
-  json["requested"] = amount_json(resource, use.requested);
-  json["limits"] = amount_json(resource, use.limits);
-  json["free"] = amount_json(resource, use.free());
+  Json json = {{"allocatable", amount_json(resource, use.allocatable)},
+               {"requested", amount_json(resource, use.requested)},
+               {"limits", amount_json(resource, use.limits)},
+               {"free", amount_json(resource, use.free())}};
   if (use.unused != 0) {
     json["requested"] = share_json(in_thousandths(use.requested, -use.unused));
     json["free"]["quantity"] = share_json(in_thousandths(use.free(), use.unused))["quantity"];
@@ -155,10 +151,7 @@ Json use_json(const std::string& resource, const ResourceUse& use) {
 }
 
 Json node_json(const NodeUse& use) {
-  Json json;
-  json["name"] = use.name;
-  json["nodes"] = use.nodes;
-  json["conditions"] = Json::object();
+  Json json = {{"name", use.name}, {"nodes", use.nodes}, {"conditions", Json::object()}};
   for (const auto& [condition, count] : use.conditions) json["conditions"][condition] = count;
   json["pods"] = Json{{"allocatable", use.pods.allocatable}, {"running", use.pods.requested}};
   json["resources"] = Json::object();
@@ -182,15 +175,13 @@ Answer node_report(const Snapshot& snapshot, std::vector<NodeUse> uses,
   NodeUse total;
   for (const NodeUse& use : uses) total.add(use);
   if (listing.sort_by == "name") {
-    std::stable_sort(uses.begin(), uses.end(),
-                     [](const NodeUse& a, const NodeUse& b) { return a.name < b.name; });
+    std::ranges::stable_sort(uses, {}, &NodeUse::name);
   } else {
     const auto fullness = [&](const NodeUse& use) {
       return listing.sort_by == "pods" ? use.pods.percent()
                                        : use_of(use, listing.sort_by).percent();
     };
-    std::stable_sort(uses.begin(), uses.end(),
-                     [&](const NodeUse& a, const NodeUse& b) { return fullness(a) > fullness(b); });
+    std::ranges::stable_sort(uses, std::greater(), fullness);
   }
 
   const OutputFormat format = listing.style.format;
@@ -198,8 +189,7 @@ Answer node_report(const Snapshot& snapshot, std::vector<NodeUse> uses,
     Json document = make_document("NodeUseList");
     document["semantics"] = semantics_name(listing.semantics);
     document["label"] = text_or_null(listing.pool_label);
-    document["items"] = Json::array();
-    for (const NodeUse& use : uses) document["items"].push_back(node_json(use));
+    document["items"] = json_list(uses, node_json);
     document["total"] = node_json(total);
     return Answer{.document = std::move(document)};
   }
@@ -244,8 +234,7 @@ struct Row {
   // The refusal that most nodes have.
   std::string first_to_end(const Capacity& capacity) const {
     if (then.empty()) return "";
-    const auto most = std::max_element(
-        then.begin(), then.end(), [](const auto& a, const auto& b) { return a.second < b.second; });
+    const auto most = std::ranges::max_element(then, {}, [](auto each) { return each.second; });
     return short_reasons_text(capacity.refusals[most->first]);
   }
 };
@@ -265,8 +254,7 @@ std::vector<Row> rows_of(const SnapshotCluster& cluster, const Capacity& capacit
     row.pods += filled.pods;
     if (filled.refusal) ++row.then[*filled.refusal];
   }
-  std::stable_sort(rows.begin(), rows.end(),
-                   [](const Row& a, const Row& b) { return a.pods > b.pods; });
+  std::ranges::stable_sort(rows, std::greater(), &Row::pods);
   return rows;
 }
 
@@ -287,9 +275,7 @@ Statement count_sentence(const Capacity& capacity, const std::vector<std::string
   text += capacity.pods == 0 ? "No" : std::to_string(capacity.pods);
   text += several ? " more pods" : " more of " + shapes.front();
   text += capacity.pods == 1 ? " fits" : " fit";
-  for (std::size_t i = 0; several && i < shapes.size(); ++i) {
-    text += (i == 0 ? ", one of each in turn: " : ", ") + shapes[i];
-  }
+  if (several) text += ", one of each in turn: " + joined(shapes, ", ");
   if (capacity.short_of.empty()) return {text + "."};
   const std::string resource =
       capacity.short_of == kPods ? "the number of pods on a node" : capacity.short_of;
@@ -302,15 +288,10 @@ Statement count_sentence(const Capacity& capacity, const std::vector<std::string
 
 std::string stop_sentence(const Capacity& capacity, const std::vector<std::string>& shapes) {
   if (!capacity.complete) return "The search stopped there.";
-  const std::string next = "The next " + (shapes.size() == 1 ? "one" : shapes[capacity.stopper]);
-  if (capacity.creation) {
-    return next + " would not be created: " + capacity.message + ".";
-  }
-  if (capacity.rejected) return next + " has spec.nodeName, and " + capacity.message + ".";
-  return (shapes.size() == 1
-              ? "kube-scheduler's message for the next one: "
-              : "kube-scheduler's message for the next " + shapes[capacity.stopper] + ": ") +
-         without_long_end(capacity.message);
+  const std::string next = "next " + (shapes.size() == 1 ? "one" : shapes[capacity.stopper]);
+  if (capacity.creation) return "The " + next + " would not be created: " + capacity.message + ".";
+  if (capacity.rejected) return "The " + next + " has spec.nodeName, and " + capacity.message + ".";
+  return "kube-scheduler's message for the " + next + ": " + without_long_end(capacity.message);
 }
 
 Answer capacity_document(const Capacity& capacity, const CapacityListing& listing,
@@ -329,11 +310,8 @@ Answer capacity_document(const Capacity& capacity, const CapacityListing& listin
   document["label"] = text_or_null(listing.pool_label);
   document["items"] = Json::array();
   for (const Row& row : rows) {
-    Json item;
-    item["name"] = row.name;
-    item["nodes"] = row.nodes;
-    item["pods"] = row.pods;
-    item["then"] = Json::object();
+    Json item = {
+        {"name", row.name}, {"nodes", row.nodes}, {"pods", row.pods}, {"then", Json::object()}};
     for (const auto& [refusal, nodes] : row.then) {
       item["then"][reasons_text(capacity.refusals[refusal])] = nodes;
     }
@@ -349,9 +327,7 @@ Answer capacity_report(const SnapshotCluster& cluster, const Capacity& capacity,
   const OutputFormat format = listing.style.format;
   const bool pools = !listing.pool_label.empty();
   std::vector<Row> rows = rows_of(cluster, capacity, listing.pool_label);
-  if (listing.style.is_document()) {
-    return capacity_document(capacity, listing, rows);
-  }
+  if (listing.style.is_document()) return capacity_document(capacity, listing, rows);
   Answer out;
   if (format == OutputFormat::kName) {
     for (const Row& row : rows) {
@@ -391,8 +367,7 @@ Answer capacity_report(const SnapshotCluster& cluster, const Capacity& capacity,
   if (shown < rows.size()) {
     std::int64_t pods = 0;
     for (std::size_t i = shown; i < rows.size(); ++i) pods += rows[i].pods;
-    out.put(std::to_string(rows.size() - shown) + " more rows, for " + std::to_string(pods) +
-            " pods, with --all.\n");
+    out.put(fmt::format("{} more rows, for {} pods, with --all.\n", rows.size() - shown, pods));
   }
   return out;
 }

@@ -14,45 +14,28 @@ namespace tightfit {
 
 namespace {
 
-// Fields of an extender, and their names of today.
-constexpr std::array<std::pair<std::string_view, std::string_view>, 13> kExtenderFields = {
-    {{"urlPrefix", "urlPrefix"},
-     {"filterVerb", "filterVerb"},
-     {"preemptVerb", "preemptVerb"},
-     {"prioritizeVerb", "prioritizeVerb"},
-     {"weight", "weight"},
-     {"bindVerb", "bindVerb"},
-     {"enableHttps", "enableHTTPS"},
-     {"enableHTTPS", "enableHTTPS"},
-     {"tlsConfig", "tlsConfig"},
-     {"httpTimeout", "httpTimeout"},
-     {"nodeCacheCapable", "nodeCacheCapable"},
-     {"managedResources", "managedResources"},
-     {"ignorable", "ignorable"}}};
+constexpr auto kExtenderFields = std::to_array<std::string_view>(
+    {"urlPrefix", "filterVerb", "preemptVerb", "prioritizeVerb", "weight", "bindVerb",
+     "enableHTTPS", "tlsConfig", "httpTimeout", "nodeCacheCapable", "managedResources",
+     "ignorable"});
 
 Json copied_json(const Value& value) {
-  Json json;
   switch (value.kind) {
     case ValueKind::kNull:
-      break;
+      return nullptr;
     case ValueKind::kBool:
-      json = value.boolean;
-      break;
+      return value.boolean;
     case ValueKind::kNumber:
-      json = value.integral ? Json(value.integer) : Json(value.real);
-      break;
+      return value.integral ? Json(value.integer) : Json(value.real);
     case ValueKind::kString:
-      json = value.text;
-      break;
+      return value.text;
     case ValueKind::kList:
-      json = Json::array();
-      for (const Value* item : value.items) json.push_back(copied_json(*item));
-      break;
+      return json_list(value.items, [](const Value* item) { return copied_json(*item); });
     case ValueKind::kMap:
-      json = Json::object();
-      for (const Member& entry : value.members) json[entry.key] = copied_json(*entry.value);
       break;
   }
+  Json json = Json::object();
+  for (const Member& entry : value.members) json[entry.key] = copied_json(*entry.value);
   return json;
 }
 
@@ -67,9 +50,7 @@ std::string timeout_text(std::int64_t nanoseconds) {
 }
 
 Json plugin_names(const std::vector<std::string_view>& plugins) {
-  Json list = Json::array();
-  for (const std::string_view plugin : plugins) list.push_back({{"name", plugin}});
-  return list;
+  return json_list(plugins, [](std::string_view plugin) { return Json{{"name", plugin}}; });
 }
 
 Json plugins_json(const PolicyProfile& profile) {
@@ -85,8 +66,7 @@ Json plugins_json(const PolicyProfile& profile) {
 }
 
 Json strategy_json(const PolicyProfile& profile) {
-  Json strategy;
-  strategy["type"] = profile.strategy;
+  Json strategy = {{"type", profile.strategy}};
   if (profile.shape != nullptr) {
     strategy["requestedToCapacityRatio"]["shape"] = copied_json(*profile.shape);
   }
@@ -103,14 +83,9 @@ Json strategy_json(const PolicyProfile& profile) {
 Json args_json(const PolicyProfile& profile) {
   Json config = Json::array();
   const auto add = [&](std::string_view plugin, std::string_view key, Json value) {
-    Json entry;
-    entry["name"] = plugin;
-    entry["args"][std::string(key)] = std::move(value);
-    config.push_back(std::move(entry));
+    config.push_back({{"name", plugin}, {"args", {{key, std::move(value)}}}});
   };
-  if (!profile.strategy.empty()) {
-    add("NodeResourcesFit", "scoringStrategy", strategy_json(profile));
-  }
+  if (!profile.strategy.empty()) add("NodeResourcesFit", "scoringStrategy", strategy_json(profile));
   if (profile.no_default_spreading) add("PodTopologySpread", "defaultingType", "List");
   if (profile.hard_pod_affinity_weight) {
     add("InterPodAffinity", "hardPodAffinityWeight", *profile.hard_pod_affinity_weight);
@@ -123,27 +98,21 @@ Json extender_json(const Value& extender, const TextLines& lines, std::vector<Ch
   if (extender.kind != ValueKind::kMap) return copied_json(extender);
   Json json = Json::object();
   for (const Member& entry : extender.members) {
-    const auto field = std::find_if(kExtenderFields.begin(), kExtenderFields.end(),
-                                    [&](const auto& known) { return known.first == entry.key; });
-    if (field == kExtenderFields.end()) {
+    const std::string field = entry.key == "enableHttps" ? "enableHTTPS" : entry.key;
+    if (std::ranges::count(kExtenderFields, field) == 0) {
       left.push_back({lines.position(entry.offset),
                       "extenders: " + entry.key + ": not a field of an extender, left out"});
       continue;
     }
     const bool timeout = entry.key == "httpTimeout" && entry.value->integral;
-    json[std::string(field->second)] =
-        timeout ? Json(timeout_text(entry.value->integer)) : copied_json(*entry.value);
+    json[field] = timeout ? Json(timeout_text(entry.value->integer)) : copied_json(*entry.value);
   }
   return json;
 }
 
 Json configuration_json(PolicyProfile& profile, const TextLines& lines) {
-  Json json;
-  json["apiVersion"] = kGroupVersion;
-  json["kind"] = "KubeSchedulerConfiguration";
-  Json entry = Json::object();
-  entry["schedulerName"] = "default-scheduler";
-  entry["plugins"] = plugins_json(profile);
+  Json json = {{"apiVersion", kGroupVersion}, {"kind", "KubeSchedulerConfiguration"}};
+  Json entry = {{"schedulerName", "default-scheduler"}, {"plugins", plugins_json(profile)}};
   Json args = args_json(profile);
   if (!args.empty()) entry["pluginConfig"] = std::move(args);
   json["profiles"].push_back(std::move(entry));

@@ -5,7 +5,6 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <cmath>
 #include <vector>
 
 #include "report/explain_words.hpp"
@@ -62,9 +61,7 @@ CauseWords never_words(const BudgetCause& cause, const std::string& subject) {
 
 CauseWords unready_words(const BudgetCause& cause, const std::string& subject) {
   const schedule::DisruptionBudget& budget = *cause.budget;
-  std::vector<std::string> names;
-  names.reserve(cause.unready.size());
-  for (const SnapshotPod* pod : cause.unready) names.push_back(pod_title(*pod));
+  const std::vector<std::string> names = pod_titles(cause.unready);
   CauseWords words{"", "", false};  // It only names the next step.
   words.cause = fmt::format(
       "{} requires {} of its {} to stay Ready, and {} Ready now.", subject, budget.desired_healthy,
@@ -121,9 +118,7 @@ std::string threshold_change(const ThresholdCause& cause) {
 
 }  // namespace
 
-std::string CauseWords::text() const {
-  return cause + (cause.empty() || change.empty() ? "" : " ") + change;
-}
+std::string CauseWords::text() const { return joined({cause, change}); }
 
 Breakdown resource_breakdown(const std::string& resource, std::int64_t whole) {
   return {{},

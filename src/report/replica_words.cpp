@@ -64,12 +64,9 @@ std::string sentence_against(Concern concern, const FitArithmetic& fit, std::str
 
 // Returns the plugin that gives the pod's node its largest lead over the node of this rank.
 std::optional<schedule::Plugin> leading_plugin(const Placement& placement, std::size_t rank) {
-  const auto lead = [&](const schedule::PluginScores& each) {
-    return each.weight *
-           (each.normalized[placement.ranking[0]] - each.normalized[placement.ranking[rank]]);
-  };
-  const auto top = std::ranges::max_element(placement.account.scores, {}, lead);
-  if (top == placement.account.scores.end() || lead(*top) <= 0) return std::nullopt;
+  const std::vector<PluginDuel> duels = compare(placement, 0, rank);
+  const auto top = std::ranges::max_element(duels, {}, &PluginDuel::lead);
+  if (top == duels.end() || top->lead() <= 0) return std::nullopt;
   return top->plugin;
 }
 

@@ -38,15 +38,13 @@ Words words_of(RequestSource source) {
 }
 
 Json sum_json(const ContainerSum& sum) {
-  Json json;
-  json["containers"] = Json::array();
+  Json json = {{"containers", Json::array()}};
   for (const ContainerPart& part : sum.parts) {
-    Json entry;
-    entry["name"] = part.name;
-    entry["role"] = words_of(part.role).name;
-    entry["requests"] = list_json(part.needed);
-    entry["defaults"] = list_json(part.defaults);
-    entry["fromLimits"] = part.from_limits;
+    Json entry = {{"name", part.name},
+                  {"role", words_of(part.role).name},
+                  {"requests", list_json(part.needed)},
+                  {"defaults", list_json(part.defaults)},
+                  {"fromLimits", part.from_limits}};
     if (part.role != ContainerRole::kContainer) entry["starting"] = list_json(part.starting);
     json["containers"].push_back(std::move(entry));
   }
@@ -58,9 +56,7 @@ Json sum_json(const ContainerSum& sum) {
 }
 
 Json breakdown_json(const RequestBreakdown& breakdown) {
-  Json json;
-  json["resizeInfeasible"] = breakdown.resize_infeasible;
-  json["candidates"] = Json::array();
+  Json json = {{"resizeInfeasible", breakdown.resize_infeasible}, {"candidates", Json::array()}};
   for (const RequestCandidate& candidate : breakdown.candidates) {
     Json entry = sum_json(candidate.sum);
     entry["source"] = words_of(candidate.source).name;
@@ -73,9 +69,7 @@ Json breakdown_json(const RequestBreakdown& breakdown) {
 }
 
 Json requests_json(const PodRequests& requests) {
-  Json json;
-  json["namespace"] = requests.pod->namespace_name;
-  json["name"] = requests.pod->name;
+  Json json = {{"namespace", requests.pod->namespace_name}, {"name", requests.pod->name}};
   if (!requests.pod->workload_kind.empty()) json["workload"] = requests.pod->workload_kind;
   json["filtered"] = breakdown_json(requests.filtered);
   json["scored"] = breakdown_json(requests.scored);
@@ -122,8 +116,7 @@ Answer requests_list(std::vector<PodRequests> pods, Semantics semantics, const s
   if (style.is_document()) {
     Json document = make_document("PodRequestsList");
     document["semantics"] = semantics_name(semantics);
-    document["items"] = Json::array();
-    for (const PodRequests& pod : pods) document["items"].push_back(requests_json(pod));
+    document["items"] = json_list(pods, requests_json);
     return Answer{.document = std::move(document)};
   }
   Answer out;
@@ -206,8 +199,7 @@ class Rows {
 std::string part_text(const Rows& rows, const ContainerPart& part, const std::string& name) {
   const std::string amount = rows.amount(part.needed, name);
   if (part.defaults.find(name) != nullptr) return amount + " (default)";
-  const auto& limits = part.from_limits;
-  const bool limit = std::find(limits.begin(), limits.end(), name) != limits.end();
+  const bool limit = std::ranges::count(part.from_limits, name) > 0;
   return amount + (limit ? " (from the limit)" : "");
 }
 
@@ -253,11 +245,8 @@ void add_candidate(const RequestBreakdown& breakdown, const RequestCandidate& ca
 // Returns whether an amount is marked.
 bool add_breakdown(const std::string& title, const RequestBreakdown& breakdown, const Names& names,
                    const OutputStyle& style, Answer& out) {
-  std::vector<TableColumn> columns = {{"WHAT"}, {"KIND"}};
-  for (const std::string& heading : resource_headings(names, style.format)) {
-    columns.push_back({heading});
-  }
-  Table table(std::move(columns));
+  Table table(
+      plain_columns(concatenated({"WHAT", "KIND"}, resource_headings(names, style.format))));
   Rows rows(table, names, style.format);
   for (const RequestCandidate& candidate : breakdown.candidates) {
     add_candidate(breakdown, candidate, rows);

@@ -19,15 +19,10 @@ std::int64_t whole_percent(double share) {
 
 std::string percent_text(double share) { return fmt::format("{}%", whole_percent(share)); }
 
-std::string interval_text(const Estimate& share) {
-  if (whole_percent(share.low) == whole_percent(share.high)) return percent_text(share.mean);
-  return fmt::format("{} to {}", whole_percent(share.low), percent_text(share.high));
-}
-
 std::string estimate_text(const Estimate& share) {
-  const std::string mean = percent_text(share.mean);
-  const std::string interval = interval_text(share);
-  return interval == mean ? mean : fmt::format("{} ({})", mean, interval);
+  if (whole_percent(share.low) == whole_percent(share.high)) return percent_text(share.mean);
+  return fmt::format("{} ({} to {})", percent_text(share.mean), whole_percent(share.low),
+                     percent_text(share.high));
 }
 
 std::string rough_money(double money, const std::string& currency) {
@@ -38,6 +33,13 @@ std::string rough_money(double money, const std::string& currency) {
   const double rounded = std::round(amount / unit) * unit + 0.0;
   return fmt::format("{:.{}f}{}{}", rounded, unit < 0.5 && rounded != 0 ? 2 : 0,
                      currency.empty() ? "" : " ", currency);
+}
+
+std::string exposure_text(std::string_view host, const std::string& first, std::int64_t before,
+                          const std::string& other, std::int64_t after) {
+  if (after <= before) return "";
+  return fmt::format("With {}, the loss of one {} takes all replicas of up to {}; with {}, of {}.",
+                     other, host, counted(after, "workload"), first, before);
 }
 
 std::string quorum_text(const QuorumHarm& harm) {
@@ -76,7 +78,7 @@ std::string harm_text(const Recommendation& verdict) {
   const auto up_to = [&](const std::string& what, const char* one, const char* many) {
     return fmt::format("up to {} {}, in {} of {}", counted(most, "more " + what),
                        most == 1 ? one : many, verdict.harm.higher,
-                       counted(static_cast<std::int64_t>(verdict.harm.runs), "run"));
+                       counted(verdict.harm.runs, "run"));
   };
   if (verdict.harmed == MeasureId::kPodsLost) {
     return up_to("running pod", "loses its node", "lose their node");

@@ -12,10 +12,13 @@
 namespace tightfit {
 
 std::int64_t whole_percent(double share);
+// Compares how many workloads have all their replicas on one `host`. Returns "" unless they are
+// more.
+std::string exposure_text(std::string_view host, const std::string& first, std::int64_t before,
+                          const std::string& other, std::int64_t after);
 
-// In whole percent: "7%", "5 to 9%", and "7% (5 to 9%)" without a range that says nothing more.
+// In whole percent: "7%", and "7% (5 to 9%)" without a range that says nothing more.
 std::string percent_text(double share);
-std::string interval_text(const Estimate& share);
 std::string estimate_text(const Estimate& share);
 
 // With two significant digits, which is as much as the model can tell: "1200 USD".

@@ -26,7 +26,7 @@ std::string blocker_text(const Blocker& blocker) {
 Json blocker_json(const Blocker& blocker) {
   const CauseWords words = blocker_words(blocker);
   return {{"rule", blocker.rule->name},
-          {"pod", blocker.pod == nullptr ? Json() : Json(pod_title(*blocker.pod))},
+          {"pod", or_null(blocker.pod, pod_title)},
           {"message", blocker_text(blocker)},
           {"cause", text_or_null(words.cause)},
           {"change", text_or_null(words.change)}};
@@ -157,19 +157,14 @@ Json node_answer_json(const NodeAnswer& answer, const NodeAutoscaling& autoscali
       answer.utilization && autoscaling.pod != nullptr ? Json(pod_title(*autoscaling.pod)) : Json();
   json["removable"] = answer.blockers.empty();
   json["beingDeleted"] = answer.being_deleted;
-  json["replacement"] = answer.replacement ? replacement_json(*answer.replacement) : Json();
+  json["replacement"] = or_null(answer.replacement, replacement_json);
   json["drifted"] = answer.drifts;
   if (!answer.remarks.empty()) json["remarks"] = answer.remarks;
-  json["utilization"] = Json();
-  if (answer.utilization) {
-    json["utilization"] = {{"resource", answer.utilization->resource},
-                           {"value", answer.utilization->share},
-                           {"threshold", answer.threshold}};
-  }
-  json["blockers"] = Json::array();
-  for (const Blocker& blocker : answer.blockers) json["blockers"].push_back(blocker_json(blocker));
-  json["competition"] = Json::array();
-  for (const Blocker& each : answer.competition) json["competition"].push_back(blocker_json(each));
+  json["utilization"] = or_null(answer.utilization, [&](const auto& used) -> Json {
+    return {{"resource", used.resource}, {"value", used.share}, {"threshold", answer.threshold}};
+  });
+  json["blockers"] = json_list(answer.blockers, blocker_json);
+  json["competition"] = json_list(answer.competition, blocker_json);
   json["moves"] = Json::array();
   for (const auto& [pod, node] : answer.moves) {
     json["moves"].push_back({{"pod", pod_title(*pod)}, {"node", node->name}});
@@ -198,12 +193,9 @@ std::string price_remark(const SnapshotNodes& nodes, const Prices& prices) {
 }
 
 Json node_list_json(const SnapshotNodes& nodes, const Prices& prices) {
-  Json json = {{"nodes", Json::array()}, {"monthlyPrice", Json()}};
-  for (const SnapshotNode* node : nodes) json["nodes"].push_back(node->name);
-  if (const auto price = monthly_price_of(nodes, prices)) {
-    json["monthlyPrice"] = Json::parse(money_text(*price));
-  }
-  return json;
+  const auto number = [](Money price) { return Json::parse(money_text(price)); };
+  return {{"nodes", json_list(nodes, &SnapshotNode::name)},
+          {"monthlyPrice", or_null(monthly_price_of(nodes, prices), number)}};
 }
 
 constexpr std::size_t kNamedNodes = 3;
@@ -247,14 +239,11 @@ std::string oversized_clause(const ScaleDownAnswer& answer, bool as_spot) {
 }
 
 void add_workloads(std::vector<BlockingWorkload> workloads, const Prices& prices, Answer& out) {
-  std::stable_sort(workloads.begin(), workloads.end(),
-                   [&](const BlockingWorkload& a, const BlockingWorkload& b) {
-                     return monthly_price_of(a.nodes, prices).value_or(0) >
-                            monthly_price_of(b.nodes, prices).value_or(0);
-                   });
-  const bool overlap =
-      std::any_of(workloads.begin(), workloads.end(),
-                  [](const BlockingWorkload& each) { return each.alone < each.nodes.size(); });
+  std::ranges::stable_sort(workloads, std::greater(), [&](const BlockingWorkload& each) {
+    return monthly_price_of(each.nodes, prices).value_or(0);
+  });
+  const auto is_shared = [](const auto& each) { return each.alone < each.nodes.size(); };
+  const bool overlap = std::ranges::any_of(workloads, is_shared);
   Table table({{"WORKLOAD"},
                {"NODES", true},
                {"ALONE", true, false, true},
@@ -323,14 +312,11 @@ std::vector<std::string> replacement_sentences(const ScaleDownAnswer& answer, co
                                       money_text(saturated(saving), prices->currency))
                         : ""));
   }
-  if (const std::string unknown = oversized_clause(answer, false); !unknown.empty()) {
-    sentences.push_back(unknown + ".");
+  for (const bool as_spot : {false, true}) {
+    const std::string clause = oversized_clause(answer, as_spot);
+    if (!clause.empty()) sentences.push_back(clause + ".");
   }
-  if (const std::string spot = oversized_clause(answer, true); !spot.empty()) {
-    sentences.push_back(spot + ".");
-  }
-  names.clear();
-  for (const SnapshotNode* node : answer.drifted) names.push_back(node->name);
+  names = mapped(answer.drifted, &SnapshotNode::name);
   if (!names.empty()) {
     sentences.push_back(fmt::format("Karpenter will replace {} because of drift: {}.",
                                     counted(std::ssize(names), "node"),
@@ -343,12 +329,10 @@ void add_scale_down(const ScaleDownAnswer& answer, const Prices& prices, const O
                     Answer& out) {
   const SnapshotNodes freed = answer.at_higher_threshold.value_or(SnapshotNodes());
   if (answer.is_assumed && answer.blocked.empty() && freed.empty()) return;
-  std::vector<std::string_view> who;
-  std::ranges::transform(answer.autoscalers, std::back_inserter(who), &NodeAutoscaler::name);
+  const auto who = mapped(answer.autoscalers, &NodeAutoscaler::name);
   std::string summary =
       fmt::format("{} can remove {} of {}{}.", fmt::join(who, " and "), answer.removable.size(),
-                  counted(static_cast<std::int64_t>(answer.node_count), "node"),
-                  price_remark(answer.removable, prices));
+                  counted(answer.node_count, "node"), price_remark(answer.removable, prices));
   if (answer.fewest != answer.most) {
     summary += fmt::format(" By the order in which it tries them, {} to {} go.", answer.fewest,
                            answer.most);
@@ -358,22 +342,14 @@ void add_scale_down(const ScaleDownAnswer& answer, const Prices& prices, const O
                            price_remark(answer.blocked, prices));
   }
   if (style.format == OutputFormat::kTable) out.remarks.push_back(summary);
-  std::vector<std::string> others;
-  others.reserve(answer.others.size());
-  for (const auto& [rule, nodes] : answer.others) {
-    others.push_back(fmt::format("{} {}", nodes, rule));
-  }
-  if (!others.empty()) {
-    summary += fmt::format(" After that, the rest stay: {}.", fmt::join(others, ", "));
-  }
+  const std::string others = tally_text(answer.others);
+  if (!others.empty()) summary += " After that, the rest stay: " + others + ".";
   out.put("\n");
   out.add(Heading{"Node autoscaling"});
   // They are about this section, and not about what can be drained.
   add_caveats(out.caveats, answer.caveats, 0);
   out.say(summary);
-  for (const std::string& each : replacement_sentences(answer, &prices)) {
-    out.remarks.push_back(each);
-  }
+  append(out.remarks, replacement_sentences(answer, &prices));
   out.remarks.push_back(overlap_sentence(answer));
   if (answer.at_higher_threshold) {
     out.say(fmt::format("--scale-down-utilization-threshold={} instead of {} would free {}{}.",
@@ -399,10 +375,8 @@ Json scale_down_json(const ScaleDownAnswer& answer, const Prices& prices) {
   }
   Json json = {{"certain", is_certain(caveats)},
                {"caveats", caveat_sentences(caveats)},
-               {"autoscalers", Json::array()}};
-  for (const NodeAutoscaler* autoscaler : answer.autoscalers) {
-    json["autoscalers"].push_back(lower_case(autoscaler->name));
-  }
+               {"autoscalers", json_list(answer.autoscalers,
+                                         [](const auto* each) { return lower_case(each->name); })}};
   json["removable"] = node_list_json(answer.removable, prices);
   json["removed"] = {{"lowest", answer.fewest}, {"highest", answer.most}};
   json["blocked"] = node_list_json(answer.blocked, prices);
@@ -425,9 +399,9 @@ Json scale_down_json(const ScaleDownAnswer& answer, const Prices& prices) {
     json["replaced"].push_back(replacement_json(each));
     json["replaced"].back()["alsoBlocked"] = is_also_blocked(answer, each);
   }
-  json["oversized"] = Json::array();
-  for (const OversizedNode& each : answer.oversized) json["oversized"].push_back(each.node->name);
-  json["drifted"] = node_list_json(answer.drifted, {})["nodes"];
+  json["oversized"] =
+      json_list(answer.oversized, [&](const OversizedNode& each) { return each.node->name; });
+  json["drifted"] = json_list(answer.drifted, &SnapshotNode::name);
   return json;
 }
 
@@ -443,15 +417,13 @@ std::string limit_text(const ExceededLimit& limit) {
 }
 
 Json limits_json(const std::vector<ExceededLimit>& limits) {
-  Json json = Json::array();
-  for (const ExceededLimit& limit : limits) {
-    json.push_back({{"group", limit.group},
-                    {"resource", limit.resource.empty() ? "nodes" : limit.resource},
-                    {"limit", limit.limit},
-                    {"needed", limit.needed},
-                    {"message", limit_text(limit)}});
-  }
-  return json;
+  return json_list(limits, [&](const ExceededLimit& limit) -> Json {
+    return {{"group", limit.group},
+            {"resource", limit.resource.empty() ? "nodes" : limit.resource},
+            {"limit", limit.limit},
+            {"needed", limit.needed},
+            {"message", limit_text(limit)}};
+  });
 }
 
 void add_limits(const std::vector<ExceededLimit>& limits, const OutputStyle& style, Answer& out) {

@@ -25,10 +25,8 @@ Json policy_resources_json(const Policy& policy) {
   Json list = Json::array();
   for (const ResourceSpec& spec : policy.resources) {
     if (spec.strategy == ScoringStrategyType::kCompanion) continue;
-    Json resource;
-    resource["name"] = spec.name;
-    resource["weight"] = spec.weight;
-    resource["strategy"] = strategy_name(spec.strategy);
+    Json resource = {
+        {"name", spec.name}, {"weight", spec.weight}, {"strategy", strategy_name(spec.strategy)}};
     if (spec.largest_node > 0) resource["largestNode"] = spec.largest_node;
     if (!spec.shape.empty()) resource["shape"] = shape_json(spec.shape);
     list.push_back(std::move(resource));
@@ -39,9 +37,7 @@ Json policy_resources_json(const Policy& policy) {
 }  // namespace
 
 Json pod_json(const SnapshotPod& pod) {
-  Json json;
-  json["namespace"] = pod.namespace_name;
-  json["name"] = pod.name;
+  Json json = {{"namespace", pod.namespace_name}, {"name", pod.name}};
   if (!pod.workload_kind.empty()) json["workload"] = pod.workload_kind;
   json["node"] = text_or_null(pod.node_name);
   json["requests"] = amounts_json(pod.filter_request);
@@ -52,20 +48,16 @@ Json pod_json(const SnapshotPod& pod) {
 Json profile_json(const Placement& placement) {
   const schedule::Profile& profile = *placement.profile;
   const Json resources = policy_resources_json(schedule::fit_policy(profile, placement.asked));
-  Json json;
-  json["schedulerName"] = profile.scheduler_name;
-  json["score"] = Json::array();
+  Json json = {{"schedulerName", profile.scheduler_name}, {"score", Json::array()}};
   for (const schedule::ScorePlugin& plugin : profile.score) {
-    Json entry;
-    entry["plugin"] = schedule::plugin_name(plugin.plugin);
-    entry["weight"] = plugin.weight;
-    json["score"].push_back(std::move(entry));
+    json["score"].push_back(
+        {{"plugin", schedule::plugin_name(plugin.plugin)}, {"weight", plugin.weight}});
     if (plugin.plugin == schedule::Plugin::kNodeResourcesFit) {
       json["score"].back()["resources"] = resources;
     }
   }
   const auto weight = schedule::score_weight(profile, schedule::Plugin::kNodeResourcesFit);
-  json["weight"] = weight ? Json(*weight) : Json();  // deprecated, as is the next one
+  json["weight"] = or_null(weight);  // deprecated, as is the next one
   json["resources"] = resources;
   return json;
 }
@@ -80,35 +72,33 @@ std::vector<Standing> standings(const Placement& placement) {
   return all;
 }
 
-Json fitting_json(const SnapshotCluster& cluster, const Placement& placement, std::size_t rank) {
-  Json json;
-  json["node"] = cluster.node(placement.node(rank)).name;
-  json["fits"] = true;
-  const std::optional<std::int64_t> total = placement.total(rank);
-  json["score"] = total ? Json(*total) : Json();
-  json["plugins"] = Json::array();
-  for (const schedule::PluginScores& scores : placement.account.scores) {
-    Json plugin;
-    plugin["name"] = schedule::plugin_name(scores.plugin);
-    plugin["weight"] = scores.weight;
-    plugin["score"] = scores.normalized[placement.ranking[rank]];
-    json["plugins"].push_back(std::move(plugin));
-  }
-  return json;
+Json fitting_json(const SnapshotCluster& cluster, const Placement& placement, std::size_t rank,
+                  const Standing& standing) {
+  const auto plugin = [&](const schedule::PluginScores& scores) -> Json {
+    return {{"name", schedule::plugin_name(scores.plugin)},
+            {"weight", scores.weight},
+            {"score", scores.normalized[placement.ranking[rank]]}};
+  };
+  return {{"node", cluster.node(placement.node(rank)).name},
+          {"fits", true},
+          {"score", or_null(placement.total(rank))},
+          {"plugins", json_list(placement.account.scores, plugin)},
+          {"rank", standing.place},
+          {"tied", standing.tied}};
 }
 
-Json refused_json(const SnapshotCluster& cluster, schedule::NodeId node,
-                  const schedule::Refusal& refusal) {
-  Json json;
-  json["node"] = cluster.node(node).name;
-  json["fits"] = false;
-  json["plugin"] = schedule::plugin_name(refusal.plugin);
+void add_refused_nodes(const SnapshotCluster& cluster, const Placement& placement, Json& nodes) {
   // One pod may lack thousands of resources on thousands of nodes.
   constexpr std::size_t kReasons = 20;
-  std::vector<std::string> reasons = schedule::reason_texts(refusal);
-  if (reasons.size() > kReasons) reasons.resize(kReasons);
-  json["reasons"] = std::move(reasons);
-  return json;
+  for (const schedule::RefusedNode& refused : placement.account.refused) {
+    const schedule::Refusal& refusal = placement.account.refusals[refused.refusal];
+    std::vector<std::string> reasons = schedule::reason_texts(refusal);
+    if (reasons.size() > kReasons) reasons.resize(kReasons);
+    nodes.push_back({{"node", cluster.node(refused.node).name},
+                     {"fits", false},
+                     {"plugin", schedule::plugin_name(refusal.plugin)},
+                     {"reasons", std::move(reasons)}});
+  }
 }
 
 namespace {
@@ -139,14 +129,12 @@ std::string short_heading(Plugin plugin) {
   }
 }
 
-bool has_short_headings(OutputFormat format) { return format == OutputFormat::kTable; }
-
 Table make_table(const ScoreListing& listing, const std::vector<Plugin>& plugins) {
   std::vector<TableColumn> columns;
   if (listing.several_pods) columns.push_back({"POD"});
   columns.insert(columns.end(), {{"RANK", true}, {"NODE"}, {"SCORE", true}});
   for (const Plugin plugin : plugins) {
-    const std::string heading = has_short_headings(listing.style.format)
+    const std::string heading = listing.style.format == OutputFormat::kTable
                                     ? short_heading(plugin)
                                     : std::string(schedule::plugin_name(plugin));
     columns.push_back({heading, true, false, true});
@@ -175,15 +163,6 @@ std::int64_t scored_utilization(const FitArithmetic& fit, const std::string& res
   return -1;
 }
 
-// The scores of all plugins.
-std::vector<std::int64_t> scores_at(const Placement& placement, std::size_t rank) {
-  std::vector<std::int64_t> scores;
-  for (const schedule::PluginScores& plugin : placement.account.scores) {
-    scores.push_back(plugin.normalized[placement.ranking[rank]]);
-  }
-  return scores;
-}
-
 }  // namespace
 
 ScoreReport::ScoreReport(ScoreListing listing, std::vector<Plugin> plugins)
@@ -199,15 +178,13 @@ std::vector<ScoreReport::Row> ScoreReport::rows(SnapshotCluster& cluster,
                           placement.account.feasible);
   }
   const bool grouped = !listing_.all && listing_.style.is_text();
-  std::vector<std::size_t> ranks(placement.ranking.size());
-  for (std::size_t rank = 0; rank < ranks.size(); ++rank) ranks[rank] = rank;
+  std::vector<std::size_t> ranks = indexes(placement.ranking.size());
   const bool by_resource = sorts_by_resource(listing_);
   const auto utilization = [&](std::size_t rank) {
     return scored_utilization(fit_[placement.ranking[rank]], listing_.sort_by);
   };
   if (by_resource) {
-    std::stable_sort(ranks.begin(), ranks.end(),
-                     [&](std::size_t a, std::size_t b) { return utilization(a) > utilization(b); });
+    std::ranges::stable_sort(ranks, std::greater(), utilization);
   } else if (listing_.sort_by == "name") {
     std::stable_sort(ranks.begin(), ranks.end(), [&](std::size_t a, std::size_t b) {
       return cluster.node(placement.node(a)).name < cluster.node(placement.node(b)).name;
@@ -222,8 +199,12 @@ std::vector<ScoreReport::Row> ScoreReport::rows(SnapshotCluster& cluster,
   std::vector<Row> rows;
   std::map<std::vector<std::int64_t>, std::size_t> alike;  // the row of these scores
   for (const std::size_t rank : ranks) {
+    const bool is_full = listing_.top > 0 && rows.size() == listing_.top;
     if (grouped) {
-      std::vector<std::int64_t> key = scores_at(placement, rank);
+      std::vector<std::int64_t> key =
+          mapped(placement.account.scores, [&](const auto& each) -> std::int64_t {
+            return each.normalized[placement.ranking[rank]];
+          });
       if (by_resource) key.push_back(utilization(rank));
       const auto [row, is_new] = alike.try_emplace(std::move(key), rows.size());
       if (!is_new) {
@@ -231,16 +212,10 @@ std::vector<ScoreReport::Row> ScoreReport::rows(SnapshotCluster& cluster,
         if (row->second >= rows.size()) ++left_out_;
         continue;
       }
-      if (listing_.top > 0 && rows.size() == listing_.top) {
-        row->second = ranks.size();  // this row is not shown
-        ++left_out_;
-        continue;
-      }
-    } else if (listing_.top > 0 && rows.size() == listing_.top) {
-      ++left_out_;
-      continue;
+      if (is_full) row->second = ranks.size();  // this row is not shown
     }
-    rows.push_back({rank});
+    left_out_ += is_full ? 1 : 0;
+    if (!is_full) rows.push_back({rank});
   }
   return rows;
 }
@@ -312,26 +287,18 @@ void ScoreReport::add_unplaced(const std::string& pod, const std::string& messag
 
 Json ScoreReport::item(SnapshotCluster& cluster, const Placement& placement) {
   const std::vector<Row> listed = rows(cluster, placement);
-  Json item;
-  item["pod"] = pod_json(*placement.pod);
-  item["profile"] = profile_json(placement);
-  item["message"] = placement.placed() ? Json() : Json(failure_message(cluster, placement));
-  item["nodes"] = Json::array();
+  Json item = {{"pod", pod_json(*placement.pod)},
+               {"profile", profile_json(placement)},
+               {"message", placement.placed() ? Json() : Json(failure_message(cluster, placement))},
+               {"nodes", Json::array()}};
   const std::vector<Standing> all = standings(placement);
   for (const Row& row : listed) {
-    Json node = fitting_json(cluster, placement, row.front());
-    node["rank"] = all[row.front()].place;
-    node["tied"] = all[row.front()].tied;
+    Json node = fitting_json(cluster, placement, row.front(), all[row.front()]);
     add_deprecated_members(cluster.node(placement.node(row.front())),
                            fit_[placement.ranking[row.front()]], node);
     item["nodes"].push_back(std::move(node));
   }
-  if (listing_.all) {
-    for (const schedule::RefusedNode& refused : placement.account.refused) {
-      item["nodes"].push_back(
-          refused_json(cluster, refused.node, placement.account.refusals[refused.refusal]));
-    }
-  }
+  if (listing_.all) add_refused_nodes(cluster, placement, item["nodes"]);
   return item;
 }
 
@@ -360,8 +327,7 @@ Answer ScoreReport::answer() {
   } else if (left_out_ > 0 && listing_.several_pods) {
     out_.put("More nodes with --top N or --all: these are the best for each pod.\n");
   } else if (left_out_ > 0) {
-    out_.put(counted(static_cast<std::int64_t>(left_out_), "more node") +
-             " with --top N or --all.\n");
+    out_.put(counted(left_out_, "more node") + " with --top N or --all.\n");
   }
   if (!out_.blocks.empty() && !unplaced_.empty()) out_.put("\n");
   for (const auto& [message, pods] : unplaced_) {

@@ -35,8 +35,8 @@ std::vector<Group> placed_groups(const Scene& scene, const SimulationRun& run) {
     if (is_new) groups.push_back({&pod, {}});
     groups[place->second].nodes.push_back(run.nodes[i]);
   }
-  std::stable_sort(groups.begin(), groups.end(),
-                   [](const Group& a, const Group& b) { return a.nodes.size() > b.nodes.size(); });
+  std::ranges::stable_sort(groups, std::greater(),
+                           [](const Group& each) { return each.nodes.size(); });
   return groups;
 }
 
@@ -79,18 +79,15 @@ Statement simulation_verdict(const Measurer& measurer, const Comparison& compari
   const auto pods = static_cast<std::int64_t>(measurer.scene().asked_count());
   if (pods == 0) return {"No pod needs a node."};
   const std::size_t used = measurer.place(MeasureId::kNodesUsed);
-  std::string text =
-      placed == pods
-          ? (pods == 1 ? "The pod" : "All " + counted(pods, "pod")) + " would find a node"
-          : std::to_string(placed) + " of " + counted(pods, "pod") + " would find a node";
-  text += preempted == 0 ? "."
-                         : ", and " + counted(static_cast<std::int64_t>(preempted), "pod") +
-                               " would be preempted.";
-  return {.sentence = std::move(text),
-          .rest = std::to_string(then[used]) + " of " +
-                  counted(static_cast<std::int64_t>(measurer.scene().node_count()), "node") +
-                  " would be used, " + std::to_string(now[used]) +
-                  (now[used] == 1 ? " is now." : " are now.")};
+  std::string text = placed != pods ? fmt::format("{} of {}", placed, counted(pods, "pod"))
+                     : pods == 1    ? "The pod"
+                                    : "All " + counted(pods, "pod");
+  text += " would find a node";
+  if (preempted > 0) text += ", and " + counted(preempted, "pod") + " would be preempted";
+  return {text + ".", false,
+          fmt::format("{} of {} would be used, {} {} now.", then[used],
+                      counted(measurer.scene().node_count(), "node"), now[used],
+                      now[used] == 1 ? "is" : "are")};
 }
 
 Answer simulation_text(const StudyView& study) {
@@ -171,10 +168,8 @@ std::vector<WaitGroup> wait_groups(const Timeline& timeline) {
         group.longest == nullptr || wait.to - wait.from > group.longest->to - group.longest->from;
     if (is_longer) group.longest = &wait;
   }
-  std::vector<WaitGroup> groups;
-  for (const auto& [message, group] : by_message) groups.push_back(group);
-  std::stable_sort(groups.begin(), groups.end(),
-                   [](const WaitGroup& a, const WaitGroup& b) { return a.pods > b.pods; });
+  auto groups = mapped(by_message, [](const auto& each) { return each.second; });
+  std::ranges::stable_sort(groups, std::greater(), &WaitGroup::pods);
   return groups;
 }
 
@@ -184,12 +179,11 @@ Statement headline(const Measurer& measurer, const Timeline& timeline,
   const std::size_t used = measurer.place(MeasureId::kNodesUsed);
   const std::int64_t span = timeline.steps.back().time - timeline.steps.front().time;
   const std::string most = std::to_string(column.highest[used]);
-  const std::string first =
-      (column.lowest[used] == column.highest[used]
-           ? most
-           : "From " + std::to_string(column.lowest[used]) + " to " + most) +
-      " of " + counted(static_cast<std::int64_t>(measurer.scene().node_count()), "node") +
-      " would be used within " + hpa::span_text(span) + ".";
+  const std::string first = (column.lowest[used] == column.highest[used]
+                                 ? most
+                                 : "From " + std::to_string(column.lowest[used]) + " to " + most) +
+                            " of " + counted(measurer.scene().node_count(), "node") +
+                            " would be used within " + hpa::span_text(span) + ".";
 
   std::int64_t longest = 0;
   std::int64_t waiting = 0;
@@ -201,10 +195,8 @@ Statement headline(const Measurer& measurer, const Timeline& timeline,
                          ? "No pod would have to wait for a node."
                          : counted(waiting, "pod") + " would wait for a node, for up to " +
                                hpa::span_text(longest) + ".";
-  if (timeline.preempted > 0) {
-    text += " " + counted(static_cast<std::int64_t>(timeline.preempted), "pod") +
-            " would be preempted.";
-  }
+  if (timeline.preempted > 0)
+    text += " " + counted(timeline.preempted, "pod") + " would be preempted.";
   return {first, false, text};
 }
 
@@ -221,15 +213,9 @@ Table waits_table(const Timeline& timeline) {
 }
 
 Table steps_csv(const Measurer& measurer, const Timeline& timeline) {
-  std::vector<TableColumn> columns = {{"TIME"}};
-  for (const Measure& measure : measurer.measures()) columns.push_back({measure.name});
-  Table table(std::move(columns));
+  Table table(plain_columns(concatenated({"TIME"}, mapped(measurer.measures(), &Measure::name))));
   for (const TimelineStep& step : timeline.steps) {
-    std::vector<Cell> cells = {{time_text(step.time)}};
-    for (std::size_t i = 0; i < step.values.size(); ++i) {
-      cells.push_back({measure_text(measurer.measures()[i], step.values[i], OutputFormat::kCsv)});
-    }
-    table.add(std::move(cells));
+    table.add(csv_row({{time_text(step.time)}}, measurer.measures(), step.values));
   }
   return table;
 }
@@ -240,11 +226,10 @@ Answer timeline_document(const Measurer& measurer, const Timeline& timeline,
   document["nodes"] = measurer.scene().node_count();
   add_price_note(document, measurer, {});
   document["preempted"] = timeline.preempted;
-  document["steps"] = Json::array();
-  for (const TimelineStep& step : timeline.steps) {
-    document["steps"].push_back({{"time", time_text(step.time)},
-                                 {"measures", measures_json(measurer.measures(), step.values)}});
-  }
+  document["steps"] = json_list(timeline.steps, [&](const TimelineStep& step) -> Json {
+    return {{"time", time_text(step.time)},
+            {"measures", measures_json(measurer.measures(), step.values)}};
+  });
   document["waits"] = Json::array();
   constexpr std::int64_t kMostListed = 100'000;
   std::int64_t pods = 0;
@@ -263,10 +248,8 @@ Answer timeline_document(const Measurer& measurer, const Timeline& timeline,
 }
 
 Figure timeline_figure(const Measurer& measurer, const Timeline& timeline) {
-  std::vector<std::int64_t> times;
-  for (const TimelineStep& step : timeline.steps) times.push_back(step.time);
   const auto chart = [&](const char* title, MeasureId measure, ChartColor color) {
-    Chart made = time_chart(title, times);
+    Chart made = time_chart(title, mapped(timeline.steps, &TimelineStep::time));
     ChartSeries& series = made.series.emplace_back();
     series.color = color;
     const std::size_t place = measurer.place(measure);

@@ -29,19 +29,13 @@ void add_spread(Json& json, const Outcomes& run) {
 
 // A row for the cluster as it is, and one for each run.
 Table runs_csv(const StudyView& study) {
-  std::vector<TableColumn> columns = {{"configuration"}, {"run"}};
-  for (const Measure& measure : study.measures) columns.push_back({measure.name});
-  Table table(std::move(columns));
-  const auto add = [&](std::vector<Cell> cells, const std::vector<std::int64_t>& values) {
-    for (std::size_t i = 0; i < study.measures.size(); ++i) {
-      cells.push_back({measure_text(study.measures[i], values[i], OutputFormat::kCsv)});
-    }
-    table.add(std::move(cells));
-  };
-  add({{""}, {""}}, study.comparison.now);
+  Table table(plain_columns(
+      concatenated({"configuration", "run"}, mapped(study.measures, &Measure::name))));
+  table.add(csv_row({{""}, {""}}, study.measures, study.comparison.now));
   for (const ComparedConfiguration& compared : study.comparison.configurations) {
     for (std::size_t run = 0; run < compared.runs.size(); ++run) {
-      add({{compared.name}, {std::to_string(run)}}, compared.runs[run]);
+      table.add(
+          csv_row({{compared.name}, {std::to_string(run)}}, study.measures, compared.runs[run]));
     }
   }
   return table;
@@ -82,7 +76,7 @@ Answer placement_page(const StudyView& study) {
   Answer out = study.listing.compares ? compared_placements(study) : Answer();
   PageParts& page = out.page;
   page.facts = fmt::format("{} and {} to place", counted(std::ssize(study.fill_now), "node"),
-                           counted(static_cast<std::int64_t>(study.pods), "pod"));
+                           counted(study.pods, "pod"));
   out.assumptions = {
       fmt::format("Pods are placed by the rules of {}.", semantics_name(study.listing.semantics))};
   if (study.listing.compares) {
@@ -119,10 +113,7 @@ Answer placement_page(const StudyView& study) {
 }  // namespace
 
 std::string compared_names(const Comparison& comparison) {
-  std::vector<std::string> names;
-  names.reserve(comparison.configurations.size());
-  for (const ComparedConfiguration& each : comparison.configurations) names.push_back(each.name);
-  return listed_names(names);
+  return listed_names(mapped(comparison.configurations, &ComparedConfiguration::name));
 }
 
 Json study_document(std::string_view kind, const StudyListing& listing, std::string_view caveat) {
@@ -147,9 +138,7 @@ void add_study(Json& document, const StudyView& study) {
     for (std::size_t i = 0; i < all.size(); ++i) {
       Json& item = document["configurations"].emplace_back();
       item["name"] = all[i].name;
-      for (const auto& run : all[i].runs) {
-        item["runs"].push_back(measures_json(study.measures, run));
-      }
+      item["runs"] = json_list(all[i].runs, std::bind_front(measures_json, study.measures));
       add_spread(item, *study.outcomes[i]);
     }
     return;
@@ -239,14 +228,9 @@ Answer placement_report(const Measurer& measurer, const Comparison& comparison,
                         const StudyListing& listing) {
   const Scene& scene = measurer.scene();
   const OutputStyle& style = listing.style;
-  StudyView study{measurer,
-                  measurer.measures(),
-                  comparison,
-                  listing,
-                  {},
-                  0,
-                  scene.asked_count(),
-                  measurer.fill(nodes_now(scene))};
+  StudyView study{measurer, measurer.measures(), comparison, listing};
+  study.pods = scene.asked_count();
+  study.fill_now = measurer.fill(nodes_now(scene));
   std::deque<Outcomes> outcomes;
   for (const ComparedConfiguration& each : comparison.configurations) {
     study.outcomes.push_back(&outcomes.emplace_back(

@@ -111,3 +111,26 @@ def test_drain_looks_behind_a_budget(has_place):
              pod("web-1", "a", nodeSelector={"pool": "x"})]
     assert ("no other node" not in told(items, "drain", "a")) == has_place
     assert (run(items, "drain", "a", "--disable-eviction", "--assume-complete").returncode == 0) == has_place
+
+
+def test_drain_has_a_fix_for_each_blocker():
+    budget = pdb("web", 0, {"currentHealthy": 1, "desiredHealthy": 1, "expectedPods": 1}, minAvailable=1)
+    items = [node("a"), node("b"), budget, pod("web-1", "a", cpu="2")]
+    assert "free 1 core more on b" in told([*items, pod("full-1", "b", cpu="3")], "drain", "a")
+    freed = [*items, pod("full-1", "b", cpu="2")]
+    assert run(freed, "drain", "a", "--disable-eviction", "--assume-complete").returncode == 0
+    assert "--force deletes them" in told([node("a"), node("b"), pod("bare", "a", None)], "drain", "a")
+
+
+def test_the_causes_in_json_have_only_the_advice_that_helps():
+    items = [node(name, {ZONE: "west"}) for name in "ab"] + [*DISK, pod("web-1", "a")]
+    answer = document([*items, pod("web-2", affinity=apart(ZONE), volumes=DATA)], "explain")
+    assert [each["change"] for each in answer["causes"]] == ["Make the podAntiAffinity preferred."]
+
+
+@pytest.mark.parametrize(("key", "helps"), [("topology.topolvm.io/node", False), ("example.com/rack", True)])
+def test_a_new_node_does_not_get_the_local_volume_of_its_model(key, helps):
+    items = [node("a", {key: "a"}), bound_claim("data", "disk"), persistent_volume("disk", {key: ["a"]}),
+             pod("full-1", "a", cpu="4"), pod("web-1", volumes=DATA)]
+    assert ("One more node" in told(items, "capacity", "web-1")) == helps
+    assert bool(document(items, "simulate", "--add-nodes", "auto")["outcome"]["addedNodes"]) == helps

@@ -120,10 +120,8 @@ void doubt_scenario(const Forecaster& forecaster, Caveats& caveats) {
 }  // namespace
 
 std::string manifest_names(const Forecaster& forecaster, const std::set<std::size_t>& places) {
-  std::vector<std::string> names;
-  names.reserve(places.size());
-  for (const std::size_t i : places) names.push_back(forecaster.changes()[i].manifest.pod->name);
-  return listed_names(names);
+  return listed_names(
+      mapped(places, [&](std::size_t i) { return forecaster.changes()[i].manifest.pod->name; }));
 }
 
 Caveats forecast_caveats(const Forecaster& forecaster,

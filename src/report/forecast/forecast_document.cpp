@@ -24,15 +24,14 @@ Json update_json(const ForecastView& view, std::size_t configuration, std::size_
   const Stall& stall = view.details(configuration).stalls[update];
   std::string settings = view.forecast.configurations[configuration].settings[update];
   if (settings.ends_with(',')) settings.pop_back();
-  Json json;
-  json["workload"] = forecaster.cluster().state.workload(index).facts->title;
-  json["verdict"] = update_verdict(view, configuration, update);
-  json["stalledRuns"] = stalled_runs(view, configuration, update);
-  json["skewedRuns"] = skewed_runs(view, configuration, update);
-  json["pods"] = highest(UpdateValue::kWanted);
-  json["updated"] = lowest(UpdateValue::kUpdated);
-  json["leastAvailable"] = lowest(UpdateValue::kLeastAvailable);
-  json["peakPods"] = highest(UpdateValue::kPeakPods);
+  Json json = {{"workload", forecaster.cluster().state.workload(index).facts->title},
+               {"verdict", update_verdict(view, configuration, update)},
+               {"stalledRuns", stalled_runs(view, configuration, update)},
+               {"skewedRuns", skewed_runs(view, configuration, update)},
+               {"pods", highest(UpdateValue::kWanted)},
+               {"updated", lowest(UpdateValue::kUpdated)},
+               {"leastAvailable", lowest(UpdateValue::kLeastAvailable)},
+               {"peakPods", highest(UpdateValue::kPeakPods)}};
   json["peakExtra"]["cpu"] = amount_json(kCpu, highest(UpdateValue::kExtraMilliCpu));
   json["peakExtra"]["memory"] = amount_json(kMemory, highest(UpdateValue::kExtraMemory));
   json["cause"] = text_or_null(stall.cause);
@@ -42,27 +41,21 @@ Json update_json(const ForecastView& view, std::size_t configuration, std::size_
 }
 
 Json loss_json(const LossResult& loss) {
-  Json json;
-  json["nodes"] = loss.nodes;
-  json["zone"] = text_or_null(loss.zone);
-  Json& workloads = json["workloads"] = Json::array();
-  for (const HitWorkload& hit : loss.workloads) {
-    Json& item = workloads.emplace_back();
-    item["workload"] = hit.title;
-    item["running"] = hit.before;
-    item["survivors"] = hit.survivors;
-    item["inTheEnd"] = hit.after;
-  }
+  Json json = {{"nodes", loss.nodes}, {"zone", text_or_null(loss.zone)}};
+  json["workloads"] = json_list(loss.workloads, [&](const HitWorkload& hit) -> Json {
+    return {{"workload", hit.title},
+            {"running", hit.before},
+            {"survivors", hit.survivors},
+            {"inTheEnd", hit.after}};
+  });
   json["controlPlaneFailure"] =
       loss.control_plane ? Json(cause_name(loss.control_plane->cause)) : Json();
   if (!loss.most_down.empty()) {
     json["mostWorkloadsDown"] = {{"name", loss.most_down}, {"workloads", loss.down_there}};
   }
-  Json& delayed = json["untilDeleted"] = Json::array();
-  for (const DelayedWorkload& each : loss.delayed) {
-    delayed.push_back(
-        Json{{"workload", each.title}, {"pods", each.pods}, {"cause", cause_name(each.cause)}});
-  }
+  json["untilDeleted"] = json_list(loss.delayed, [&](const DelayedWorkload& each) -> Json {
+    return {{"workload", each.title}, {"pods", each.pods}, {"cause", cause_name(each.cause)}};
+  });
   return json;
 }
 
@@ -70,29 +63,23 @@ Json outcome_json(const ForecastView& view, std::size_t configuration) {
   const Forecaster& forecaster = view.forecaster;
   const ConfigurationForecast& result = view.forecast.configurations[configuration];
   const auto values = [&](auto statistic) {
-    std::vector<std::int64_t> all(forecaster.measures().size());
-    for (std::size_t i = 0; i < all.size(); ++i) {
-      all[i] = (view.compared(configuration).*statistic)(i);
-    }
-    return measures_json(forecaster.measures(), all);
+    const auto value = [&](std::size_t i) { return (view.compared(configuration).*statistic)(i); };
+    return measures_json(forecaster.measures(),
+                         mapped(indexes(forecaster.measures().size()), value));
   };
-  Json json;
-  json["median"] = values(&ComparedConfiguration::median);
-  json["lowest"] = values(&ComparedConfiguration::lowest);
-  json["highest"] = values(&ComparedConfiguration::highest);
-  json["shownRun"] = result.shown;
-  json["updates"] = Json::array();
-  for (std::size_t update = 0; update < forecaster.updates().size(); ++update) {
-    json["updates"].push_back(update_json(view, configuration, update));
-  }
+  Json json = {{"median", values(&ComparedConfiguration::median)},
+               {"lowest", values(&ComparedConfiguration::lowest)},
+               {"highest", values(&ComparedConfiguration::highest)},
+               {"shownRun", result.shown}};
+  json["updates"] = json_list(indexes(forecaster.updates().size()),
+                              [&](std::size_t i) { return update_json(view, configuration, i); });
   json["addedNodes"] = Json::array();
   for (const auto& [shape, nodes] : result.additions) {
-    Json& item = json["addedNodes"].emplace_back();
-    item["group"] = shape->group;
-    item["zone"] = text_or_null(shape->zone);
-    item["instanceType"] =
-        text_or_null(std::string(value_at(shape->node.labels, kInstanceTypeLabel)));
-    item["nodes"] = nodes;
+    json["addedNodes"].push_back({{"group", shape->group},
+                                  {"zone", text_or_null(shape->zone)},
+                                  {"instanceType", text_or_null(std::string(value_at(
+                                                       shape->node.labels, kInstanceTypeLabel)))},
+                                  {"nodes", nodes}});
   }
   std::set<std::string_view> removed;
   for (const SnapshotNode& node : forecaster.measurer().scene().snapshot().nodes) {
@@ -104,13 +91,9 @@ Json outcome_json(const ForecastView& view, std::size_t configuration) {
   json["exceededLimits"] = limits_json(result.details.limits);
   const bool has_loss = forecaster.scenario().loss.kind != NodeLoss::Kind::kNone;
   json["loss"] = has_loss ? loss_json(result.details.loss) : Json();
-  json["waiting"] = Json::array();
-  for (const WaitingPods& each : result.details.waiting) {
-    Json& item = json["waiting"].emplace_back();
-    item["pods"] = each.pods;
-    item["example"] = each.example;
-    item["reason"] = each.message;
-  }
+  json["waiting"] = json_list(result.details.waiting, [&](const WaitingPods& each) -> Json {
+    return {{"pods", each.pods}, {"example", each.example}, {"reason", each.message}};
+  });
   json["samples"] = Json::array();
   for (const Sample& sample : result.details.samples) {
     Json& item = json["samples"].emplace_back();
@@ -125,15 +108,12 @@ Json outcome_json(const ForecastView& view, std::size_t configuration) {
 
 Json forecast_json(const ForecastView& view) {
   const std::int64_t taken = view.forecaster.cluster().taken;
-  Json json;
-  json["summary"] = Json::array();
-  for (const Statement& each : forecast_summary(view)) json["summary"].push_back(each.text());
-  json["assumptions"] = forecast_assumptions(view);
-  json["runs"] = view.compared(0).runs.size();
-  json["inputTime"] = taken > 0 ? Json(time_text(taken * 1000)) : Json();
-  json["currency"] = text_or_null(view.currency());
-  json["history"] = history_json(view.forecaster.scenario().period);
-  return json;
+  return {{"summary", json_list(forecast_summary(view), &Statement::text)},
+          {"assumptions", forecast_assumptions(view)},
+          {"runs", view.compared(0).runs.size()},
+          {"inputTime", taken > 0 ? Json(time_text(taken * 1000)) : Json()},
+          {"currency", text_or_null(view.currency())},
+          {"history", history_json(view.forecaster.scenario().period)}};
 }
 
 }  // namespace

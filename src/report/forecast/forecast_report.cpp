@@ -4,7 +4,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <map>
 #include <utility>
 
 #include "base/time.hpp"
@@ -265,14 +264,10 @@ bool asks_about_pending(const Forecaster& forecaster) {
 
 StudyView ForecastView::study() const {
   const loop::ClusterState& state = forecaster.cluster().state;
-  StudyView study{forecaster.measurer(),
-                  forecaster.measures(),
-                  forecast.comparison,
-                  listing,
-                  {},
-                  forecast.configurations.front().shown,
-                  state.pods().size(),
-                  loop::live_fill(state)};
+  StudyView study{forecaster.measurer(), forecaster.measures(), forecast.comparison, listing};
+  study.shown = forecast.configurations.front().shown;
+  study.pods = state.pods().size();
+  study.fill_now = loop::live_fill(state);
   for (const auto& each : forecast.configurations) study.outcomes.push_back(&each.details);
   return study;
 }

@@ -271,9 +271,7 @@ class Story {
           update.manifest.replicas.value_or(workload.replicas));
       const bool is_written =
           !update.manifest.only_autoscaler && update.manifest.strategy->replicas;
-      if (!is_written || replicas >= workload.replicas) {
-        continue;
-      }
+      if (!is_written || replicas >= workload.replicas) continue;
       lowered.push_back(
           fmt::format("{} from {} to {}", workload.facts->title, workload.replicas, replicas));
       if (update.manifest.replicas > replicas) {
@@ -394,9 +392,7 @@ class Story {
 
   void tell_pods() {
     const bool is_plain = sentences_.empty();
-    if (!scenario_.finds_additions && !scenario_.additions.empty()) {
-      say_additions("This adds");
-    }
+    if (!scenario_.finds_additions && !scenario_.additions.empty()) say_additions("This adds");
     const Range lost = range(MeasureId::kPodsLost);
     const Range waiting = range(MeasureId::kPodsWaiting);
     if (lost.highest > 0 && !has_loss_verdict_) {
@@ -441,14 +437,10 @@ void tell_exposure(const ForecastView& view, std::vector<Statement>& sentences) 
     const Story other(view, i);
     for (const auto& [measure, what] : {std::pair(MeasureId::kDownIfNodeFails, "node"),
                                         std::pair(MeasureId::kDownIfZoneFails, "zone")}) {
-      const std::int64_t most = other.range(measure).highest;
-      const std::int64_t before = first.range(measure).highest;
-      if (most <= before) continue;
-      sentences.push_back(
-          {fmt::format(
-               "With {}, the loss of one {} takes all replicas of up to {}; with {}, of {}.",
-               other.name(), what, counted(most, "workload"), first.name(), before),
-           true});
+      std::string text = exposure_text(what, first.name(), first.range(measure).highest,
+                                       other.name(), other.range(measure).highest);
+      if (text.empty()) continue;
+      sentences.push_back({std::move(text), true});
       break;
     }
   }
@@ -494,18 +486,14 @@ void add_hook_assumptions(const Forecaster& forecaster, std::vector<std::string>
 
 void add_period_assumptions(const Forecaster& forecaster, std::vector<std::string>& all) {
   const Period& period = *forecaster.scenario().period;
-  for (std::string& each : autoscaler_assumptions(period, &forecaster)) {
-    all.push_back(std::move(each));
-  }
+  append(all, autoscaler_assumptions(period, &forecaster));
   all.push_back(fmt::format(
       "{} (--rollout-interval). Replicas {} (--trace).",
       period.rollout_interval == 0
           ? "There are no rollouts"
           : "Each workload is rolled out every " + period_text(period.rollout_interval),
       period.trace && period.history() == nullptr ? "follow the trace" : "stay as they are"));
-  for (std::string& each : job_assumptions(forecaster.measurer().scene().snapshot(), period)) {
-    all.push_back(std::move(each));
-  }
+  append(all, job_assumptions(forecaster.measurer().scene().snapshot(), period));
 }
 
 }  // namespace

@@ -61,8 +61,7 @@ Caveats snapshot_of_jobs_caveats(const Snapshot& snapshot, bool with_remedy) {
   if (with_remedy) {
     text += fmt::format(
         "; packing usually pays in such a cluster; to measure it, record a day with `{} {}`, and "
-        "pass "
-        "that file with --trace",
+        "pass that file with --trace",
         kRecordLoop, kRecordCommand);
   }
   return {{CaveatKind::kAssumption, std::move(text), kMayDiffer, CaveatId::kJobsWithoutHistory}};
@@ -81,38 +80,31 @@ bool lacks_history(const Forecaster& forecaster) {
 Caveats history_caveats(const JobHistory& history, bool judges) {
   Caveats caveats;
   const JobTotals totals(history);
-  for (std::string& doubt : history_doubts(history)) {
-    caveats.push_back({CaveatKind::kAssumption, std::move(doubt), kMayDiffer});
-  }
+  const auto doubt = [&](std::string text) {
+    caveats.push_back({CaveatKind::kAssumption, std::move(text), kMayDiffer});
+  };
+  std::ranges::for_each(history_doubts(history), doubt);
   if (std::string clause = columns_clause(history); !clause.empty()) {
     caveats.push_back({CaveatKind::kAssumption, std::move(clause)});
   }
   if (judges && is_too_short(totals)) {
-    caveats.push_back(
-        {CaveatKind::kAssumption,
-         fmt::format(
-             "the history is too short for a verdict: it has {} in {}, and jobs run during "
-             "{} of that; a verdict needs {} jobs in {}, which run during {}",
-             counted(totals.jobs, "job"), rough_period(totals.end - totals.begin),
-             rough_period(totals.busy_time -
-                          (totals.busy_time > loop::kHour ? totals.busy_time % loop::kHour : 0)),
-             kFewestJobs, spelled_period(kShortestHistory), spelled_period(kLeastBusyTime)),
-         kMayDiffer});
+    doubt(fmt::format(
+        "the history is too short for a verdict: it has {} in {}, and jobs run during "
+        "{} of that; a verdict needs {} jobs in {}, which run during {}",
+        counted(totals.jobs, "job"), rough_period(totals.end - totals.begin),
+        rough_period(totals.busy_time -
+                     (totals.busy_time > loop::kHour ? totals.busy_time % loop::kHour : 0)),
+        kFewestJobs, spelled_period(kShortestHistory), spelled_period(kLeastBusyTime)));
   }
   if (has_gaps(history, totals)) {
-    caveats.push_back(
-        {CaveatKind::kAssumption,
-         fmt::format("the watch did not run for up to {} of the {} of the recording, and the jobs "
-                     "of that time are missing",
-                     rough_period(history.missed_time), rough_period(totals.end - totals.begin)),
-         kMayDiffer});
+    doubt(
+        fmt::format("the watch did not run for up to {} of the {} of the recording, and the jobs "
+                    "of that time are missing",
+                    rough_period(history.missed_time), rough_period(totals.end - totals.begin)));
   }
   if (history.pods_with_claims > 0) {
-    caveats.push_back(
-        {CaveatKind::kAssumption,
-         fmt::format("the volumes and device claims of {} of the history are not modelled",
-                     counted(history.pods_with_claims, "pod")),
-         kMayDiffer});
+    doubt(fmt::format("the volumes and device claims of {} of the history are not modelled",
+                      counted(history.pods_with_claims, "pod")));
   }
   return caveats;
 }

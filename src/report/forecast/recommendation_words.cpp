@@ -122,7 +122,7 @@ std::string refusal_text(const Recommendation& verdict, const PlacementVerdict& 
   if (verdict.harm.exists()) return "does harm: " + harm_text(verdict);
   const Saving& saving = verdict.saving;
   const Estimate& share = saving.share;
-  const std::string runs = counted(static_cast<std::int64_t>(saving.runs), "run");
+  const std::string runs = counted(saving.runs, "run");
   if (share.high < 0 && whole_percent(share.mean) < 0) {
     return fmt::format("costs {} more", estimate_text({-share.mean, -share.high, -share.low}));
   }

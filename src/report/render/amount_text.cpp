@@ -62,8 +62,7 @@ std::vector<std::string> ResourceColumnChoice::names(OutputFormat format) const 
                      [](const auto& a, const auto& b) { return a.first > b.first; });
     others.resize(most);
   }
-  std::vector<std::string> names;
-  for (auto& other : others) names.push_back(std::move(other.second));
+  auto names = mapped(others, [](const auto& other) { return other.second; });
   std::sort(names.begin(), names.end());
   names.insert(names.begin(), {std::string(kCpu), std::string(kMemory)});
   return names;
@@ -73,8 +72,7 @@ std::string ResourceColumnChoice::left_out_text(OutputFormat format) const {
   std::size_t all = objects_.size();
   for (const std::string_view name : {kCpu, kMemory}) all += objects_.contains(name) ? 0 : 1;
   const std::size_t left = all - names(format).size();
-  if (left == 0) return "";
-  return std::to_string(left) + " more resource" + (left == 1 ? "" : "s") + " with -o json.";
+  return left == 0 ? "" : counted(left, "more resource") + " with -o json.";
 }
 
 std::vector<std::string> resource_headings(const std::vector<std::string>& names,

@@ -19,19 +19,17 @@ constexpr std::string_view kCaveatNames[] = {"IncompleteInput", "Release",      
                                              "Assumption",      "NodeAutoscaler", "Sampling",
                                              "PodGroup",        "NotSimulated",   "NotInInput"};
 
-template <typename Predicate>
-Caveats only_those(Caveats caveats, Predicate wanted) {
+Caveats only_those(Caveats caveats, auto wanted) {
   std::erase_if(caveats, [&](const Caveat& caveat) { return !wanted(caveat); });
   return caveats;
 }
 
 Json input_member(const InputRecord& record, const Caveats& caveats) {
   Json input = {{"complete", record.gaps.empty()},
-                {"warning", fmt::format("{}", fmt::join(caveat_sentences(caveats), "; "))},
-                {"missing", Json::array()}};
-  for (const InputGap& gap : record.gaps) {
-    input["missing"].push_back({{"reason", gap_traits(gap.reason).name}, {"message", gap.message}});
-  }
+                {"warning", joined(caveat_sentences(caveats), "; ")},
+                {"missing", json_list(record.gaps, [](const InputGap& gap) -> Json {
+                   return {{"reason", gap_traits(gap.reason).name}, {"message", gap.message}};
+                 })}};
   if (!record.version.empty()) input["unsupportedRelease"] = record.version;
   return input;
 }
@@ -113,9 +111,7 @@ std::vector<std::string> caveat_sentences(const Caveats& caveats) {
     }
   }
   if (!left_out.empty()) sentences.push_back("this does not consider " + listed_names(left_out));
-  if (!absent.empty()) {
-    sentences.push_back(fmt::format("the input has no {}", fmt::join(absent, ", ")));
-  }
+  if (!absent.empty()) sentences.push_back("the input has no " + joined(absent, ", "));
   return sentences;
 }
 

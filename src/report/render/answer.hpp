@@ -32,7 +32,7 @@ enum class ExitCode : std::uint8_t {
 };
 
 // How a page shows a paragraph.
-enum class Tone : std::uint8_t { kPlain, kRisk, kAside };
+enum class Tone : std::uint8_t { kPlain, kAside };
 
 // Sentences, which are wrapped.
 struct Paragraph {

@@ -14,8 +14,6 @@
 namespace tightfit {
 namespace {
 
-using Json = nlohmann::ordered_json;
-
 // Whether the text has only letters, digits and -_./, begins with a letter and is not a keyword of
 // YAML 1.1. The emitter does not know which plain texts would be read as something else.
 bool is_plain(const std::string& text) {
@@ -27,10 +25,7 @@ bool is_plain(const std::string& text) {
       return false;
     }
   }
-  for (const char* word : kWords) {
-    if (equals_but_for_case(text, word)) return false;
-  }
-  return true;
+  return std::ranges::none_of(kWords, [&](auto* word) { return equals_but_for_case(text, word); });
 }
 
 class Emitter {
@@ -46,15 +41,11 @@ class Emitter {
   ~Emitter() { yaml_emitter_delete(&emitter_); }
 
   void document(const Json& value) {
-    emit([](yaml_event_t* event) {
-      return yaml_stream_start_event_initialize(event, YAML_UTF8_ENCODING);
-    });
-    emit([](yaml_event_t* event) {
-      return yaml_document_start_event_initialize(event, nullptr, nullptr, nullptr, 1);
-    });
+    emit(yaml_stream_start_event_initialize, YAML_UTF8_ENCODING);
+    emit(yaml_document_start_event_initialize, nullptr, nullptr, nullptr, 1);
     node(value);
-    emit([](yaml_event_t* event) { return yaml_document_end_event_initialize(event, 1); });
-    emit([](yaml_event_t* event) { return yaml_stream_end_event_initialize(event); });
+    emit(yaml_document_end_event_initialize, 1);
+    emit(yaml_stream_end_event_initialize);
   }
 
  private:
@@ -63,22 +54,18 @@ class Emitter {
     return 1;
   }
 
-  template <typename Initialize>
-  void emit(Initialize initialize) {
+  void emit(auto initialize, auto... arguments) {
     yaml_event_t event;
     // Texts are valid UTF-8 here, so it can only fail for lack of memory.
-    if (initialize(&event) == 0 || yaml_emitter_emit(&emitter_, &event) == 0) {
+    if (initialize(&event, arguments...) == 0 || yaml_emitter_emit(&emitter_, &event) == 0) {
       throw std::bad_alloc();
     }
   }
 
   void scalar(const std::string& text, bool quoted) {
     const auto* bytes = reinterpret_cast<const yaml_char_t*>(text.data());
-    emit([&](yaml_event_t* event) {
-      return yaml_scalar_event_initialize(
-          event, nullptr, nullptr, bytes, static_cast<int>(text.size()), 1, 1,
-          quoted ? YAML_DOUBLE_QUOTED_SCALAR_STYLE : YAML_PLAIN_SCALAR_STYLE);
-    });
+    emit(yaml_scalar_event_initialize, nullptr, nullptr, bytes, static_cast<int>(text.size()), 1, 1,
+         quoted ? YAML_DOUBLE_QUOTED_SCALAR_STYLE : YAML_PLAIN_SCALAR_STYLE);
   }
 
   void text(const std::string& text) {
@@ -88,22 +75,16 @@ class Emitter {
 
   void node(const Json& value) {
     if (value.is_array()) {
-      emit([](yaml_event_t* event) {
-        return yaml_sequence_start_event_initialize(event, nullptr, nullptr, 1,
-                                                    YAML_ANY_SEQUENCE_STYLE);
-      });
+      emit(yaml_sequence_start_event_initialize, nullptr, nullptr, 1, YAML_ANY_SEQUENCE_STYLE);
       for (const Json& item : value) node(item);
-      emit([](yaml_event_t* event) { return yaml_sequence_end_event_initialize(event); });
+      emit(yaml_sequence_end_event_initialize);
     } else if (value.is_object()) {
-      emit([](yaml_event_t* event) {
-        return yaml_mapping_start_event_initialize(event, nullptr, nullptr, 1,
-                                                   YAML_ANY_MAPPING_STYLE);
-      });
+      emit(yaml_mapping_start_event_initialize, nullptr, nullptr, 1, YAML_ANY_MAPPING_STYLE);
       for (const auto& [key, member] : value.items()) {
         text(key);
         node(member);
       }
-      emit([](yaml_event_t* event) { return yaml_mapping_end_event_initialize(event); });
+      emit(yaml_mapping_end_event_initialize);
     } else if (value.is_string()) {
       text(value.get<std::string>());
     } else {
@@ -123,33 +104,18 @@ std::string yaml_text(const Json& value) {
 }
 
 std::string xml_text(std::string_view text) {
+  constexpr std::string_view kSpecial = "&<>\"";
+  constexpr std::string_view kEntities[] = {"&amp;", "&lt;", "&gt;", "&quot;"};
   std::string out;
   for (const char c : visible_text(text)) {
-    switch (c) {
-      case '&':
-        out += "&amp;";
-        break;
-      case '<':
-        out += "&lt;";
-        break;
-      case '>':
-        out += "&gt;";
-        break;
-      case '"':
-        out += "&quot;";
-        break;
-      default:
-        out += c;
-    }
+    const std::size_t special = kSpecial.find(c);
+    out += special == kSpecial.npos ? std::string_view(&c, 1) : kEntities[special];
   }
   return out;
 }
 
 Json make_document(std::string_view kind) {
-  Json document;
-  document["apiVersion"] = "tightfit.dev/v1alpha1";
-  document["kind"] = kind;
-  return document;
+  return {{"apiVersion", "tightfit.dev/v1alpha1"}, {"kind", kind}};
 }
 
 std::string document_text(const Json& document, OutputFormat format) {
@@ -196,14 +162,9 @@ Json share_json(std::int64_t thousandths) {
 }
 
 Json shape_json(const std::vector<UtilizationShapePoint>& shape) {
-  Json json = Json::array();
-  for (const UtilizationShapePoint& point : shape) {
-    Json entry;
-    entry["utilization"] = point.utilization;
-    entry["score"] = point.score;
-    json.push_back(std::move(entry));
-  }
-  return json;
+  return json_list(shape, [&](const UtilizationShapePoint& point) -> Json {
+    return {{"utilization", point.utilization}, {"score", point.score}};
+  });
 }
 
 }  // namespace tightfit

@@ -25,6 +25,18 @@ using Json = nlohmann::ordered_json;
 Json make_document(std::string_view kind);
 
 inline Json text_or_null(std::string_view text) { return text.empty() ? Json() : Json(text); }
+// Returns what `convert` makes of the target of a pointer or an optional, or null if there is none.
+template <typename Maybe, typename Convert = std::identity>
+Json or_null(const Maybe& maybe, Convert convert = {}) {
+  return maybe ? Json(std::invoke(convert, *maybe)) : Json();
+}
+// Returns an array with what `convert` makes of each item.
+template <typename Items, typename Convert>
+Json json_list(const Items& items, Convert convert) {
+  Json list = Json::array();
+  for (const auto& item : items) list.push_back(std::invoke(convert, item));
+  return list;
+}
 
 // As indented JSON or as YAML (kJson, kYaml), ended by a newline. Integers are exact, and control
 // characters are escaped.

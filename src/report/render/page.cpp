@@ -160,11 +160,8 @@ std::string table_html(const Table& table) {
 class BlockHtml {
  public:
   std::string operator()(const Paragraph& paragraph) const {
-    const std::string_view tag = paragraph.tone == Tone::kRisk    ? "p class=risk"
-                                 : paragraph.tone == Tone::kAside ? "p class=soft"
-                                 : paragraph.mark.empty()         ? "p"
-                                                                  : "li";
-    return element(tag, paragraph.text) + "\n";
+    const char* const tag = paragraph.tone == Tone::kAside ? "p class=soft" : "p";
+    return element(tag, paragraph.mark + paragraph.text) + "\n";
   }
   std::string operator()(const Heading& heading) {
     section_ = heading.text;
@@ -193,15 +190,8 @@ class BlockHtml {
 std::string blocks_html(const std::vector<Block>& blocks) {
   std::string html;
   BlockHtml writer;
-  bool in_list = false;
-  for (const Block& block : blocks) {
-    const auto* const paragraph = std::get_if<Paragraph>(&block);
-    const bool is_item =
-        paragraph != nullptr && paragraph->tone == Tone::kPlain && !paragraph->mark.empty();
-    if (std::exchange(in_list, is_item) != is_item) html += is_item ? "<ul>\n" : "</ul>\n";
-    html += std::visit(writer, block);
-  }
-  return in_list ? html + "</ul>\n" : html;
+  for (const Block& block : blocks) html += std::visit(writer, block);
+  return html;
 }
 
 // Leaves out empty texts.

@@ -9,10 +9,7 @@
 
 namespace tightfit {
 
-void Statement::add(const std::string& sentences) {
-  if (!rest.empty() && !sentences.empty()) rest += ' ';
-  rest += sentences;
-}
+void Statement::add(const std::string& sentences) { rest = joined({rest, sentences}); }
 
 Statement operator+(Statement first, const Statement& second) {
   first.add(second.text());

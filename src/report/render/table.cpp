@@ -122,10 +122,8 @@ bool is_formula(const std::string& text) {
   if (text.size() < 2 || std::string_view("=+-@").find(text.front()) == std::string_view::npos) {
     return false;
   }
-  const auto is_digit = [](char c) { return c >= '0' && c <= '9'; };
   return text.front() == '=' || text.front() == '@' ||
-         !std::all_of(text.begin() + 1, text.end(),
-                      [&](char c) { return is_digit(c) || c == '.' || c == '%'; });
+         text.find_first_not_of("0123456789.%", 1) != std::string::npos;
 }
 
 std::string csv_field(std::string text) {
@@ -168,10 +166,8 @@ std::size_t display_width(const std::string& text) {
 }
 
 std::string heading_name(const std::string& resource) {
-  std::string heading;
-  for (const char c : resource) {
-    heading += c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c;
-  }
+  std::string heading = resource;
+  for (char& c : heading) c = c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c;
   return heading;
 }
 
@@ -338,8 +334,10 @@ std::string NodeNames::shown(const std::string& name) const {
 
 std::string NodeNames::legend() const {
   if (begin_.empty() && end_.empty()) return "";
-  return "The names of nodes " + (begin_.empty() ? "" : "begin with " + begin_) +
-         (begin_.empty() || end_.empty() ? "" : " and ") + (end_.empty() ? "" : "end in " + end_) +
+  return "The names of nodes " +
+         joined(
+             {begin_.empty() ? "" : "begin with " + begin_, end_.empty() ? "" : "end in " + end_},
+             " and ") +
          "\n";
 }
 

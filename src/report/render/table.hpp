@@ -75,6 +75,10 @@ struct TableColumn {
   bool whole = false;       // its cells are never folded
 };
 
+inline std::vector<TableColumn> plain_columns(const std::vector<std::string>& headings) {
+  return mapped(headings, [](const std::string& each) { return TableColumn{each}; });
+}
+
 // A table in the style of kubectl.
 class Table {
  public:

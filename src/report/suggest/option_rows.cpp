@@ -38,12 +38,10 @@ std::string option_name(const OptionChanges& changes) {
   std::vector<const PlannedChange*> named = changes.without(ChangeRole::kRemoval).list;
   if (named.size() <= 1) return (named.empty() ? changes.list : named).front()->traits.name;
   std::ranges::stable_sort(named, {}, [](const auto* each) { return each->traits.role; });
-  std::vector<std::string> names;
-  names.reserve(named.size());
-  for (const PlannedChange* each : named) {
-    names.push_back(each->traits.short_name.empty() ? each->traits.name : each->traits.short_name);
-  }
-  return fmt::format("{}", fmt::join(names, " + "));
+  const auto name = [](const PlannedChange* each) {
+    return each->traits.short_name.empty() ? each->traits.name : each->traits.short_name;
+  };
+  return joined(mapped(named, name), " + ");
 }
 
 // Returns whether `changes` are two, and no option has a third.
@@ -64,14 +62,11 @@ std::string ShownSaving::range_text() const {
 }
 
 std::string ShownSaving::with_range() const {
-  return std::llround(low) == std::llround(high)
-             ? percent_text()
-             : fmt::format("{} ({})", percent_text(), range_text());
+  return percent_text() + (range_text() == percent_text() ? "" : " (" + range_text() + ")");
 }
 
 std::string ShownSaving::monthly_text() const {
-  if (money.empty()) return "";
-  return fmt::format("{}{}{} a month", money, currency.empty() ? "" : " ", currency);
+  return money.empty() ? "" : joined({money, currency, "a month"});
 }
 
 std::string ShownSaving::with_money() const {
@@ -107,11 +102,8 @@ std::vector<OptionRow> option_rows(const SuggestView& view) {
 }
 
 std::string node_autoscaler_name(const SuggestView& view) {
-  std::string names;
-  for (const NodeAutoscaler* each : view.cluster().autoscaling.running) {
-    names.append(names.empty() ? "" : " or ").append(each->name);
-  }
-  return names;
+  const auto names = mapped(view.cluster().autoscaling.running, &NodeAutoscaler::name);
+  return fmt::to_string(fmt::join(names, " or "));
 }
 
 }  // namespace tightfit

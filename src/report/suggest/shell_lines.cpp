@@ -146,7 +146,7 @@ std::vector<std::string> command_parts(const ToolCall& call, const AskedQuestion
 
 std::string command_line(const ToolCall& call, const AskedQuestion& question,
                          const std::string& folder) {
-  return fmt::format("{}", fmt::join(command_parts(call, question, folder), " "));
+  return joined(command_parts(call, question, folder));
 }
 
 std::vector<std::string> command_lines(const ToolCall& call, const AskedQuestion& question,

@@ -84,8 +84,8 @@ Json option_json(const SuggestView& view, const SuggestWords& words, std::size_t
       {"youChange", row.to_change},
       {"action", row.action},
       {"removesNodes", option.changes.has(ChangeRole::kRemoval)}};
-  json["meanJobWaitSeconds"] = option.job_wait ? Json(option.job_wait->mean) : Json();
-  json["p95JobWaitSeconds"] = option.job_wait ? Json(option.job_wait->p95) : Json();
+  json["meanJobWaitSeconds"] = or_null(option.job_wait, &JobWait::mean);
+  json["p95JobWaitSeconds"] = or_null(option.job_wait, &JobWait::p95);
   add_settings(view, option.changes, json);
   json["detail"] = words.row_details[place];
   json["risks"] = words.risks[place];
@@ -272,7 +272,7 @@ Json suggestion_json(const SuggestView& view, const SuggestWords& words) {
   json["saving"] = saving_json({});
   json["lastingSaving"] = nullptr;
   json["rolloutIntervalSeconds"] = nullptr;
-  json["drainableNodes"] = view.suggestion.drainable ? Json(*view.suggestion.drainable) : Json();
+  json["drainableNodes"] = or_null(view.suggestion.drainable);
   json["baseline"] = nullptr;
   json["history"] = view.history;
   for (const char* list : {"options", "steps", "risks", "blockingWorkloads", "idleRequests"}) {
@@ -283,24 +283,19 @@ Json suggestion_json(const SuggestView& view, const SuggestWords& words) {
     json["blockingWorkloads"].push_back(
         {{"workload", each.name}, {"nodes", each.nodes.size()}, {"rule", each.example.rule->name}});
   }
-  for (const IdleWorkload& each : view.idle.workloads) {
-    json["idleRequests"].push_back(idle_json(each));
-  }
-  json["details"] = words.details;
-  for (const std::string& each : words.idle_notes) json["details"].push_back(each);
+  json["idleRequests"] = json_list(view.idle.workloads, idle_json);
+  json["details"] = concatenated(words.details, words.idle_notes);
   json["folder"] = text_or_null(view.folder);
-  json["files"] = Json::array();
-  json["otherFiles"] = Json::array();
-  for (const SuggestedFile& each : view.advice.files.files) {
-    json["files"].push_back({{"name", each.name}, {"text", each.text}});
-  }
-  for (const SuggestedFile& each : view.advice.files.tools) json["otherFiles"].push_back(each.name);
+  json["files"] = json_list(view.advice.files.files, [&](const SuggestedFile& each) -> Json {
+    return {{"name", each.name}, {"text", each.text}};
+  });
+  json["otherFiles"] = json_list(view.advice.files.tools, &SuggestedFile::name);
   if (!view.advice.routes.empty()) json["otherFiles"].push_back(kStepsFile);
   json["replacedFiles"] = view.replaced;
-  json["notRestarted"] = Json::array();
-  for (const ListedWorkload* each : left_out_workloads(view)) {
-    json["notRestarted"].push_back({{"workload", each->title}, {"reason", each->hazard}});
-  }
+  json["notRestarted"] =
+      json_list(left_out_workloads(view), [&](const ListedWorkload* each) -> Json {
+        return {{"workload", each->title}, {"reason", each->hazard}};
+      });
   json["release"] = view.advice.release ? release_json(view) : Json();
   add_route_members(view, words, json);
   json["assumptions"] = words.assumptions;

@@ -99,8 +99,7 @@ std::string option_gain(const SuggestView& view, const std::vector<OptionRow>& r
   if (option.verdict.reason != Recommendation::Reason::kPlacesMore) {
     gains.push_back("this saves about " + rows[place].saving.with_money());
   }
-  return gains.empty() ? gain_text(view.tried(option).placement)
-                       : fmt::format("{}", fmt::join(gains, ", and "));
+  return gains.empty() ? gain_text(view.tried(option).placement) : joined(gains, ", and ");
 }
 
 std::vector<std::string> gain_qualifiers(const SuggestView& view,

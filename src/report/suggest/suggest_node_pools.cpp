@@ -38,11 +38,9 @@ std::vector<std::string> node_pool_sentences(const SuggestView& view) {
   const bool consolidates = std::ranges::any_of(
       view.suggestion.chosen().changes.list,
       [](const auto* each) { return each->traits.member == "consolidationPolicy"; });
-  for (std::string& each : replacement_sentences(
-           view.suggestion.blocked.all, nullptr,
-           consolidates ? " once it may consolidate" : ", as the forecast does")) {
-    sentences.push_back(std::move(each));
-  }
+  const char* const condition =
+      consolidates ? " once it may consolidate" : ", as the forecast does";
+  append(sentences, replacement_sentences(view.suggestion.blocked.all, nullptr, condition));
   return sentences;
 }
 

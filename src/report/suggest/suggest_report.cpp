@@ -139,9 +139,7 @@ Answer shaped_suggestion(const SuggestView& view, const SuggestWords& words) {
              .assumptions = words.assumptions,
              .keeps_rows = true};
   const OptionChoice& choice = view.suggestion.choice;
-  if (choice.chosen == 0) {
-    out.why.insert(out.why.end(), words.refusals.begin(), words.refusals.end());
-  }
+  if (choice.chosen == 0) append(out.why, words.refusals);
   out.why.push_back(words.baseline);
   if (!view.folder.empty()) {
     out.fixes.push_back(
@@ -178,10 +176,10 @@ Answer suggest_text(const SuggestView& view, const SuggestWords& words, OutputFo
   }
   out.add_section(options_table(view, words));
   if (view.has_options()) out.begin_details();
-  add_steps_as_text(view, request_section(view), out);
+  add_steps(view, request_section(view), false, out);
   out.begin_details();
   add_idle(view, words, 0, out);
-  for (const StepSection& each : route_sections(view)) add_steps_as_text(view, each, out);
+  for (const StepSection& each : route_sections(view)) add_steps(view, each, false, out);
   return out;
 }
 
@@ -224,8 +222,8 @@ Answer suggest_page(const SuggestView& view, const SuggestWords& words) {
     page.picture.insert(page.picture.end(), {Heading{"Options"}, options_figure(view, words),
                                              options_table(view, words)});
   }
-  add_steps_to_page(view, request_section(view), out);
-  for (const StepSection& each : route_sections(view)) add_steps_to_page(view, each, out);
+  add_steps(view, request_section(view), true, out);
+  for (const StepSection& each : route_sections(view)) add_steps(view, each, true, out);
   if (!view.idle.workloads.empty()) out.add(Heading{"Requested but idle"});
   add_idle(view, words, kIdleRows, out);
   return out;

@@ -18,8 +18,7 @@ constexpr std::size_t kNamedAtRisk = 3;
 
 std::string trouble_clause(const Risk& risk) {
   using enum Risk::Kind;
-  const std::string workloads =
-      (risk.most > 1 ? "up to " : "") + counted(static_cast<std::int64_t>(risk.most), "workload");
+  const std::string workloads = (risk.most > 1 ? "up to " : "") + counted(risk.most, "workload");
   if (risk.kind == kShortOfPods) return "Pods of " + workloads + " stay Pending";
   if (risk.kind == kStalled) return "The rollout of " + workloads + " stalls";
   const char* const host =
@@ -31,7 +30,7 @@ std::string trouble_clause(const Risk& risk) {
 
 std::string trouble_sentence(const SuggestView& view, const Risk& risk, std::size_t runs) {
   return fmt::format("{}, in {} of {}{}{} {}. {}", trouble_clause(risk), risk.runs,
-                     counted(static_cast<std::int64_t>(runs), "run"),
+                     counted(runs, "run"),
                      risk.unchanged_runs == 0 ? ""
                      : risk.unchanged_runs < risk.runs
                          ? fmt::format(" ({} if you change nothing)", risk.unchanged_runs)
@@ -151,8 +150,7 @@ std::vector<std::string> risk_sentences(const SuggestView& view, const Option& o
   if (!single.empty()) {
     all.push_back(
         fmt::format("An eviction takes down {} with one replica: {}. A second replica avoids that.",
-                    counted(static_cast<std::int64_t>(single.size()), "workload"),
-                    listed_names(single, kNamedAtRisk)));
+                    counted(single.size(), "workload"), listed_names(single, kNamedAtRisk)));
   }
   const bool has_autoscaler = option.changes.has(ChangeRole::kRemoval) ||
                               view.suggestion.baseline != Baseline::kTodaysNodes;

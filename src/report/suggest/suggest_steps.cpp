@@ -33,8 +33,7 @@ std::vector<CodeBlock> code_of(const SuggestView& view, const StepSection& secti
                                const UserStep& step) {
   std::vector<CodeBlock> blocks = {{"sh", {}}, {"yaml", yaml_lines(step.yaml)}};
   for (const ToolCall& call : step.calls) {
-    std::ranges::copy(command_lines(call, view.question, section.folder),
-                      std::back_inserter(blocks.front().lines));
+    append(blocks.front().lines, command_lines(call, view.question, section.folder));
   }
   std::erase_if(blocks, [](const CodeBlock& each) { return each.lines.empty(); });
   return blocks;
@@ -47,7 +46,7 @@ bool has_placeholders(const UserStep& step) {
 }
 
 std::string route_lead(const SuggestView& view, const AdvisedRoute& route) {
-  std::vector<std::string_view> sentences;
+  std::vector<std::string> sentences;
   if (&route != &view.advice.routes.front()) {
     sentences.emplace_back("Take these steps instead of those of the other procedures.");
   }
@@ -67,7 +66,7 @@ std::string route_lead(const SuggestView& view, const AdvisedRoute& route) {
   if (route.procedure.steps.size() > 1) {
     sentences.emplace_back("Take a step only when the one before it has succeeded.");
   }
-  return fmt::format("{}", fmt::join(sentences, " "));
+  return joined(sentences);
 }
 
 // Steps are stored and read on other machines, so this names the page without its folder.
@@ -111,34 +110,21 @@ std::vector<StepSection> route_sections(const SuggestView& view) {
   return sections;
 }
 
-void add_steps_as_text(const SuggestView& view, const StepSection& section, Answer& out) {
+void add_steps(const SuggestView& view, const StepSection& section, bool is_page, Answer& out) {
   if (section.steps.empty()) return;
   out.put("\n");
-  out.say(section.heading + ":");
+  is_page ? out.add(Heading{section.heading}) : out.say(section.heading + ":");
   out.say(section.lead);
   std::size_t number = 0;
   for (const UserStep& step : section.steps) {
     out.say(step_text(step), fmt::format("{}. ", ++number));
-    if (!step.page.empty() && view.locate_page != nullptr) {
+    if (!is_page && !step.page.empty() && view.locate_page != nullptr) {
       out.put(fmt::format("   Manual: {}\n", visible_text(view.locate_page(step.page))));
     }
     for (const CodeBlock& code : code_of(view, section, step)) {
-      out.put(fmt::format("     {}\n", fmt::join(code.lines, "\n     ")));
-    }
-  }
-}
-
-void add_steps_to_page(const SuggestView& view, const StepSection& section, Answer& out) {
-  if (section.steps.empty()) return;
-  out.add(Heading{section.heading});
-  out.say(section.lead);
-  std::size_t number = 0;
-  for (const UserStep& step : section.steps) {
-    out.say(fmt::format("{}. {}", ++number, step_text(step)));
-    for (const CodeBlock& code : code_of(view, section, step)) {
-      std::string html;
-      for (const std::string& line : code.lines) html += element("code", line) + "\n";
-      out.add(Markup{fmt::format("<pre>{}</pre>\n", html)});
+      const auto html = [](const std::string& line) { return element("code", line); };
+      is_page ? out.add(Markup{"<pre>" + joined(mapped(code.lines, html), "\n") + "\n</pre>\n"})
+              : out.put(fmt::format("     {}\n", fmt::join(code.lines, "\n     ")));
     }
   }
 }

@@ -23,9 +23,8 @@ StepSection request_section(const SuggestView& view);
 // Returns two sections for each route: its steps, and its undo.
 std::vector<StepSection> route_sections(const SuggestView& view);
 
-// Both add nothing for a section without steps.
-void add_steps_as_text(const SuggestView& view, const StepSection& section, Answer& out);
-void add_steps_to_page(const SuggestView& view, const StepSection& section, Answer& out);
+// Adds nothing for a section without steps.
+void add_steps(const SuggestView& view, const StepSection& section, bool is_page, Answer& out);
 // Returns lines of a script, with the sentences as comments.
 std::vector<std::string> script_lines(const SuggestView& view, const StepSection& section);
 

@@ -6,7 +6,6 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <cmath>
 
 #include "base/shell_word.hpp"
 #include "base/time.hpp"
@@ -20,10 +19,6 @@ namespace tightfit {
 namespace {
 
 using Source = TodaysScheduler::Source;
-
-std::string counted_size(std::size_t count, const std::string& one) {
-  return counted(static_cast<std::int64_t>(count), one);
-}
 
 std::string provider_sentence(const SuggestView& view) {
   const ProviderRules& rules = view.provider();
@@ -44,22 +39,14 @@ std::string provider_sentence(const SuggestView& view) {
 
 // Returns "" if no node group is at its least size.
 std::string minimum_sentence(const SuggestView& view) {
-  std::vector<std::string> groups;
-  groups.reserve(view.suggestion.at_minimum.size());
-  for (const auto& [group, least] : view.suggestion.at_minimum) {
-    groups.push_back(fmt::format("{} ({} nodes)", group, least));
-  }
+  const auto groups = mapped(view.suggestion.at_minimum, [](const auto& group) {
+    return fmt::format("{} ({} nodes)", group.first, group.second);
+  });
   if (groups.empty()) return "";
   return fmt::format(
       "No option can shrink a node group that is at its minimum: {}. --autoscaler-flag "
       "nodes=MIN:MAX:GROUP tries a lower one.",
       listed_names(groups));
-}
-
-void add_gain_qualifiers(const SuggestView& view, SuggestWords& words) {
-  for (std::string& each : gain_qualifiers(view, words.rows)) {
-    if (!each.empty()) words.qualifiers.push_back(std::move(each));
-  }
 }
 
 void withhold_saving(const SuggestView& view, SuggestWords& words) {
@@ -73,7 +60,7 @@ void withhold_saving(const SuggestView& view, SuggestWords& words) {
     words.headline = "No saving can be given without a history of the jobs.";
     words.qualifiers = {
         "Packing usually pays in such a cluster, because nodes then run empty as their jobs end."};
-    add_gain_qualifiers(view, words);
+    append(words.qualifiers, gain_qualifiers(view, words.rows));
     return;
   }
   words.headline = fmt::format(
@@ -92,10 +79,9 @@ std::string release_sentences(const SuggestView& view) {
                            : policy.empty() ? "runs already"
                                             : "runs the policy " + policy;
   return fmt::format(
-      "Our chart's release {} in the namespace {} {}. It has placed {} of {} so far. The baseline "
-      "includes that release.",
-      release.name, release.namespace_name, runs, state.placed_pods,
-      counted(static_cast<std::int64_t>(state.pods), "pod"));
+      "Our Helm release {} in the namespace {} {}. It has placed {} of {} so far. The baseline "
+      "includes it.",
+      release.name, release.namespace_name, runs, state.placed_pods, counted(state.pods, "pod"));
 }
 
 // Fills in the words of an answer that has options. Refers to its arguments.
@@ -108,7 +94,7 @@ class OptionWriter {
     words_.rows = option_rows(view_);
     words_.baseline_cost = shown_saving(view_, {1, 1, 1}, suggestion_.baseline_monthly);
     write_headline();
-    add_gain_qualifiers(view_, words_);
+    append(words_.qualifiers, gain_qualifiers(view_, words_.rows));
     if (view_.advice.release) words_.qualifiers.push_back(release_sentences(view_));
     write_job_wait();
     for (const ExceededLimit& limit : suggestion_.limits) {
@@ -138,9 +124,6 @@ class OptionWriter {
   std::string span() const { return rough_period(view_.period()->duration); }
   bool only_places_more(std::size_t option) const {
     return view_.option(option).verdict.reason == Recommendation::Reason::kPlacesMore;
-  }
-  bool runs_disagree(std::size_t option) const {
-    return view_.option(option).verdict.reason == Recommendation::Reason::kUnclear;
   }
   bool only_evicts_fewer(std::size_t option) const {
     return view_.option(option).verdict.reason == Recommendation::Reason::kEvictsFewer;
@@ -195,7 +178,6 @@ void OptionWriter::write_headline() {
                                       [](const Option& each) { return each.verdict.is_harmful(); })
                       ? " without doing harm"
                       : "");
-  const std::string unjudged = unjudged_scheduler();
   if (!is_certain(view_.advice.caveats) && !view_.advice.recommends()) {
     const bool is_one = std::ranges::count_if(view_.advice.caveats, &Caveat::decides) == 1;
     words_.headline =
@@ -223,7 +205,7 @@ void OptionWriter::write_headline() {
   } else {
     words_.headline = fmt::format("Change nothing: {}.", nothing_pays);
   }
-  if (!unjudged.empty()) words_.qualifiers.push_back(unjudged);
+  words_.qualifiers.push_back(unjudged_scheduler());
 }
 
 void OptionWriter::write_job_wait() {
@@ -234,11 +216,10 @@ void OptionWriter::write_job_wait() {
 }
 
 void OptionWriter::write_left_out() {
-  std::vector<std::string> titles;
-  for (const ListedWorkload* each : left_out_workloads(view_)) titles.push_back(each->title);
+  const auto titles = mapped(left_out_workloads(view_), &ListedWorkload::title);
   if (titles.empty()) return;
   const std::string workloads =
-      fmt::format("{} that cannot be restarted safely: {}", counted_size(titles.size(), "workload"),
+      fmt::format("{} that cannot be restarted safely: {}", counted(titles.size(), "workload"),
                   listed_names(titles, 2));
   if (!view_.period()) {
     words_.qualifiers.push_back(
@@ -255,7 +236,7 @@ void OptionWriter::write_left_out() {
 
 void OptionWriter::write_margins() {
   const std::size_t marginal = choice_.marginal;
-  if (runs_disagree(marginal)) {
+  if (view_.option(marginal).verdict.reason == Recommendation::Reason::kUnclear) {
     words_.qualifiers.push_back(
         fmt::format("The result for the {} is marginal, because the runs disagree: it saves {}. "
                     "--runs makes more runs.",
@@ -328,7 +309,7 @@ std::string OptionWriter::candidate_detail(std::size_t option) const {
     sentences.push_back(fmt::format("The scoring changes for {}{}.",
                                     listed_names(candidate.changed_profiles), kept));
   }
-  return fmt::format("{}", fmt::join(sentences, " "));
+  return joined(sentences);
 }
 
 std::string OptionWriter::row_detail(std::size_t option) const {
@@ -390,7 +371,7 @@ void OptionWriter::write_details() {
     details.push_back(fmt::format("Rollouts of {} stall even if you change nothing.",
                                   listed_names(suggestion_.stalled_anyway, 3)));
   }
-  for (std::string& each : node_pool_sentences(view_)) details.push_back(std::move(each));
+  append(details, node_pool_sentences(view_));
   details.insert(details.end(), {minimum_sentence(view_), provider_sentence(view_)});
   const TodaysScheduler& today = view_.cluster().today;
   if (today.source == Source::kAssumed && view_.cluster().provider != Provider::kGke) {
@@ -423,18 +404,16 @@ void OptionWriter::write_bounds() {
   };
   const BlockedNodes& blocked = view_.suggestion.blocked;
   if (!blocked.workloads.empty()) {
-    std::vector<std::string> names;
-    names.reserve(blocked.workloads.size());
-    for (const BlockingWorkload& each : blocked.workloads) {
-      names.push_back(fmt::format("{} ({}, {})", each.name, counted_size(each.nodes.size(), "node"),
-                                  each.example.rule->name));
-    }
+    const auto names = mapped(blocked.workloads, [](const BlockingWorkload& each) {
+      return fmt::format("{} ({}, {})", each.name, counted(each.nodes.size(), "node"),
+                         each.example.rule->name);
+    });
     const ShownSaving saving = bound(view_.advice.by_unblocking);
     words_.bounds.push_back(
-        {"BlockingWorkloads", "unblock " + counted_size(names.size(), "workload"), saving,
+        {"BlockingWorkloads", "unblock " + counted(names.size(), "workload"), saving,
          fmt::format("Workloads keep the autoscaler from removing {}: {}. To unblock them saves up "
                      "to {} of today's cost. `{} explain {}` has the remedy.",
-                     counted_size(blocked.nodes, "node"), listed_names(names, kNamed),
+                     counted(blocked.nodes, "node"), listed_names(names, kNamed),
                      saving.with_money(), view_.question.program,
                      shell_word("node/" + blocked.workloads.front().nodes.front()->name))});
   }
@@ -456,7 +435,7 @@ void OptionWriter::write_bounds() {
 void OptionWriter::write_assumptions() {
   const auto [fewest, most] = std::ranges::minmax(
       suggestion_.options, {}, [](const Option& each) { return each.costs.size(); });
-  std::string runs = counted_size(most.costs.size(), "run");
+  std::string runs = counted(most.costs.size(), "run");
   if (fewest.costs.size() < most.costs.size()) {
     runs = fmt::format("{} to {}", fewest.costs.size(), runs);
   }
@@ -483,9 +462,7 @@ void OptionWriter::write_assumptions() {
              ? "Replicas follow the trace, and requests stay as they are."
              : "Replicas and requests stay as they are."};
   if (!period) return;
-  for (const std::string& each : view_.job_assumptions) {
-    (period->has_history ? words_.details : all).push_back(each);
-  }
+  append(period->has_history ? words_.details : all, view_.job_assumptions);
   all.insert(all.end(), view_.autoscaler_assumptions.begin(), view_.autoscaler_assumptions.end());
   if (std::ranges::any_of(suggestion_.options, &Option::is_lasting)) {
     all.push_back(fmt::format(
@@ -561,13 +538,10 @@ SuggestWords::SuggestWords(const SuggestView& view) {
   }
   if (!view.cluster().lacks_most_pods) describe_idle_requests(view.idle, *this);
   const Suggestion& found = view.suggestion;
-  facts =
-      fmt::format("{} and {}", counted_size(found.nodes, "node"), counted_size(found.pods, "pod"));
+  facts = fmt::format("{} and {}", counted(found.nodes, "node"), counted(found.pods, "pod"));
   if (found.taken > 0) facts += ", as of " + time_text(found.taken * 1000).substr(0, 10);
 }
 
-std::string SuggestWords::verdict() const {
-  return fmt::format("{}{}{}", headline, qualifiers.empty() ? "" : " ", fmt::join(qualifiers, " "));
-}
+std::string SuggestWords::verdict() const { return joined({headline, joined(qualifiers)}); }
 
 }  // namespace tightfit

@@ -24,7 +24,7 @@ struct SuggestWords {
   explicit SuggestWords(const SuggestView& view);
 
   std::string headline;                 // one sentence
-  std::vector<std::string> qualifiers;  // the sentences that follow it
+  std::vector<std::string> qualifiers;  // the sentences that follow it; some may be ""
   std::string left_out;                 // which workloads are not restarted; may be ""
   std::string baseline;                 // how "change nothing" differs from today; may be ""
   ShownSaving baseline_cost;            // all of it

@@ -96,7 +96,7 @@ Answer suggested_configuration(const PlacementCheck& check, const TodaysSchedule
         "Not a forecast: {} placed again in {} orders of arrival; medians and ranges. LOST pods "
         "are Pending ones that run now. A candidate loses pods if it has more of either than the "
         "first row. Its gain is that of a forecast: see tightfit suggest.",
-        counted(static_cast<std::int64_t>(scene.asked_count()), "pod"), chosen.placed.runs.size()));
+        counted(scene.asked_count(), "pod"), chosen.placed.runs.size()));
   }
   if (!today.has_file() && candidate.route != Route::kEksSetting) {
     out.put("\n");
