@@ -35,12 +35,9 @@ def flags_in(text):
 
 @functools.cache
 def reference_of(command: str) -> dict[str, str]:
-    """The description of each flag in the reference, also of those that it describes under another command."""
-    section = printed("__man", "--markdown").split(f"\n## tightfit {command}\n")[1].split("\n## ")[0]
-    flags = dict(re.findall(r"^- `(?:-\w, )?(--[\w-]+).*?`: (.*)", section, re.MULTILINE))
-    for other, names in re.findall(r"^- As in \[`(.*?)`.*: (.*)", section, re.MULTILINE):
-        flags |= {name: reference_of(other)[name] for name in re.findall("`(.*?)`", names)}
-    return flags
+    """The description of each flag in the command's man page."""
+    page = re.sub(r"\\f[BIR]|\\&", "", printed("__man", command)).replace("\\-", "-")
+    return dict(re.findall(r"^\.TP\n(?:-\w, )?(--[\w-]+).*\n(.*)", page, re.MULTILINE))
 
 
 class Layout(unittest.TestCase):
@@ -62,9 +59,8 @@ class Layout(unittest.TestCase):
                     self.assertLessEqual(len(flags_in(first)), 7)
 
     def test_descriptions_are_sentences(self):
-        rows = re.findall(r"^- `(.*?)`: (.*)$", printed("__man", "--markdown"), re.MULTILINE)
+        rows = {row for command in commands() for row in reference_of(command).items()}
         self.assertGreater(len(rows), 120)
-        self.assertEqual(len(rows), len(set(rows)))
         for flag, description in rows:
             self.assertRegex(description, r"^[A-Z].*\.$", flag)
             self.assertNotRegex(description, r"Default: [^.]*: ", flag)
@@ -84,7 +80,7 @@ class OlderNames(unittest.TestCase):
                 offered = [line.split("\t")[0] for line in printed("__complete", *command.split(), "--").splitlines()]
                 self.assertIn(plain, offered)
                 self.assertNotIn(older, offered)
-                self.assertRegex(reference_of(command)[plain], f"The older name `{older}` also works")
+                self.assertRegex(reference_of(command)[plain], f"The older name {older} also works")
 
     def test_completion_knows_that_an_older_name_takes_a_value(self):
         self.assertEqual(printed("__complete", "simulate", "--pods", ""), ":0\n")
@@ -134,9 +130,10 @@ class Reference(unittest.TestCase):
     def test_it_has_every_flag_of_the_help(self):
         shared = flags_in(printed("--help"))
         for command in commands():
-            self.assertCountEqual(
-                [*reference_of(command), *shared], flags_in(printed("help", *command.split())), command
-            )
+            section = (ROOT / REFERENCE).read_text().split(f"\n### tightfit {command}\n")[1].split("\n#")[0]
+            flags = flags_in(printed("help", *command.split()))
+            self.assertCountEqual([*re.findall("`(--.*?)`", section), *shared], flags, command)
+            self.assertCountEqual({*reference_of(command), *shared}, flags, command)
 
     def test_a_flag_with_two_meanings_has_two_descriptions(self) -> None:
         self.assertIn("provider", reference_of("suggest")["--target"])
