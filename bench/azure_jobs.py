@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Draws jobs from Azure's public trace of virtual machines. docs/results.md has the files and their credit."""
+"""Draws jobs from Azure's public trace of virtual machines. bench/README.md has the files and their credit."""
 import collections
 import gzip
 import pathlib

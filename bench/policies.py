@@ -4,7 +4,7 @@
 
 The simulator's scheduler places the pods: cmake --build --preset release --target packing_replay
 The public traces are read from the folder that TIGHTFIT_DATA names; see docs/results.md.
-It names each goal of bench/README.md that a policy misses, and then exits with 1.
+It names each goal of bench/packing/README.md that a policy misses, and then exits with 1.
 """
 import argparse
 import dataclasses

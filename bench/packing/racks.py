@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Measures how often jobs span racks, with rack_replay. docs/results.md describes the workload and the rivals."""
+"""Measures how often jobs span racks, with rack_replay. README.md describes the workload."""
 import concurrent.futures
 import os
 import pathlib

@@ -115,14 +115,15 @@ SAFE, LESS_SAFE = "stock, safe", "stock, less safe"
 SAFE_POOL, LESS_SAFE_POOL = "stock, safe, sized pool", "stock, less safe, sized pool"
 # For each cluster, the configurations with the fewest nodes that a random search found on the seeds 1 to 60.
 # The percentages of workloads with all replicas, a majority or a quorum on one node had to be at most 0.1, 1.5 and 0.5
-# for a safe rival, and at most 1, 3 and 3 for a less safe one.
+# for a safe rival, and at most 1, 3 and 3 for a less safe one. The sized pools of GPU_18 are tuned for zones too.
 TUNED = {
     GPU_18: {
         SAFE: tuned(fit(20, ALL, {0: 1, 50: 9, 100: 10}), skew(25, {ZONE: 1, HOST: 3})),
-        SAFE_POOL: tuned(fit(36, ALL, {0: 2, 13: 2, 25: 7, 100: 10}), skew(76, {"first-third": 1, HOST: 3}),
-                         pool(49, 6, 9, 12, 15), balanced=47),
+        SAFE_POOL: tuned(fit(15, ALL, {0: 1, 13: 2, 25: 5, 50: 9, 75: 10}), skew(80, {ZONE: 1, MODEL: 1, HOST: 1}),
+                         pool(45, *range(6, 18))),
         LESS_SAFE: tuned(fit(8, ALL, {0: 1, 13: 1, 25: 7, 100: 10}), skew(10, {ZONE: 1})),
-        LESS_SAFE_POOL: tuned(fit(10, ALL), skew(10, {"first-third": 1, HOST: 1}), pool(20, 10, 11, 12), balanced=5),
+        LESS_SAFE_POOL: tuned(fit(25, ALL, {0: 1, 13: 2, 25: 7, 38: 10, 50: 8, 75: 9, 100: 10}),
+                              skew(45, {ZONE: 2, DOMAIN: 1, "third": 1, HOST: 1}), pool(37, *range(6, 18))),
     },
     CPU_20: {
         SAFE: tuned(fit(49, ALL), skew(48, {"first-third": 1, HOST: 1})),

@@ -19,7 +19,7 @@ from packing import rivals, runs, workloads
 pytestmark = [pytest.mark.long, pytest.mark.huge]
 
 GPU = "alibabacloud.com/gpu-milli"
-PAGE = (ROOT / "docs/results.md").read_text()
+PAGE = (ROOT / "docs/results.md").read_text() + (ROOT / "bench/packing/README.md").read_text()
 
 
 def measure(script_of: Callable[[int], workloads.Script], seeds: range, *names: str) -> runs.Outcomes:
@@ -47,7 +47,7 @@ class Deployments(unittest.TestCase):
 
     def test_the_published_rows_of_gpu_nodes(self) -> None:
         table = policies.DEPLOYMENTS[0]
-        outcomes = self.repeat(table, rivals.SAFE, runs.FORMER)
+        outcomes = self.repeat(table, rivals.SAFE, rivals.SAFE_POOL, rivals.LESS_SAFE_POOL, runs.FORMER)
         self.assertIn("'quorum on a node'", " ".join(table.misses(runs.FORMER, outcomes)))
         outcomes[rivals.SAFE] = {**outcomes["pack-gpus"], "nodes": outcomes["pack-gpus"]["nodes"] - 0.01}
         self.assertIn("is no safer", " ".join(table.misses("pack-gpus", outcomes)))

@@ -4,7 +4,6 @@ package helm
 
 import (
 	"reflect"
-	"regexp"
 	"strings"
 	"testing"
 )
@@ -72,11 +71,7 @@ func TestBadRouting(t *testing.T) {
 
 // Only the question whether a replica is Ready is asked in another way.
 func TestKyvernoPolicyHasTheSameRules(t *testing.T) {
-	block := regexp.MustCompile("(?s)```yaml\n(apiVersion: policies.kyverno.io.*?)```").FindStringSubmatch(textOf(t, "../../docs/deploy.md"))
-	if block == nil {
-		t.Fatal("the guide has no policy for Kyverno")
-	}
-	theirs, _ := parsed(t, block[1])["spec"].(map[string]any)
+	theirs, _ := parsed(t, textOf(t, "../../configs/deploy/kyverno-routing.yaml"))["spec"].(map[string]any)
 	ours, _ := objects(t, mustRender(t, "routing: {pods: all}"))["MutatingAdmissionPolicy tightfit-scheduler"].Object["spec"].(map[string]any)
 	for _, spec := range []map[string]any{theirs, ours} {
 		conditions, _ := spec["matchConditions"].([]any)

@@ -133,8 +133,8 @@ run() {
     policies)
       python3 bench/policies.py build/release/packing_replay >build/policies.md
       python3 bench/scale_in.py build/release/bin/tightfit >>build/policies.md
-      if grep '^|' build/policies.md | grep -vxFf docs/results.md; then
-        echo "error: docs/results.md lacks these rows" >&2
+      if grep '^|' build/policies.md | grep -vxF -f docs/results.md -f bench/packing/README.md; then
+        echo "error: the published results lack these rows" >&2
         exit 1
       fi
       ;;

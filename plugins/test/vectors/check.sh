@@ -11,7 +11,7 @@ plugins/test/vectors/generate.sh "$OUT/recorded"
 plugins/test/vectors/compare.py "$OUT/recorded"
 plugins/test/vectors/openb_totals.py --check
 if [[ -n "${TIGHTFIT_DATA:-}" ]]; then
-  # The command of docs/results.md, in a folder of our own, must write the orders that the tests read.
+  # The command of bench/README.md, in a folder of our own, must write the orders that the tests read.
   given="$(realpath "$TIGHTFIT_DATA")"
   TIGHTFIT_DATA="$OUT"
   ln -s "$given/openb" "$OUT/openb"

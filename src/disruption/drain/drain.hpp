@@ -1,5 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 // Finds nodes that `kubectl drain --ignore-daemonsets` can drain together, and where their pods go.
+//
+// The search tries empty nodes first. It then prefers nodes that save much money and take away few
+// scarce resources, or without prices the smallest nodes. A short further search adds and swaps
+// nodes. Nodes with large pods come early in the list, while there is still room.
+//
+// A simulated drain cordons all listed nodes first, so that no pod moves twice. It then evicts the
+// pods of one node after another. Pending pods that fit today must still fit. The drains vary the
+// order of the pods, the ties, and whether old pods are still terminating. Pods of StatefulSets,
+// Jobs and custom controllers may come back late, even after all nodes are drained. The list is
+// shortened until it passes 300 drains in a row (`replays` in JSON). That number falls to 20 as the
+// evicted pods grow from 200 to 3,000.
+//
+// If pods are Pending, a list that `drain` chooses is also tried with its nodes in other orders, if
+// the cluster has at most 100 nodes.
+//
+// If ties between nodes decide which pods start even without a drain, one of eight tries has to
+// reach the usual result.
 #pragma once
 
 #include <cstddef>

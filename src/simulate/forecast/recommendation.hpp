@@ -1,6 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 // The one rule by which `suggest`, `validate --suggest` and `compare` recommend a change. All
 // functions only read.
+//
+// The saving is checked after 2, 3, 5, 11, 31 and 101 runs. A result is clear if the change saves
+// as docs/advice.md demands, or if the saving is below 2 % and its whole interval lies below 5 %. A
+// few runs may agree by luck, so before 11 runs the standard deviation counts as at least one node.
+//
+// The first clear result is kept. Further runs withdraw a saving only if their mean shows none.
+// They withdraw "no saving" only if the whole interval reaches 5 %.
+//
+// A sign test gives the probability that a harm is chance. Below 1 % the option is rejected at
+// once, and from 30 % on it is accepted. In between, `suggest` makes further runs.
+//
+// The long forecast has a quarter of the runs, and two more if its result is close. Its mean must
+// reach 2 %, and one of the two forecasts must show that the saving is not chance.
 #pragma once
 
 #include <cstdint>

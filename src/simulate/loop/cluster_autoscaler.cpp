@@ -1,4 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
+// Every 10 seconds, the model packs pods that have been Pending for 2 seconds onto booting nodes,
+// and then onto new nodes. It uses the scheduler's filters, but not its scores, and skips a pod
+// that passes them on an existing node. The group that wastes the least capacity grows. The model
+// then scans again at once.
+//
+// Nodes are unneeded if they pass the rules of docs/node-removal.md and all their pods together fit
+// elsewhere. They get cluster-autoscaler's soft taint. A node that fails these checks is checked
+// again after 5 minutes. An unneeded node is removed after 10 minutes, or 20 if it is unready, but
+// not within 10 minutes of a scale-up. Up to ten empty nodes and one node with pods go at a time.
+//
+// A budget starts from the disruptions that it allows in the input. The model subtracts newly
+// unavailable pods, and pods on other unneeded nodes.
+//
+// After the first week, the model tries a node only hourly if it has failed to remove that node for
+// an hour. The real cluster-autoscaler tries every five minutes.
+//
+// The real cluster-autoscaler leaves some choices to chance. So each run draws the order of pods
+// and nodes, the choice among equal groups, and whether new nodes join together. An order that
+// packs the booting nodes badly adds too many nodes. Nodes that join together share the pods, so
+// few fall below the threshold. If they join one by one, the last ones stay empty and are removed.
 #include "simulate/loop/cluster_autoscaler.hpp"
 
 #include <algorithm>
