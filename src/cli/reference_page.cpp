@@ -56,8 +56,9 @@ std::string markdown_command(const Program& program, const CommandText& text) {
   std::vector<std::string> names;
   for (const FlagSection& section :
        flag_sections(program.app_of(std::string(text.name)), text.common_flags)) {
-    for (const OptionText& flag : section.flags)
+    for (const OptionText& flag : section.flags) {
       names.push_back(fmt::format("`{}`", flag.names.back()));
+    }
   }
   return fmt::format("\n### tightfit {}\n\n{}.\n{}", text.name, as_markdown(text.summary),
                      names.empty() ? "" : fmt::format("\n{}\n", fmt::join(names, ", ")));

@@ -53,12 +53,9 @@ std::string_view whole_node_name(const Snapshot& snapshot, std::string_view word
   return found;
 }
 
-bool names_node(const schedule::Label& label, const SnapshotNode& node) {
-  const std::string& key = label.key;
-  return (key.ends_with("hostname") || key.ends_with("/node") || key.ends_with("/nodename") ||
-          key.ends_with("/nodeid")) &&
-         (label.value == node.name ||
-          label.value == value_at(node.labels, "kubernetes.io/hostname"));
+bool is_key_of_node_name(std::string_view key) {
+  return key.ends_with("hostname") || key.ends_with("/nodename") || key.ends_with("/nodeid") ||
+         (key.starts_with("topology.") && key.ends_with("/node")) || key == "directpv.min.io/node";
 }
 
 }  // namespace tightfit

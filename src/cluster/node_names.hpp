@@ -23,8 +23,8 @@ NameAffixes shared_affixes(const Snapshot& snapshot);
 // name counts: the node may be gone, and the answer would be about another one.
 std::string_view whole_node_name(const Snapshot& snapshot, std::string_view word);
 
-// Returns whether the label holds the node's own name, so that a new node has another value. The
-// drivers of local volumes, such as TopoLVM and OpenEBS, have such labels. Thread-safe.
-bool names_node(const schedule::Label& label, const SnapshotNode& node);
+// Returns whether a label with this key holds the node's own name, so that a new node has another
+// value. The drivers of local volumes, such as TopoLVM and OpenEBS, have such labels. Thread-safe.
+bool is_key_of_node_name(std::string_view key);
 
 }  // namespace tightfit

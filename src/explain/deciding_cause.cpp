@@ -58,8 +58,10 @@ std::string short_place(const schedule::PersistentVolume* volume) {
 class CauseSearch {
  public:
   CauseSearch(schedule::Cluster& cluster, const schedule::Profile& profile,
-              const schedule::Pod& pod)
-      : cluster_(cluster), profile_(profile), pod_(pod) {}
+              const schedule::Pod& pod, schedule::NodeId leaving)
+      : cluster_(cluster), profile_(profile), pod_(pod), leaving_(leaving) {}
+
+  schedule::NodeId leaving() const { return leaving_; }
 
   std::string find() {
     const schedule::Cycle cycle = make_cycle(cluster_, profile_, pod_);
@@ -67,6 +69,8 @@ class CauseSearch {
     run_filters();
     note_sizes(cycle);
     if (refused_.size() < cluster_.node_count()) return {};
+    refused_.erase(leaving_);
+    if (refused_.empty()) return {};
     for (const auto& [node, own] : refused_) last_ = std::max(last_, own.begin()->first);
     for (const auto& [node, own] : refused_) {
       if (own.begin()->first == last_) closest_.push_back(node);
@@ -313,6 +317,7 @@ class CauseSearch {
   schedule::Cluster& cluster_;
   const schedule::Profile& profile_;
   const schedule::Pod& pod_;
+  schedule::NodeId leaving_;
   schedule::Pod tolerant_ = pod_;
   std::vector<std::string> places_;  // of its bound volumes
   std::map<schedule::NodeId, Refusals> refused_;
@@ -333,7 +338,7 @@ std::string tried_change(schedule::Cluster& cluster, const schedule::Profile& pr
       return ways_text({{joined_with_and(steps)}});
     }
     const schedule::Pod before = pod;
-    CauseSearch next(cluster, profile, before);
+    CauseSearch next(cluster, profile, before, first.leaving());
     if (next.find().empty()) break;
     steps.push_back(next.lacks_room() ? "make room on the nodes that it may then use"
                                       : next.relax(pod));
@@ -345,13 +350,15 @@ std::string tried_change(schedule::Cluster& cluster, const schedule::Profile& pr
 }  // namespace
 
 DecidingCause find_deciding_cause(schedule::Cluster& cluster, const schedule::Profile& profile,
-                                  const schedule::Pod& pod) {
-  CauseSearch search(cluster, profile, pod);
+                                  const schedule::Pod& pod, schedule::NodeId leaving) {
+  CauseSearch search(cluster, profile, pod, leaving);
   DecidingCause cause{search.find()};
   if (cause.clause.empty()) return cause;
   cause.change = tried_change(cluster, profile, pod, search);
   cause.may_need_node = search.may_need_node();
-  if (search.is_held_by_volume()) {
+  if (search.is_held_by_volume() && leaving != schedule::kNoNode) {
+    cause.change = "Move the pod's data to a volume that another node can reach.";
+  } else if (search.is_held_by_volume()) {
     cause.change += cause.change.empty() ? "" : " ";
     cause.change += "A new node helps the waiting pod only where its volume is.";
   }

@@ -21,9 +21,11 @@ struct DecidingCause {
 
 // Runs each filter once for every node, and changes nothing but the cluster's caches. The clause is
 // "" if the pod fits, or if it is refused before any node is tried. Not thread-safe.
+// `leaving` is a node that the pod has to leave, and that takes no pod.
 // REQUIRES: the pod is on no node.
 DecidingCause find_deciding_cause(schedule::Cluster& cluster, const schedule::Profile& profile,
-                                  const schedule::Pod& pod);
+                                  const schedule::Pod& pod,
+                                  schedule::NodeId leaving = schedule::kNoNode);
 
 // The pods that wait for one cause at the end of a simulation.
 struct PendingCause : DecidingCause {

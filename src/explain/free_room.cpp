@@ -83,11 +83,15 @@ std::int64_t FreeRoom::total() const {
 }
 
 FreeRoom find_free_room(schedule::Cluster& cluster, const schedule::Profile& profile,
-                        const schedule::Pod& pod) {
+                        const schedule::Pod& pod, schedule::NodeId leaving) {
   ShortagesByNode nodes = shortages_of_suitable(cluster, profile, pod);
   FreeRoom room;
   room.suitable = nodes.size();
-  if (nodes.empty()) return room;
+  if (nodes.empty()) {
+    if (leaving != schedule::kNoNode)
+      room.rule = find_deciding_cause(cluster, profile, pod, leaving);
+    return room;
+  }
   // With a DeviceClass, a node without a shortage need not have the devices.
   if (pod.devices == 0) room.stranded = keep_nodes_with_devices(profile, pod, nodes);
   room.resource = lacking_everywhere(nodes);

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "api/profile.hpp"
+#include "explain/deciding_cause.hpp"
 #include "schedule/state/cluster.hpp"
 
 namespace tightfit {
@@ -27,6 +28,7 @@ struct FreeRoom {
   std::vector<OnNode> nodes;  // the suitable ones that have the resource, the most free first
   // If set, `nodes` are only those with enough of this extended resource, which is stranded there.
   std::string stranded;
+  DecidingCause rule;  // It is set if the pod has to leave its node, and no other is suitable.
 
   std::int64_t total() const;  // free on `nodes`
 };
@@ -34,6 +36,6 @@ struct FreeRoom {
 // Runs the filters once for every node, and changes nothing but the cluster's caches.
 // REQUIRES: the pod is on no node, and fits on none.
 FreeRoom find_free_room(schedule::Cluster& cluster, const schedule::Profile& profile,
-                        const schedule::Pod& pod);
+                        const schedule::Pod& pod, schedule::NodeId leaving = schedule::kNoNode);
 
 }  // namespace tightfit

@@ -130,7 +130,8 @@ schedule::NodeId add_node_like(SnapshotCluster& cluster, schedule::NodeId like,
   const SnapshotNode& old = cluster.node(like);
   node.name += " (new)";  // No real node can have this name.
   for (schedule::Label& label : node.labels) {
-    if (names_node(label, old)) label.value = node.name;
+    const bool is_copied = label.value == value_at(old.labels, label.key);
+    if (is_copied && is_key_of_node_name(label.key)) label.value = node.name;
   }
   const schedule::NodeId added = cluster.scheduled().set_node(node);
   for (const SnapshotPod& pod : cluster.snapshot().pods) {

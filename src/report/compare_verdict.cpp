@@ -145,7 +145,8 @@ void tell_comparison(const Measurer& measurer, const Comparison& comparison,
   const std::size_t lost = measurer.place(MeasureId::kPodsLost);
   std::string_view harm = other.highest(lost) > 0 ? " but can leave pods Pending" : "";
   if (other.median(lost) > 0 || other.median(waiting) > first.median(waiting)) {
-    harm = " but leaves pods Pending";
+    const bool both_do = first.median(waiting) > 0 && other.median(waiting) > first.median(waiting);
+    harm = both_do ? " but leaves more Pending" : " but leaves pods Pending";
   }
   const bool is_first_worse = harm.empty() && first.median(waiting) > other.median(waiting);
   const AddedRisks added = find_added_risks(measurer.measures(), first, other);

@@ -190,6 +190,9 @@ std::string free_room_text(const FreeRoom& room) {
 }
 
 CauseWords no_place_words(const FreeRoom& room) {
+  if (const DecidingCause& rule = room.rule; !rule.change.empty()) {
+    return {"Without its node, " + rule.clause + ".", rule.change, !rule.may_need_node};
+  }
   if (room.suitable == 0) {
     return {"More room would not help, because other filters refuse every node.",
             "Relax the constraint that refuses the pod, or add a node that meets it."};

@@ -206,11 +206,13 @@ void tell_causes(const std::vector<PendingCause>& causes, const std::string& sta
         "{}{} of {}{} waits: {}.", start,
         each.pods == 1 ? "a pod" : fmt::format("each of {} pods", each.pods),
         each.workloads.front(), each.workloads.size() > 1 ? " and " + others : "", each.clause)));
-    out.fixes.insert(out.fixes.end(), {{each.change}, {each.may_need_node ? kFindNodes : ""}});
+    const bool has_others = causes.size() > 1 && asks_about_old && !each.change.empty();
+    out.fixes.push_back({(has_others ? each.workloads.front() + ": " : "") + each.change});
+    if (each.may_need_node) out.fixes.push_back({kFindNodes});
   }
   if (old == 0) return;
   out.remarks.push_back(
-      fmt::format("{} {} Pending already, and still {}. tightfit explain says why.",
+      fmt::format("{}{} {} Pending already, and still {}. tightfit explain says why.", start,
                   counted(old, "pod"), old == 1 ? "is" : "are", old == 1 ? "waits" : "wait"));
 }
 

@@ -134,3 +134,23 @@ def test_a_new_node_does_not_get_the_local_volume_of_its_model(key, helps):
              pod("full-1", "a", cpu="4"), pod("web-1", volumes=DATA)]
     assert ("One more node" in told(items, "capacity", "web-1")) == helps
     assert bool(document(items, "simulate", "--add-nodes", "auto")["outcome"]["addedNodes"]) == helps
+    assert "--node-group" not in told(items, "simulate", "--add-nodes", "auto")
+
+
+@pytest.mark.parametrize("words", [("drain", "a"), ("explain", "node/a")])
+def test_a_node_that_stays_names_the_rule_that_decides(words):
+    items = [node("a", {ZONE: "west"}), node("b", {ZONE: "east"}), *DISK]
+    text = told([*items, pod("web-1", "a", volumes=DATA)], *words)
+    assert "Without its node, no node can reach its volume in west." in text
+    assert "Move the pod's data" in text
+    text = told([*items, pod("web-1", "a", nodeSelector={ZONE: "west"})], *words)
+    assert "its nodeSelector." in text
+    assert UNTRIED not in text
+
+
+def test_added_nodes_that_help_only_some_pods_say_so():
+    items = [node("a"), pod("full-1", "a", cpu="4"), pod("web-1"), pod("big-1", cpu="9"),
+             pod("odd-1", nodeSelector={"pool": "none"})]
+    text = told(items, "simulate", "--add-nodes", "auto")
+    assert "Why Even so, 2 pods would have no node." in text
+    assert "big: Request less cpu." in text

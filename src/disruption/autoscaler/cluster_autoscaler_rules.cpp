@@ -80,7 +80,8 @@ std::optional<Blocker> check_controller(const ClusterAutoscalerFlags& flags,
                                         const SnapshotPod& pod) {
   if (!pod.controller) {
     return Blocker{&keep::kNotReplicated, &pod, "has no controller",
-                   or_annotate("Run it in a Deployment or Job")};
+                   or_annotate("Run it in a Deployment or Job") +
+                       " With the annotation, the pod is deleted for good."};
   }
   const std::string& kind = pod.controller->kind;
   if (!flags.skip_custom_controllers || kind == "ReplicaSet" || kind == "StatefulSet" ||

@@ -42,7 +42,7 @@ schedule::Node node_like(const NodeShape& shape, const std::string& name) {
   schedule::Node node = static_cast<const schedule::Node&>(shape.node);
   node.name = name;
   for (schedule::Label& label : node.labels) {
-    if (names_node(label, shape.node)) label.value = name;
+    if (is_key_of_node_name(label.key)) label.value = name;
   }
   node.labels.push_back({std::string(kHostnameLabel), name});
   return node;

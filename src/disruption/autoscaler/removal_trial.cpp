@@ -85,7 +85,8 @@ NodeRemoval::Moves NodeRemoval::move_pods(NodeId node, bool explain) {
     if (explain && moves.why.empty() && !moves.by_preference) {
       moves.why = "fits on no other node: " + why_nowhere(pod, node);
       if (cluster_.node_count() > 0) {
-        moves.room = find_free_room(cluster_, configuration_.profiles.front(), moved_pod(pod));
+        moves.room =
+            find_free_room(cluster_, configuration_.profiles.front(), moved_pod(pod), node);
       }
     }
   };

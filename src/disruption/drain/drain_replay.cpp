@@ -206,7 +206,8 @@ class DrainReplay::Run {
     fail(pod, order_ == kListedOrder ? HoldReason::kNoNode : HoldReason::kNoNodeInSomeOrders,
          waiting_message(cluster_, profile, pod.pod->replacement));
     if (replay_.explains_) {
-      result_.failures.back().hold.cause = find_free_room(cluster_, profile, pod.pod->replacement);
+      result_.failures.back().hold.cause =
+          find_free_room(cluster_, profile, pod.pod->replacement, pod.from);
     }
   }
 

@@ -123,11 +123,15 @@ class Story {
             "That includes room for pods that are Pending already. Leave out --add-nodes to see "
             "whether the change itself needs a node.";
       }
-      if (!details_.missing_nodes.empty()) say("That is not enough" + need + ".", true);
       // What is Pending already has nothing to do with a manifest or a loss.
-      sentences_.back().is_detail = !details_.missing_nodes.empty() &&
-                                    !asks_about_pending(forecaster_) &&
-                                    std::ranges::all_of(details_.causes, &PendingCause::is_old);
+      const bool is_aside = !asks_about_pending(forecaster_) &&
+                            std::ranges::all_of(details_.causes, &PendingCause::is_old);
+      if (const Range left = range(MeasureId::kPodsWaiting); left.highest > 0 && !is_aside) {
+        Statement& told = sentences_.back();
+        told.why = joined({"Even so, " + left.of("pod") + " would have no node.", told.why});
+      }
+      if (!details_.missing_nodes.empty()) say("That is not enough" + need + ".", true);
+      sentences_.back().is_detail = !details_.missing_nodes.empty() && is_aside;
     } else if (range(MeasureId::kPodsWaiting).highest + range(MeasureId::kPodsLost).highest == 0) {
       say("No node needs to be added.");
     } else if (pool_with_unknown_type(forecaster_) != nullptr) {

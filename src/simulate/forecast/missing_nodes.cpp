@@ -5,6 +5,7 @@
 
 #include "api/label_selector.hpp"
 #include "cluster/node_fit.hpp"
+#include "cluster/node_names.hpp"
 #include "cluster/selector_text.hpp"
 #include "schedule/plugins/plugins.hpp"
 
@@ -34,7 +35,7 @@ std::vector<NodeTerms> required_terms(const schedule::Pod& pod, const schedule::
 bool asks_for_one_node(const schedule::NodeSelectorTerm& term) {
   const auto names_nodes = [](const schedule::SelectorRequirement& each) {
     return each.op == schedule::SelectorOperator::kIn &&
-           (each.key == kHostnameLabel || each.key == "metadata.name");
+           (is_key_of_node_name(each.key) || each.key == "metadata.name");
   };
   return std::ranges::any_of(term.match_fields, names_nodes) ||
          std::ranges::any_of(term.match_expressions, names_nodes);
