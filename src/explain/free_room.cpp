@@ -88,8 +88,9 @@ FreeRoom find_free_room(schedule::Cluster& cluster, const schedule::Profile& pro
   FreeRoom room;
   room.suitable = nodes.size();
   if (nodes.empty()) {
-    if (leaving != schedule::kNoNode)
+    if (leaving != schedule::kNoNode) {
       room.rule = find_deciding_cause(cluster, profile, pod, leaving);
+    }
     return room;
   }
   // With a DeviceClass, a node without a shortage need not have the devices.
