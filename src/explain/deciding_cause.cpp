@@ -9,6 +9,7 @@
 
 #include "base/names.hpp"
 #include "base/text.hpp"
+#include "cluster/selector_text.hpp"
 #include "cluster/taints.hpp"
 #include "explain/causes.hpp"
 #include "explain/phrases.hpp"
@@ -276,7 +277,7 @@ class CauseSearch {
       const auto has_it = [&](schedule::NodeId node) {
         const auto* const value =
             schedule::find_label(cluster_.node(node).labels, texts.find(label.key));
-        return value != nullptr && texts[*value] == label.value;
+        return node != leaving_ && value != nullptr && texts[*value] == label.value;
       };
       if (std::ranges::none_of(cluster_.order(), has_it)) return label;
     }
@@ -301,7 +302,14 @@ class CauseSearch {
       return fmt::format("no node has the label {}={}", label->key, label->value);
     }
     if (const std::string rule = rule_text(last_, refusal); !rule.empty()) {
-      return fmt::format("{} rules out every {}", rule, node);
+      const auto& terms = pod_.node_affinity.required;
+      const bool tells_terms = refusal.verdict.reason == schedule::Reason::kNodeAffinity && terms &&
+                               terms->size() == 1 && pod_.node_selector.empty();
+      const std::string wanted = tells_terms ? node_terms_text(*terms) : "";
+      // A verdict has only two lines.
+      constexpr std::size_t kLongest = 50;
+      return fmt::format("{} rules out every {}{}", rule, node,
+                         wanted.empty() || wanted.size() > kLongest ? "" : " (" + wanted + ")");
     }
     if (refusal.verdict.reason == schedule::Reason::kDevices) {
       return fmt::format("no {} has the devices free that it claims", node);
@@ -325,6 +333,17 @@ class CauseSearch {
   std::vector<schedule::NodeId> closest_;  // They pass all earlier ones.
   std::vector<std::string> lacking_;
 };
+
+std::string missing_claim_step(const schedule::Cluster& cluster, const schedule::Pod& pod) {
+  for (const schedule::PodClaim& each : pod.claims) {
+    if (each.ephemeral || cluster.volumes().claim(pod.namespace_name, each.name) != nullptr) {
+      continue;
+    }
+    return fmt::format("Check claimName, and whether the namespace {} has the claim {}.",
+                       pod.namespace_name, each.name);
+  }
+  return "";
+}
 
 // Lifts one cause after another until the pod passes the filters or lacks only room, and returns
 // all of these steps as a sentence. Returns "" if a few steps are not enough.
@@ -353,7 +372,7 @@ DecidingCause find_deciding_cause(schedule::Cluster& cluster, const schedule::Pr
                                   const schedule::Pod& pod, schedule::NodeId leaving) {
   CauseSearch search(cluster, profile, pod, leaving);
   DecidingCause cause{search.find()};
-  if (cause.clause.empty()) return cause;
+  if (cause.clause.empty()) return {"", missing_claim_step(cluster, pod)};
   cause.change = tried_change(cluster, profile, pod, search);
   cause.may_need_node = search.may_need_node();
   if (search.is_held_by_volume() && leaving != schedule::kNoNode) {

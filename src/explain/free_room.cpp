@@ -87,12 +87,12 @@ FreeRoom find_free_room(schedule::Cluster& cluster, const schedule::Profile& pro
   ShortagesByNode nodes = shortages_of_suitable(cluster, profile, pod);
   FreeRoom room;
   room.suitable = nodes.size();
-  if (nodes.empty()) {
-    if (leaving != schedule::kNoNode) {
-      room.rule = find_deciding_cause(cluster, profile, pod, leaving);
-    }
-    return room;
+  const bool is_choosy =
+      !pod.claims.empty() || !pod.node_selector.empty() || pod.node_affinity.required;
+  if (leaving != schedule::kNoNode && (nodes.empty() || is_choosy)) {
+    room.rule = find_deciding_cause(cluster, profile, pod, leaving);
   }
+  if (nodes.empty()) return room;
   // With a DeviceClass, a node without a shortage need not have the devices.
   if (pod.devices == 0) room.stranded = keep_nodes_with_devices(profile, pod, nodes);
   room.resource = lacking_everywhere(nodes);

@@ -183,11 +183,10 @@ std::string shape_text(const std::vector<UtilizationShapePoint>& shape) {
 
 std::string_view unconsidered_reason(const PodAnswer& answer) {
   const SnapshotPod& pod = *answer.placement.pod;
-  const bool is_open =
-      std::any_of(answer.doubts.begin(), answer.doubts.end(), [](const Doubt& doubt) {
-        return doubt.kind == DoubtKind::kDevices || doubt.kind == DoubtKind::kVolumes ||
-               doubt.kind == DoubtKind::kClaim;
-      });
+  const bool is_open = std::ranges::any_of(answer.doubts, [](const Doubt& doubt) {
+    return doubt.kind == DoubtKind::kDevices || doubt.kind == DoubtKind::kVolumes ||
+           doubt.kind == DoubtKind::kClaim;
+  });
   const bool waits = pod.state == PodState::kPending && !pod.gated && !pod.terminating;
   if (!waits || !is_open || !answer.placement.placed()) return "";
   return claim_message(schedule_message(pod));

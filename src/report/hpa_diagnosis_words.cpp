@@ -47,11 +47,6 @@ std::string pods_usage_text(const hpa::PodsUsage& usage, const hpa::MetricSpec& 
   Breakdown parts{.parts = {}, .amount_text = [&](std::int64_t milli) {
                     return metric_amount_text(metric, milli);
                   }};
-  if (hpa::metrics_api(metric) == hpa::MetricsApi::kResource) {
-    parts.amount_text = [&](std::int64_t milli) {
-      return in_units(metric.name, metric.name == kCpu ? milli : milli / 1000);
-    };
-  }
   for (const hpa::PodsUsage::Pod& pod : usage.pods) {
     const std::string age =
         pod.age ? fmt::format("started {} ago", hpa::span_text(*pod.age / 1000 * 1000)) : "";
@@ -60,6 +55,9 @@ std::string pods_usage_text(const hpa::PodsUsage& usage, const hpa::MetricSpec& 
   }
   if (hpa::metrics_api(metric) == hpa::MetricsApi::kResource) {
     parts.unit = unit_of(metric.name, parts.whole);
+    parts.amount_text = [&](std::int64_t milli) {
+      return in_units(metric.name, metric.name == kCpu ? milli : milli / 1000);
+    };
   }
   // One pod that is left over is named, too.
   const std::size_t named = usage.pods.size() == kPodsNamed + 1 ? usage.pods.size() : kPodsNamed;

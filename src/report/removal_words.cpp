@@ -190,14 +190,15 @@ std::string free_room_text(const FreeRoom& room) {
 }
 
 CauseWords no_place_words(const FreeRoom& room) {
-  if (const DecidingCause& rule = room.rule; !rule.change.empty()) {
-    return {"Without its node, " + rule.clause + ".", rule.change, !rule.may_need_node};
-  }
+  const DecidingCause& rule = room.rule;
+  const std::string cause = joined(
+      {rule.clause.empty() ? "" : "Without its node, " + rule.clause + ".", free_room_text(room)});
+  if (room.suitable == 0 && !rule.change.empty()) return {cause, rule.change, !rule.may_need_node};
   if (room.suitable == 0) {
     return {"More room would not help, because other filters refuse every node.",
             "Relax the constraint that refuses the pod, or add a node that meets it."};
   }
-  if (room.resource.empty()) return {};
+  if (room.resource.empty()) return {cause, ""};
   if (room.nodes.empty()) {
     return {fmt::format("No other node that suits the pod has any {}.", room.resource), ""};
   }
@@ -206,10 +207,10 @@ CauseWords no_place_words(const FreeRoom& room) {
     return std::pair(node.allocatable < room.requested, node.lacks_more);
   });
   if (large_enough->allocatable < room.requested) {
-    return {free_room_text(room), "Lower that request, or add a node that is large enough."};
+    return {cause, "Lower that request, or add a node that is large enough."};
   }
   // The node's next pod may be stuck then, so this promises no more than a place for this one.
-  return {free_room_text(room),
+  return {cause,
           fmt::format("To place this pod, free {} more on {}, or lower its request.",
                       spelled_amount(room.resource, room.requested - large_enough->free),
                       large_enough->name),

@@ -176,11 +176,8 @@ void add_detail(const StudyView& study, std::size_t configuration, const std::st
   const bool is_page = study.listing.style.format == OutputFormat::kHtml;
   const bool has_others = study.outcomes.size() > 1;
   const std::string& name = study.comparison.configurations[configuration].name;
-  if (is_page) {
-    out.add(Heading{has_others ? title + " with " + name : title});
-  } else {
-    out.put("\n" + (has_others ? visible_text(name) + ":\n" : ""));
-  }
+  if (is_page) out.add(Heading{has_others ? title + " with " + name : title});
+  if (!is_page) out.put("\n" + (has_others ? visible_text(name) + ":\n" : ""));
   const std::size_t more = table.keep_first(is_page ? kMostPageRows : 0);
   out.add(std::move(table));
   if (more > 0) out.put(fmt::format("{} more rows with -o wide.\n", more));
@@ -206,7 +203,7 @@ void tell_causes(const std::vector<PendingCause>& causes, const std::string& sta
         "{}{} of {}{} waits: {}.", start,
         each.pods == 1 ? "a pod" : fmt::format("each of {} pods", each.pods),
         each.workloads.front(), each.workloads.size() > 1 ? " and " + others : "", each.clause)));
-    const bool has_others = causes.size() > 1 && asks_about_old && !each.change.empty();
+    const bool has_others = !each.change.empty() && (causes.size() > 1 || !start.empty());
     out.fixes.push_back({(has_others ? each.workloads.front() + ": " : "") + each.change});
     if (each.may_need_node) out.fixes.push_back({kFindNodes});
   }

@@ -152,5 +152,19 @@ def test_added_nodes_that_help_only_some_pods_say_so():
     items = [node("a"), pod("full-1", "a", cpu="4"), pod("web-1"), pod("big-1", cpu="9"),
              pod("odd-1", nodeSelector={"pool": "none"})]
     text = told(items, "simulate", "--add-nodes", "auto")
-    assert "Why Even so, 2 pods would have no node." in text
+    assert "Why 2 pods would still have no node." in text
     assert "big: Request less cpu." in text
+
+
+def test_a_drain_names_the_zone_and_the_labels_that_a_pod_needs():
+    items = [node("a", {ZONE: "west", "disk": "ssd"}), node("b", {ZONE: "west"}, {"cpu": "1"}), node("c"), *DISK]
+    assert "its volume in west allows" in told([*items, pod("web-1", "a", cpu="2", volumes=DATA)], "drain", "a")
+    assert "the label disk=ssd" in told([*items, pod("web-1", "a", nodeSelector={"disk": "ssd"})], "drain", "a")
+    terms = {"nodeSelectorTerms": [{"matchExpressions": [{"key": "disk", "operator": "In", "values": ["ssd"]}]}]}
+    affinity = {"nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": terms}}
+    assert "every node (disk=ssd)" in told([*items, pod("web-1", "a", affinity=affinity)], "drain", "a")
+
+
+def test_a_missing_claim_has_a_next_step():
+    assert "Fix Check claimName" in told([node("a"), bound_claim("other", "disk"), DISK[1], pod("web-1", volumes=DATA)],
+                                         "explain")

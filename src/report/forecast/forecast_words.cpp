@@ -117,8 +117,9 @@ class Story {
     }
     if (range(MeasureId::kNodesAdded).highest > 0) {
       say_additions("The cheapest addition found is");
-      if (!asks_about_pending(forecaster_) &&
-          range(MeasureId::kPodsWaiting).lowest < now(MeasureId::kPodsWaiting)) {
+      std::int64_t helped = now(MeasureId::kPodsWaiting);
+      for (const PendingCause& each : details_.causes) helped -= each.is_old ? each.pods : 0;
+      if (!asks_about_pending(forecaster_) && helped > 0) {
         sentences_.back().why =
             "That includes room for pods that are Pending already. Leave out --add-nodes to see "
             "whether the change itself needs a node.";
@@ -128,7 +129,7 @@ class Story {
                             std::ranges::all_of(details_.causes, &PendingCause::is_old);
       if (const Range left = range(MeasureId::kPodsWaiting); left.highest > 0 && !is_aside) {
         Statement& told = sentences_.back();
-        told.why = joined({"Even so, " + left.of("pod") + " would have no node.", told.why});
+        told.why = joined({told.why, left.of("pod") + " would still have no node."});
       }
       if (!details_.missing_nodes.empty()) say("That is not enough" + need + ".", true);
       sentences_.back().is_detail = !details_.missing_nodes.empty() && is_aside;

@@ -140,6 +140,11 @@ Answer shaped_suggestion(const SuggestView& view, const SuggestWords& words) {
              .keeps_rows = true};
   const OptionChoice& choice = view.suggestion.choice;
   if (choice.chosen == 0) append(out.why, words.refusals);
+  // Placed pods count before any saving, and the table does not show them.
+  if (choice.chosen != 0 && view.tried(view.suggestion.chosen()).placement.places_more()) {
+    std::erase(out.why, "");
+    out.why.insert(out.why.begin() + (out.why.empty() ? 0 : 1), words.row_details[choice.chosen]);
+  }
   out.why.push_back(words.baseline);
   if (!view.folder.empty()) {
     out.fixes.push_back(
