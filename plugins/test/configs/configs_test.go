@@ -71,7 +71,7 @@ func TestEveryFile(t *testing.T) {
 			case strings.HasPrefix(name, "examples/keda/"):
 				kinds["KEDA's"]++
 				testCustomResource(t, text)
-			case name == "examples/descheduler.yaml": // its fields belong to the descheduler
+			case name == "examples/descheduler.yaml", name == "deploy/kyverno-routing.yaml": // their fields belong to other projects
 				if _, err := strictyaml.YAMLToJSONStrict(text); err != nil {
 					t.Error(err)
 				}
