@@ -92,7 +92,7 @@ Result<TodaysScheduler, Failure> load_todays_scheduler(const std::string& file,
     today.configuration.takes_all = false;
     add_release_profiles(snapshot, today.configuration);
     assign_other_names(snapshot, served_names(snapshot), today.configuration);
-    today.configuration.name = "the release " + visible_text(today.release->title());
+    today.configuration.name = "the Helm release " + visible_text(today.release->title());
     doubt_routing(snapshot, today);
     return today;
   }

@@ -28,7 +28,8 @@ struct FreeRoom {
   std::vector<OnNode> nodes;  // the suitable ones that have the resource, the most free first
   // If set, `nodes` are only those with enough of this extended resource, which is stranded there.
   std::string stranded;
-  DecidingCause rule;  // It is set if the pod has to leave its node, and no other is suitable.
+  // It is set if the pod has to leave its node, and it selects nodes or no other is suitable.
+  DecidingCause rule;
 
   std::int64_t total() const;  // free on `nodes`
 };

@@ -111,7 +111,7 @@ void read_inputs(const SnapshotInputs& inputs, ObjectReader& reader, Snapshot& s
   for (const auto& [name_space, release] : running_releases(snapshot)) {
     ask({"get", "configmaps", "--namespace=" + name_space, "--output=json",
          release + std::string(kConfigMapSuffix)},
-        "the settings of the release " + release);
+        "the settings of the Helm release " + release);
   }
   reader.read_files(inputs.files, inputs.recursive, progress);
   reader.read_manifests(inputs.manifests, inputs.recursive);

@@ -113,7 +113,7 @@ std::string chart_values(const Candidate& candidate, const TodaysScheduler& toda
   std::string values =
       is_upgrade
           ? fmt::format(
-                "# Values for the release {}, on top of those that it has (--reuse-values).\n"
+                "# Values for the Helm release {}, on top of those that it has (--reuse-values).\n"
                 "# `config` takes the place of a policy and of its settings.\n"
                 "policy: \"\"\nlargestNode: null\nscarceNodeLabels: []\n",
                 visible_text(today.release->title()))
