@@ -50,7 +50,7 @@ done
 served=""
 if [[ -n "$release" ]]; then
   routing="$("${kubectl[@]}" get --namespace="${release%/*}" "configmap/${release#*/}-config" -o 'jsonpath={.data.routing\.pods}')"
-  [[ -z "$routing" ]] || stop "the release still routes pods; first upgrade it with --reuse-values --set routing.pods=none"
+  [[ -z "$routing" ]] || stop "the Helm release still routes pods; first upgrade it with --reuse-values --set routing.pods=none"
   binding="${release#*/}.${release%/*}"
   served="$("${kubectl[@]}" get "clusterrolebinding/${binding%.kube-system}" -o 'jsonpath={.metadata.annotations.tightfit\.dev/scheduler-names}')"
 fi
