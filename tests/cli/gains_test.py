@@ -134,3 +134,11 @@ def test_the_ages_of_replica_sets_give_the_rate_of_rollouts(days, interval):
 
 def test_one_run_is_a_doubt():
     assert re.match("Not sure: .*run", said(loose_cluster(), *SUGGEST, "--runs", "1"))
+
+
+@pytest.mark.parametrize("order", [("default", "pack-gpus"), ("pack-gpus", "default")])
+def test_a_comparison_does_not_hide_that_both_leave_pods_pending(order):
+    items = [*(node(name, has={"cpu": "32", "memory": "64Gi", GPU: 8}) for name in "abcd"),
+             *(pod(f"serve{n}-1", "abcd"[n % 4], since="2026-11-01T12:00:00Z", **gpus(1)) for n in range(8)),
+             *(pod(f"train{n}-1", cpu="8", **gpus(8)) for n in range(4))]
+    assert re.search(r"default uses [^;.]* but leaves more Pending", said(items, "compare", *order))

@@ -168,3 +168,8 @@ def test_a_drain_names_the_zone_and_the_labels_that_a_pod_needs():
 def test_a_missing_claim_has_a_next_step():
     assert "Fix Check claimName" in told([node("a"), bound_claim("other", "disk"), DISK[1], pod("web-1", volumes=DATA)],
                                          "explain")
+
+
+def test_the_annotation_of_a_bare_pod_comes_with_its_price():
+    text = told([node("a"), node("b"), pod("bare", "a", None)], "explain", "node/a")
+    assert "With the annotation, the pod is deleted for good." in text
