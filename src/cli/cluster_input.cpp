@@ -16,6 +16,7 @@
 #include "cli/flag_values.hpp"
 #include "cli/log.hpp"
 #include "cli/text_file.hpp"
+#include "cluster/node_names.hpp"
 #include "cluster/routing.hpp"
 #include "explain/phrases.hpp"
 #include "explain/request_explanation.hpp"
@@ -415,6 +416,12 @@ Result<const SnapshotPod*, Failure> choose_pod(const Snapshot& snapshot, const P
                  pod_title(*own.front()));
       }
       return own.front();
+    }
+    if (!whole_node_name(snapshot, name).empty()) {
+      return Failure{
+          ExitCode::kUsage,
+          {fmt::format("there is no pod \"{0}\"; for the node, run: tightfit explain node/{0}",
+                       name)}};
     }
     const auto similar = find_similar_pods(snapshot, query, name);
     return Failure{

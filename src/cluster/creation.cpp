@@ -322,6 +322,23 @@ void set_default_pod_limits(Pod& pod, Semantics semantics) {
   }
 }
 
+// Writes thousandths in the format of the quota's own amount.
+std::string quota_text(Int128 value, const Quantity& hard, Semantics semantics) {
+  const bool whole = value % 1000 == 0;
+  const Natural digits(static_cast<std::uint64_t>(saturated(whole ? value / 1000 : value)));
+  return Quantity(Decimal(false, digits, whole ? 0 : -3), hard.format()).text(semantics);
+}
+
+std::string raise_clause(const ResourceQuota& quota, const std::string& entry,
+                         const std::string& amount) {
+  return fmt::format("{} of ResourceQuota {} to at least {}", entry, quota.name, amount);
+}
+
+std::string raise_advice(const std::vector<std::string>& clauses, const std::string& name_space) {
+  return fmt::format("Raise {}, or remove other pods of namespace {}.", fmt::join(clauses, " and "),
+                     name_space);
+}
+
 }  // namespace
 
 bool is_to_be_created(const SnapshotPod& pod) {
@@ -384,25 +401,41 @@ std::optional<CreationRefusal> PodCreation::create(const SnapshotPod& pod) {
   const Demand& demand = demand_of(pod);
   if (demand.refusal) return demand.refusal;
   for (const auto& [allowance, amount] : demand.amounts) {
+    if (allowance->admits(amount)) continue;
     const std::string& entry = allowance->hard->first;
     const Quantity& hard = allowance->hard->second;
-    if (allowance->used + amount <= thousandths(hard)) continue;
-    const auto text = [&](Int128 value) {
-      const bool whole = value % 1000 == 0;
-      const Natural digits(static_cast<std::uint64_t>(saturated(whole ? value / 1000 : value)));
-      return Quantity(Decimal(false, digits, whole ? 0 : -3), hard.format()).text(semantics_);
-    };
+    const auto text = [&](Int128 value) { return quota_text(value, hard, semantics_); };
     const std::string& name = allowance->quota->name;
     return CreationRefusal{
         "ResourceQuota", name,
         fmt::format("ResourceQuota {} has {} of {} {} in use, and the pod needs {}", name,
                     text(allowance->used), hard.text(semantics_), entry, text(amount)),
-        fmt::format(
-            "Raise {} of ResourceQuota {} to at least {}, or remove other pods of namespace {}.",
-            entry, name, text(allowance->used + amount), pod.namespace_name)};
+        raise_advice({raise_clause(*allowance->quota, entry, text(allowance->used + amount))},
+                     pod.namespace_name)};
   }
   for (const auto& [allowance, amount] : demand.amounts) allowance->used += amount;
   return std::nullopt;
+}
+
+bool PodCreation::Allowance::admits(Int128 amount) const {
+  return used + amount <= std::max(raised, thousandths(hard->second));
+}
+
+std::string PodCreation::raise_quotas(const SnapshotPod& pod) {
+  bool was_too_low = false;
+  for (const auto& [allowance, amount] : demand_of(pod).amounts) {
+    if (allowance->admits(amount)) continue;
+    allowance->raised = allowance->used + amount;
+    was_too_low = true;
+  }
+  if (!was_too_low) return "";
+  std::vector<std::string> clauses;
+  for (const Allowance& each : allowances_of(pod.namespace_name)) {
+    if (each.raised == 0) continue;
+    clauses.push_back(raise_clause(*each.quota, each.hard->first,
+                                   quota_text(each.raised, each.hard->second, semantics_)));
+  }
+  return raise_advice(clauses, pod.namespace_name);
 }
 
 std::optional<CreationRefusal> PodCreation::admit(const SnapshotPod& pod, const schedule::Pod& spec,

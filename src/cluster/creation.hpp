@@ -54,6 +54,9 @@ class PodCreation {
   // Frees the quota of such a pod. `itself`: of the one in the input, which may lack defaults that
   // a copy of it gets.
   void remove(const SnapshotPod& pod, bool itself = false);
+  // Raises the quotas until they admit one more such pod. Returns the advice for all that has been
+  // raised in its namespace so far, or "" if no quota was too low.
+  std::string raise_quotas(const SnapshotPod& pod);
 
  private:
   // One resource of one quota, in thousandths.
@@ -61,6 +64,9 @@ class PodCreation {
     const ResourceQuota* quota = nullptr;
     const ResourceList::Entry* hard = nullptr;
     Int128 used = 0;
+    Int128 raised = 0;  // It takes the place of `hard` if it is greater.
+
+    bool admits(Int128 amount) const;
   };
   struct Demand {
     std::optional<CreationRefusal> refusal;  // however much quota is left

@@ -63,6 +63,7 @@ class CauseSearch {
       : cluster_(cluster), profile_(profile), pod_(pod), leaving_(leaving) {}
 
   schedule::NodeId leaving() const { return leaving_; }
+  const std::vector<schedule::NodeId>& closest() const { return closest_; }
 
   std::string find() {
     const schedule::Cycle cycle = make_cycle(cluster_, profile_, pod_);
@@ -368,6 +369,11 @@ std::string tried_change(schedule::Cluster& cluster, const schedule::Profile& pr
 
 }  // namespace
 
+bool DecidingCause::is_about_any(const std::vector<schedule::NodeId>& nodes) const {
+  return std::ranges::any_of(
+      nodes, [&](schedule::NodeId node) { return std::ranges::binary_search(closest, node); });
+}
+
 DecidingCause find_deciding_cause(schedule::Cluster& cluster, const schedule::Profile& profile,
                                   const schedule::Pod& pod, schedule::NodeId leaving) {
   CauseSearch search(cluster, profile, pod, leaving);
@@ -375,6 +381,7 @@ DecidingCause find_deciding_cause(schedule::Cluster& cluster, const schedule::Pr
   if (cause.clause.empty()) return {"", missing_claim_step(cluster, pod)};
   cause.change = tried_change(cluster, profile, pod, search);
   cause.may_need_node = search.may_need_node();
+  cause.closest = search.closest();
   if (search.is_held_by_volume() && leaving != schedule::kNoNode) {
     cause.change = "Move the pod's data to a volume that another node can reach.";
   } else if (search.is_held_by_volume()) {

@@ -17,6 +17,9 @@ struct DecidingCause {
   std::string clause{};        // "no node that its volume in zone-a allows has 8 cores free"
   std::string change{};        // With this, the pod has passed the filters. It may be "".
   bool may_need_node = false;  // A new node is worth a try.
+  std::vector<schedule::NodeId> closest{};  // The cause is about these nodes. They are sorted.
+
+  bool is_about_any(const std::vector<schedule::NodeId>& nodes) const;
 };
 
 // Runs each filter once for every node, and changes nothing but the cluster's caches. The clause is

@@ -46,6 +46,12 @@ std::vector<schedule::PodId> pods_to_move(const SnapshotCluster& cluster, const 
 
 std::optional<Remedy> try_moves(SnapshotCluster& cluster, const Placement& asked,
                                 schedule::NodeId node, const std::vector<schedule::PodId>& pods) {
+  // A successor is scheduled while the old pod still terminates, and so before the waiting pod.
+  const bool may_return = std::ranges::any_of(pods, [&](schedule::PodId id) {
+    const SnapshotPod& pod = cluster.pod(id);
+    return find_obstacles(cluster, place(cluster, pod, moved_pod(pod), *asked.profile), node)
+        .empty();
+  });
   schedule::Cluster& scheduled = cluster.scheduled();
   const schedule::Trial trial(scheduled);
   for (const schedule::PodId id : pods) scheduled.remove_pod(id);
@@ -55,6 +61,7 @@ std::optional<Remedy> try_moves(SnapshotCluster& cluster, const Placement& asked
   Remedy remedy;
   remedy.kind = RemedyKind::kMove;
   remedy.node = node;
+  remedy.needs_cordon = may_return;
   for (const schedule::PodId id : pods) {
     const SnapshotPod& pod = cluster.pod(id);
     const Placement moved = place(cluster, pod, moved_pod(pod), *asked.profile);

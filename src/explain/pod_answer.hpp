@@ -273,7 +273,8 @@ struct Remedy {
   schedule::Taint taint;                      // kToleration
   schedule::NodeId node = schedule::kNoNode;  // where the pod would go then
   std::vector<std::pair<const SnapshotPod*, schedule::NodeId>>
-      moves;  // kMove: from `node` to there
+      moves;                  // kMove: from `node` to there
+  bool needs_cordon = false;  // kMove: a moved pod could return to `node`
 };
 
 /*

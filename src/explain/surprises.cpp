@@ -196,6 +196,37 @@ std::optional<Surprise> find_placeholders(SnapshotCluster& cluster, const Placem
       pod_title(*better->second), better->second->node_name)};
 }
 
+// Says why a claim has no volume or no DeviceClass.
+std::optional<Surprise> find_unbound_claim(const SnapshotCluster& cluster, const Placement& asked) {
+  const std::optional<schedule::Refusal>& refused = asked.account.refused_pod;
+  if (!refused || refused->plugin != schedule::Plugin::kVolumeBinding) {
+    const std::string text = missing_class_text(cluster, asked);
+    return text.empty() ? std::nullopt : std::optional(Surprise{text});
+  }
+  const schedule::Volumes& volumes = cluster.scheduled().volumes();
+  for (const schedule::PodClaim& each : asked.asked.claims) {
+    const auto* const claim = volumes.claim(asked.asked.namespace_name, each.name);
+    if (claim == nullptr || claim->bound) continue;
+    const std::string& name = claim->storage_class;
+    const auto* const storage_class = volumes.storage_class(name);
+    const std::string text = "Its claim " + each.name + " has no volume";
+    if (name.empty()) {
+      return Surprise{text +
+                      " and no StorageClass, so somebody has to create a PersistentVolume for it."};
+    }
+    if (storage_class == nullptr) {
+      if (volumes.objects().unknown.classes) continue;
+      return Surprise{fmt::format("{}, because there is no StorageClass {}.", text, name),
+                      "Create that StorageClass, or create the claim again with one that exists.",
+                      true};
+    }
+    if (storage_class->waits_for_consumer && claim->volume_name.empty()) continue;
+    return Surprise{text + " from " + storage_class->provisioner +
+                    " yet; the claim's events say why (kubectl describe pvc)."};
+  }
+  return std::nullopt;
+}
+
 }  // namespace
 
 std::optional<Surprise> find_held_volume(const SnapshotCluster& cluster, const SnapshotPod& pod) {
@@ -231,7 +262,8 @@ std::vector<Surprise> find_surprises(SnapshotCluster& cluster, const PodAnswer& 
   for (const std::optional<Surprise>& each :
        {find_held_volume(cluster, *answer.placement.pod), find_unusable_gpus(cluster, answer),
         find_failed_preemption(cluster, answer), find_unmet_preference(cluster, answer.placement),
-        find_placeholders(cluster, answer.placement)}) {
+        find_placeholders(cluster, answer.placement),
+        find_unbound_claim(cluster, answer.placement)}) {
     if (each) all.push_back(*each);
   }
   return all;

@@ -60,7 +60,6 @@ class TextAnswer {
     // Where it would go otherwise is beside the point then.
     if (std::ranges::any_of(answer_.surprises, &Surprise::keeps_from_starting))
       remark(std::exchange(out_.verdict.rest, ""));
-    why(claim_text(cluster_, answer_.placement));
     if (answer_.oversize) why(oversize_text(*answer_.oversize));
     why(joined(offer_sentences(answer_)));
     why(workload_cause_text(cluster_, answer_));
@@ -145,7 +144,8 @@ class TextAnswer {
     }
     if (!answer_.rival) return;
     // People look for a difference between nodes that tie.
-    if (*answer_.rival < answer_.placement.tied) why("Only requests count, not the actual usage.");
+    if (*answer_.rival < answer_.placement.tied && answer_.surprises.empty())
+      why("Only requests count, not the actual usage.");
     Table table({{"PLUGIN"},
                  {"WEIGHT", true},
                  {names_.shown(ranked(0)), true},
@@ -289,6 +289,13 @@ class TextAnswer {
     }
   }
 
+  template <typename Group>
+  std::vector<Group> closest_first(std::vector<Group> groups) const {
+    std::ranges::stable_partition(
+        groups, [&](const Group& each) { return answer_.cause.is_about_any(each.nodes); });
+    return groups;
+  }
+
   void list_refused() {
     if (answer_.refused.empty() || (answer_.refused_rival && !answer_.rival)) return;
     begin();
@@ -297,7 +304,7 @@ class TextAnswer {
           std::to_string(cluster_.scheduled().node_count()) + " nodes. Not on:");
     }
     Table table({{"NODES", true}, {"REASON"}, {"FOR EXAMPLE"}});
-    for (const RefusedNodes& group : answer_.refused) {
+    for (const RefusedNodes& group : closest_first(answer_.refused)) {
       const bool is_brief = !wide() && !group.least.empty();
       const std::string detail =
           is_brief ? shortages_text(group.least) : obstacle_text(group.example, style_.format);
@@ -356,7 +363,7 @@ class TextAnswer {
       if (is_covered(*answer_.refused_rival)) return;
       return fixes.push_back({joined(ways.sentences), ways.is_untried});
     }
-    for (const Fix& fix : answer_.hidden.fixes) {
+    for (const Fix& fix : closest_first(answer_.hidden.fixes)) {
       if (std::ranges::any_of(fix.nodes, is_covered)) continue;
       fixes.push_back({fix_text(cluster_, fix), fix.tried.is_untried});
     }

@@ -390,33 +390,6 @@ std::string shortages_text(const std::vector<schedule::Shortage>& shortages) {
   return listed_names(parts, kResourcesShown);
 }
 
-std::string claim_text(const SnapshotCluster& cluster, const Placement& placement) {
-  const std::optional<schedule::Refusal>& refused = placement.account.refused_pod;
-  if (!refused || refused->plugin != schedule::Plugin::kVolumeBinding) {
-    return missing_class_text(cluster, placement);
-  }
-  const std::string& name_space = placement.asked.namespace_name;
-  const schedule::Volumes& volumes = cluster.scheduled().volumes();
-  for (const schedule::PodClaim& each : placement.asked.claims) {
-    const auto* const claim = volumes.claim(name_space, each.name);
-    if (claim == nullptr || claim->bound) continue;
-    const std::string& name = claim->storage_class;
-    const auto* const storage_class = volumes.storage_class(name);
-    const std::string text = "Its claim " + each.name + " has no volume";
-    if (name.empty()) {
-      return text + " and no StorageClass, so somebody has to create a PersistentVolume for it.";
-    }
-    if (storage_class == nullptr) {
-      if (volumes.objects().unknown.classes) continue;
-      return text + ", because there is no StorageClass " + name + ".";
-    }
-    if (storage_class->waits_for_consumer && claim->volume_name.empty()) continue;
-    return text + " from " + storage_class->provisioner +
-           " yet; the claim's events say why (kubectl describe pvc).";
-  }
-  return "";
-}
-
 std::string oversize_text(const Oversize& oversize) {
   if (oversize.listed) {
     return "Nodes list " + oversize.resource +
@@ -448,7 +421,8 @@ std::string remedy_text(const SnapshotCluster& cluster, const Remedy& remedy) {
     case RemedyKind::kToleration:
       return goes + " if it tolerated " + taint_text(remedy.taint) + ".";
     case RemedyKind::kMove:
-      return goes + " if " + moves_text(cluster, remedy) + ".";
+      return goes + " if " + moves_text(cluster, remedy) + "." +
+             (remedy.needs_cordon ? " Cordon the first node during the move." : "");
   }
   return "";
 }

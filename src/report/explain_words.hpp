@@ -50,10 +50,6 @@ std::string obstacle_text(const Obstacle& obstacle, OutputFormat format);
 // How much of each request a node has: "1.81 cores free (needs 2)".
 std::string shortages_text(const std::vector<schedule::Shortage>& shortages);
 
-// Why a claim has no volume or no DeviceClass, and what tells more; "" if the pod waits for
-// neither.
-std::string claim_text(const SnapshotCluster& cluster, const Placement& placement);
-
 // "It is too large for every node: the largest one has 3.92 of 4 cores."
 std::string oversize_text(const Oversize& oversize);
 

@@ -2,7 +2,21 @@
 """An answer offers only the remedies that help in the engine, and marks those that it cannot try."""
 
 import pytest
-from small_cluster import bound_claim, document, meta, node, pdb, persistent_volume, pod, run, said
+from small_cluster import (
+    bound_claim,
+    document,
+    listing,
+    meta,
+    node,
+    pdb,
+    persistent_volume,
+    pod,
+    quota_of,
+    run,
+    said,
+    thing,
+    workload,
+)
 
 HOST, ZONE, UNTRIED = "kubernetes.io/hostname", "topology.kubernetes.io/zone", "(not tried)"
 DATA = [{"name": "data", "persistentVolumeClaim": {"claimName": "data"}}]
@@ -173,3 +187,53 @@ def test_a_missing_claim_has_a_next_step():
 def test_the_annotation_of_a_bare_pod_comes_with_its_price():
     text = told([node("a"), node("b"), pod("bare", "a", None)], "explain", "node/a")
     assert "With the annotation, the pod is deleted for good." in text
+
+
+def update_under_quota(hard, cores="16"):
+    items = [node("a", has={"cpu": cores}), workload("web", 3), *(pod(f"web-{i}", "a") for i in range(3)),
+             quota_of("compute", hard)]
+    done = run(items, "simulate", "--manifests", "new", "--assume-complete",
+               new=listing([workload("web", 3, cpu="2", more={"memory": "2Gi"})]))
+    return " ".join(done.stdout.split())
+
+
+def test_a_raised_quota_lets_the_whole_update_finish():
+    text = update_under_quota({"requests.cpu": "4", "requests.memory": "6Gi"})
+    assert ("Raise requests.cpu of ResourceQuota compute to at least 7 and requests.memory of ResourceQuota compute"
+            " to at least 7Gi, or") in text
+    assert UNTRIED not in text
+    assert "finishes" in update_under_quota({"requests.cpu": "7", "requests.memory": "7Gi"})
+    assert "stalls at 2 of 3" in update_under_quota({"requests.cpu": "6", "requests.memory": "7Gi"})
+
+
+def test_a_raised_quota_names_the_cause_behind_it():
+    assert "That is not enough: no node has 2 cores free." in update_under_quota({"requests.cpu": "4"}, cores="4")
+
+
+@pytest.mark.parametrize(("cores", "may_return"), [("1", True), ("3", False)])
+def test_a_move_needs_a_cordon_if_the_pod_can_return(cores, may_return):
+    items = [node("a"), node("b", has={"cpu": "3"}), pod("web-1", "a", cpu=cores), pod("big-1", cpu="4")]
+    text = told(items, "explain")
+    assert "moved from there to b." in text
+    assert ("Cordon the first node during the move." in text) == may_return
+
+
+def test_a_missing_storage_class_has_a_next_step():
+    claim = thing("v1", "PersistentVolumeClaim", "data", spec={"storageClassName": "gp2"})
+    gp3 = thing("storage.k8s.io/v1", "StorageClass", "gp3", provisioner="ebs.csi.aws.com")
+    text = told([node("a"), claim, gp3, DISK[1], pod("web-1", volumes=DATA)], "explain")
+    assert "there is no StorageClass gp2. Fix Create that StorageClass" in text
+
+
+def test_the_nodes_that_the_cause_is_about_come_first():
+    port = {"containers": [{"name": "main", "ports": [{"containerPort": 443, "hostPort": 443}]}]}
+    edge = [pod(f"edge-{i}", on, nodeSelector={"pool": "edge"}) for i, on in enumerate(["edge", ""])]
+    for each in edge:
+        each["spec"] |= port
+    text = told([node("a"), node("b"), node("edge", {"pool": "edge"}), *edge], "explain")
+    assert "Fix 1. Use another hostPort" in text
+    assert "FOR EXAMPLE 1 node(s) didn't have free ports" in text
+
+
+def test_the_name_of_a_node_in_place_of_a_pod_gets_the_command():
+    assert "tightfit explain node/a" in run([node("a"), pod("web-1", "a")], "explain", "a").stderr

@@ -125,6 +125,29 @@ Stall find_obstacle(loop::EventLoop& events, loop::WorkloadIndex index) {
           "Make that pod Ready, or delete it."};
 }
 
+// A quota that admits the next pod may refuse the one after it. So this raises the quotas pod by
+// pod, until they no longer stop the workload.
+void try_higher_quotas(const loop::EventLoop& events, loop::WorkloadIndex index, Stall& stall) {
+  if (events.state().workload(index).refused == 0) return;
+  loop::EventLoop trial(events);
+  loop::ClusterState& state = trial.state();
+  while (const auto pod = likeliest_obstacle(state, state.workload(index))) {
+    const bool is_refused = state.pod(*pod).phase == loop::Phase::kRefused;
+    std::string advice = is_refused ? state.raise_quotas(*pod) : "";
+    if (advice.empty()) break;
+    stall.remedy = std::move(advice);
+    stall.is_tried = true;
+    state.mark_dirty(index);
+    trial.settle();
+  }
+  if (stall.is_tried && likeliest_obstacle(state, state.workload(index))) {
+    const Stall next = find_obstacle(trial, index);
+    const std::string& cause = next.deciding.clause.empty() ? next.cause : next.deciding.clause;
+    stall.remedy +=
+        fmt::format(" That is not enough: {}{}", cause, cause.ends_with('.') ? "" : ".");
+  }
+}
+
 // It is an upgrade if the cluster has one of the workloads, also without pods. If all are new it is
 // taken for an install. Hooks alone do not tell, so all of them run.
 HookEvents events_of_release(const loop::LoadedCluster& cluster) {
@@ -207,6 +230,7 @@ Stall explain_hook(loop::EventLoop& events, loop::WorkloadIndex hook) {
 
 Stall explain_stall(loop::EventLoop& events, loop::WorkloadIndex index) {
   Stall stall = find_obstacle(events, index);
+  if (!stall.remedy.empty()) try_higher_quotas(events, index, stall);
   const loop::ClusterState& state = events.state();
   const loop::LiveWorkload& workload = state.workload(index);
   const UpdateStrategy& strategy = *workload.strategy;

@@ -160,6 +160,8 @@ class ClusterState : public StateRecords {
   void unbind(PodIndex pod);
   // Tries again to create the workload's refused pods.
   void retry_refused(WorkloadIndex workload);
+  // See PodCreation::raise_quotas(). The pod is tried again once its workload is dirty.
+  std::string raise_quotas(PodIndex pod) { return creation_.raise_quotas(*pods_[pod].source); }
   void set_replicas(WorkloadIndex workload, std::int64_t replicas);
 
   schedule::NodeId add_node(const NodeShape& shape);
