@@ -24,10 +24,14 @@ void Quorum::add(schedule::NodeId id, const SnapshotNode& node) {
   if (!zone.empty()) most_in_zone_ = std::max(most_in_zone_, ++by_zone_[zone]);
 }
 
-bool Quorum::is_lost_without(std::int64_t failed) const {
+bool lacks_quorum(std::int64_t members, std::int64_t left) {
   // No placement lets fewer members keep a majority.
   constexpr std::int64_t kLeastMembers = 3;
-  return members_ >= kLeastMembers && failed > 0 && 2 * (running_ - failed) <= members_;
+  return members >= kLeastMembers && 2 * left <= members;
+}
+
+bool Quorum::is_lost_without(std::int64_t failed) const {
+  return failed > 0 && lacks_quorum(members_, running_ - failed);
 }
 
 std::vector<std::string> quorums_put_on_one_node(

@@ -19,6 +19,9 @@ namespace tightfit {
 // Whether the pod's workload is taken to need a majority of its members. No manifest says that.
 bool is_stateful_member(const SnapshotPod& pod);
 
+// Whether so few of a stateful workload's members are left that it has no quorum. Thread-safe.
+bool lacks_quorum(std::int64_t members, std::int64_t left);
+
 // Where the members of one stateful workload run.
 class Quorum {
  public:

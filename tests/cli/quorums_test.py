@@ -81,6 +81,33 @@ class Measures(unittest.TestCase):
         self.assertIn("memory limits of worst node unknown", said(cluster("abc"), *COMPARE, "-o", "wide", pack=PACK))
 
 
+class Loss(unittest.TestCase):
+    def told(self, items, lost):
+        return said(items, "simulate", "--assume-complete", "--runs", "3", "--remove-nodes", lost)
+
+    def test_a_lost_majority_is_the_verdict(self):
+        text = self.told(cluster("aab"), "a")
+        self.assertIn("The loss of node a takes down a quorum.", text)
+        self.assertIn("Risk That loss leaves team/statefulset/db without a quorum of Ready members.", text)
+
+    def test_a_member_that_is_not_ready_has_no_vote(self):
+        self.assertNotIn("quorum", self.told(cluster("abc"), "a"))
+        items = [*cluster("ab"), owned(pod("db-2", "c", ready="False"), "StatefulSet", "db")]
+        self.assertIn("takes down a quorum", self.told(items, "a"))
+
+    def test_a_deployment_needs_no_majority(self):
+        self.assertNotIn("quorum", self.told(cluster("aab", "ReplicaSet"), "a"))
+
+    def test_a_zone_is_a_lasting_outage_only_if_the_members_cannot_come_back(self):
+        text = self.told(cluster("abc", zones="xxyz"), "worst-zone")
+        self.assertIn("some workloads are down until then", text)
+        self.assertIn("The loss of x leaves team/statefulset/db without a quorum", text)
+        items = cluster("abc", zones="xxyz")
+        for member in items[4:6]:
+            member["spec"]["nodeSelector"] = {ZONE: "x"}
+        self.assertIn("1 of 3 zones cannot fail without a lasting outage: x.", self.told(items, "worst-zone"))
+
+
 class Compare(unittest.TestCase):
     def test_a_placement_names_the_quorum(self):
         self.assertRegex(

@@ -307,13 +307,16 @@ class Story {
   void tell_loss_verdict(const std::string& what) {
     const Range down = range(MeasureId::kWorkloadsDown);
     const Range lost = range(MeasureId::kPodsLost);
+    const bool is_harmless = down.highest == 0 && details_.loss.without_quorum.empty();
     std::string text = fmt::format("The loss of {} takes down {}", what,
-                                   down.highest == 0 ? "no workload" : down.of("workload"));
+                                   is_harmless         ? "no workload"
+                                   : down.highest == 0 ? "a quorum"
+                                                       : down.of("workload"));
     if (lost.highest > 0) {
-      text += fmt::format(", {} {} {} than now", down.highest == 0 ? "but" : "and",
-                          lost.of("fewer pod"), lost.verb("runs", "run"));
+      text += fmt::format(", {} {} {} than now", is_harmless ? "but" : "and", lost.of("fewer pod"),
+                          lost.verb("runs", "run"));
     }
-    say(text + ".", down.highest > 0 || lost.highest > 0);
+    say(text + ".", !is_harmless || lost.highest > 0);
     has_loss_verdict_ = true;
   }
 
@@ -349,6 +352,7 @@ class Story {
     if (scenario_.loss.kind != NodeLoss::Kind::kChosen) {
       sentences_.back().why = sentences_.back().sentence;
     }
+    if (!loss.without_quorum.empty()) say(lost_quorum_text("That loss", loss.without_quorum), true);
     Range down = range(MeasureId::kWorkloadsDown);
     if (loss.control_plane) down = {down.lowest - 1, down.highest - 1};
     if (down.highest == 0) {

@@ -66,9 +66,18 @@ std::vector<std::string> delay_texts(const LossResult& loss) {
   return texts;
 }
 
+std::string lost_quorum_text(const std::string& loss, const std::set<std::string>& titles) {
+  if (titles.empty()) return "";
+  return fmt::format("{} leaves {} without a quorum of Ready members.", loss,
+                     listed_names({titles.begin(), titles.end()}, 5));
+}
+
 void tell_zones(std::vector<ZoneLoss> zones, Answer& out) {
   const auto is_lasting = [](const ZoneLoss& zone) {
     return zone.stops_control_plane || !zone.stays_down.empty();
+  };
+  const auto is_harmless = [](const ZoneLoss& zone) {
+    return zone.down.empty() && zone.without_quorum.empty();
   };
   std::ranges::stable_sort(zones, std::greater<>(), [](const ZoneLoss& zone) {
     return std::tuple(zone.stops_control_plane, zone.stays_down.size(), zone.most_missing,
@@ -86,7 +95,7 @@ void tell_zones(std::vector<ZoneLoss> zones, Answer& out) {
                 ? fmt::format(
                       "No workload stays down if a zone fails, but up to {} would not come back.",
                       counted(worst.most_missing, "pod"))
-            : worst.down.empty()
+            : std::ranges::all_of(zones, is_harmless)
                 ? "Any zone can fail: every workload keeps a replica, and all pods come back."
                 : "All pods come back if a zone fails, but some workloads are down until then.",
             lasting > 0 || worst.most_missing > 0});
@@ -111,6 +120,7 @@ void tell_zones(std::vector<ZoneLoss> zones, Answer& out) {
          {(zone.fewest_missing < zone.most_missing ? fmt::format("{} to ", zone.fewest_missing)
                                                    : "") +
           std::to_string(zone.most_missing)}});
+    out.risks.push_back(lost_quorum_text("The loss of " + zone.name, zone.without_quorum));
     if (zone.down.empty()) continue;
     out.risks.push_back(fmt::format("The loss of {} takes all replicas of {}.", zone.name,
                                     listed_names({zone.down.begin(), zone.down.end()}, 5)));

@@ -3,6 +3,7 @@
 // functions only read.
 #pragma once
 
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -17,6 +18,9 @@ Statement control_plane_text(const LossResult& loss);
 
 // Returns the delayed workloads and the remedy, for each cause.
 std::vector<std::string> delay_texts(const LossResult& loss);
+
+// Returns "" if no workload loses its quorum. `loss` is the subject of the sentence.
+std::string lost_quorum_text(const std::string& loss, const std::set<std::string>& titles);
 
 // Adds a verdict on all zones, its causes and risks, and a table with a row for each zone.
 void tell_zones(std::vector<ZoneLoss> zones, Answer& out);

@@ -14,6 +14,7 @@
 #include "base/text.hpp"
 #include "cluster/node_names.hpp"
 #include "schedule/cycle/decide.hpp"
+#include "simulate/exposure.hpp"
 #include "simulate/loop/controllers.hpp"
 
 namespace tightfit {
@@ -70,15 +71,23 @@ LossResult delete_nodes(loop::EventLoop& events, const ControlPlane& control_pla
   }
   std::vector<HitWorkload> all;
   all.reserve(state.workloads().size());
+  std::vector<bool> had_majority;
   for (const loop::LiveWorkload& workload : state.workloads()) {
     all.push_back({.title = "", .before = serving_pods(state, workload)});
+    had_majority.push_back(!lacks_quorum(workload.replicas, workload.available));
   }
   for (const NodeId node : nodes) {
     result.nodes.emplace_back(state.cluster().node_name(node));
     loop::delete_node(state, node);
   }
   for (std::size_t i = 0; i < all.size(); ++i) {
-    all[i].survivors = serving_pods(state, state.workloads()[i]);
+    const loop::LiveWorkload& workload = state.workloads()[i];
+    all[i].survivors = serving_pods(state, workload);
+    if (had_majority[i] && all[i].survivors > 0 &&
+        lacks_quorum(workload.replicas, workload.available) &&
+        is_stateful_member(*state.pod(workload.pods.front()).source)) {
+      result.without_quorum.insert(workload.facts->title);
+    }
   }
   events.settle();
   for (std::size_t i = 0; i < all.size(); ++i) {
@@ -90,6 +99,8 @@ LossResult delete_nodes(loop::EventLoop& events, const ControlPlane& control_pla
       continue;
     }
     hit.title = workload.facts->title;
+    hit.stays_without_quorum = result.without_quorum.contains(hit.title) &&
+                               lacks_quorum(workload.replicas, workload.available);
     result.displaced += hit.before - hit.survivors;
     result.down += hit.survivors == 0 ? 1 : 0;
     result.missing += std::max<std::int64_t>(0, hit.before - hit.after);
@@ -211,9 +222,10 @@ std::vector<std::vector<NodeId>> loss_candidates(const loop::ClusterState& state
 // REQUIRES: the cluster is as the loss has left it.
 void describe_zone(loop::EventLoop& events, const LossResult& loss, ZoneLoss& zone) {
   zone = {zone.name, loss.nodes.size(), loss.control_plane.has_value(), loss.missing, loss.missing};
+  zone.without_quorum = loss.without_quorum;
   for (const HitWorkload& hit : loss.workloads) {
     if (hit.survivors == 0) zone.down.insert(hit.title);
-    if (hit.after == 0) zone.stays_down.insert(hit.title);
+    if (hit.after == 0 || hit.stays_without_quorum) zone.stays_down.insert(hit.title);
   }
   loop::ClusterState& state = events.state();
   PendingCauses causes(state.cluster(), events.configuration());
@@ -238,6 +250,7 @@ void ZoneLoss::add_run(const ZoneLoss& other) {
   fewest_missing = std::min(fewest_missing, other.fewest_missing);
   most_missing = std::max(most_missing, other.most_missing);
   down.insert(other.down.begin(), other.down.end());
+  without_quorum.insert(other.without_quorum.begin(), other.without_quorum.end());
   stays_down.insert(other.stays_down.begin(), other.stays_down.end());
 }
 

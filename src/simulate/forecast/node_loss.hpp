@@ -22,6 +22,7 @@ struct HitWorkload {
   std::int64_t before = 0;     // running pods
   std::int64_t survivors = 0;  // those on other nodes
   std::int64_t after = 0;      // running pods once the cluster is at rest
+  bool stays_without_quorum = false;
 };
 
 // A workload that runs fewer pods while the lost nodes still exist as NotReady than in the end.
@@ -45,8 +46,9 @@ struct ZoneLoss {
   std::int64_t fewest_missing = 0;  // as LossResult::missing
   std::int64_t most_missing = 0;
   std::set<std::string> down{};        // They lose all replicas.
-  std::set<std::string> stays_down{};  // None of their pods comes back.
+  std::set<std::string> stays_down{};  // No pod of theirs, or no quorum, comes back.
   std::vector<PendingCause> causes{};  // of the worst run
+  std::set<std::string> without_quorum{};
 
   void add_run(const ZoneLoss& other);
 };
@@ -65,6 +67,8 @@ struct LossResult {
   std::string most_down;
   std::vector<std::string> down_there;
   std::vector<ZoneLoss> zones;  // of kWorstZone, by name
+  // Stateful workloads that keep a replica, but lose the majority of Ready members that they had.
+  std::set<std::string> without_quorum;
 };
 
 // Reads names of nodes, label selectors, "worst-node" or "worst-zone". An error is one line.
