@@ -148,7 +148,7 @@ void tell_comparison(const Measurer& measurer, const Comparison& comparison,
     const bool both_do = first.median(waiting) > 0 && other.median(waiting) > first.median(waiting);
     harm = both_do ? " but leaves more Pending" : " but leaves pods Pending";
   }
-  const bool is_first_worse = harm.empty() && first.median(waiting) > other.median(waiting);
+  const bool is_first_worse = first.median(waiting) > other.median(waiting);
   const AddedRisks added = find_added_risks(measurer.measures(), first, other);
   // The sentence has room for one "but", and Pending pods matter more.
   if (harm.empty() && !is_first_worse && added.quorums.excess.is_frequent()) {
@@ -158,11 +158,11 @@ void tell_comparison(const Measurer& measurer, const Comparison& comparison,
       fmt::format("If all pods are placed again, {} uses {} of {}{}", other.name,
                   other.median(used), counted(measurer.scene().node_count(), "node"), harm);
   if (configuration == 0) return out.tell({outcome + "."});
-  const std::string sentence =
-      fmt::format("{}; {} uses {}{}.", outcome, first.name, first.median(used),
-                  !is_first_worse             ? ""
-                  : other.median(waiting) > 0 ? " but leaves more Pending"
-                                              : " but leaves pods Pending");
+  const std::string sentence = fmt::format(
+      "{}; {} uses {}{}.", outcome, first.name, first.median(used),
+      is_first_worse && other.median(waiting) > 0                   ? " but leaves more Pending"
+      : is_first_worse || (!harm.empty() && first.median(lost) > 0) ? " but leaves pods Pending"
+                                                                    : "");
   const bool opens = out.verdict.sentence.empty();
   if (opens) out.verdict = {sentence};
   out.why.emplace_back(trimmed((opens ? "" : sentence) + consequences(measurer, first, other, out) +

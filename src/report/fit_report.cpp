@@ -209,7 +209,7 @@ Chart curve_chart(const Curve& curve, bool ruled) {
     chart.subtitle += ", for all other pods";
   }
   chart.x_title =
-      pairs(curve) ? "free without as much free cpu and memory" : "used of what is allocatable";
+      pairs(curve) ? "free without as much free cpu and memory" : "requested of allocatable";
   chart.reach = kMaxUtilization;
   ChartSeries& scores = chart.series.emplace_back();
   scores.mark = '*';

@@ -142,3 +142,14 @@ def test_a_comparison_does_not_hide_that_both_leave_pods_pending(order):
              *(pod(f"serve{n}-1", "abcd"[n % 4], since="2026-11-01T12:00:00Z", **gpus(1)) for n in range(8)),
              *(pod(f"train{n}-1", cpu="8", **gpus(8)) for n in range(4))]
     assert re.search(r"default uses [^;.]* but leaves more Pending", said(items, "compare", *order))
+
+
+def test_a_comparison_blames_no_configuration_for_a_pod_that_both_lose():
+    items = [node("a", unschedulable=True), node("b"), pod("web-1", "a", nodeSelector={"kubernetes.io/hostname": "a"})]
+    text = said(items, "compare", "default", "pack-nodes", "--assume-complete")
+    assert text.count("but leaves pods Pending") == 2
+
+
+def test_steps_that_are_in_doubt_are_not_recommended():
+    text = said(loose_cluster(), *SUGGEST, "--runs", "1")
+    assert "Only if the doubt does not apply, follow the steps" in text

@@ -89,7 +89,8 @@ Figure options_figure(const SuggestView& view, const SuggestWords& words) {
     const double baseline =
         view.suggestion.lasting_monthly.value_or(view.suggestion.baseline_monthly);
     const ShownSaving money = option == 0 ? shown_saving(view, {1, 1, 1}, baseline) : row.saving;
-    if (!money.money.empty()) value += (option == 0 ? ", " : ", saves ") + money.monthly_text();
+    const bool has_money = !money.money.empty() && money.percent > 0;
+    if (has_money) value += (option == 0 ? ", " : ", saves ") + money.monthly_text();
     Bar bar{row.name, value, 0, 1 - row.saving.percent / 100};
     if (is_recommended(view, option)) {
       bar.name += " (recommended)";
@@ -130,6 +131,10 @@ void add_idle(const SuggestView& view, const SuggestWords& words, std::size_t mo
   }
 }
 
+std::string follow_text(const SuggestView& view) {
+  return view.advice.recommends() ? "Follow" : "Only if the doubt does not apply, follow";
+}
+
 // The parts that text and pages share.
 Answer shaped_suggestion(const SuggestView& view, const SuggestWords& words) {
   Answer out{.caveats = view.own_caveats,
@@ -148,8 +153,8 @@ Answer shaped_suggestion(const SuggestView& view, const SuggestWords& words) {
   out.why.push_back(words.baseline);
   if (!view.folder.empty()) {
     out.fixes.push_back(
-        {fmt::format("The files are in the folder {}. Follow {} there, which also has the undo.",
-                     view.folder, kStepsFile)});
+        {fmt::format("The files are in the folder {}. {} {} there, which also has the undo.",
+                     view.folder, follow_text(view), kStepsFile)});
   }
   out.fixes.push_back({by_draining(view)});
   for (const SavingBound& each : words.bounds) out.remarks.push_back(each.detail);
@@ -172,7 +177,7 @@ Answer shaped_suggestion(const SuggestView& view, const SuggestWords& words) {
 Answer suggest_text(const SuggestView& view, const SuggestWords& words, OutputFormat format) {
   Answer out = shaped_suggestion(view, words);
   if (format == OutputFormat::kTable && view.folder.empty() && !view.advice.routes.empty()) {
-    out.fixes.insert(out.fixes.begin(), {"Follow the steps that -o wide lists."});
+    out.fixes.insert(out.fixes.begin(), {follow_text(view) + " the steps that -o wide lists."});
   }
   if (format == OutputFormat::kTable && view.has_options() && !view.advice.recommends() &&
       !view.advice.requests.empty()) {
