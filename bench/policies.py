@@ -15,7 +15,7 @@ from typing import NamedTuple
 
 import public_data
 from packing import racks, workloads
-from packing.rivals import LESS_SAFE, RIVALS, SAFE, TUNED, UNSPREAD, Json
+from packing.rivals import LESS_SAFE, RIVALS, SAFE, TUNED, Json
 from packing.runs import ALONE, FORMER, OURS, Config, Outcome, Outcomes, measure
 from packing.workloads import CPU_20, CPU_60, GPU_18, Cluster
 
@@ -82,7 +82,7 @@ class Table(NamedTuple):
 
 
 def with_goals(title: str, cluster: Cluster, most_nodes: float) -> Table:
-    shown = ("default", UNSPREAD, *TUNED[cluster], *PACKING, ALONE, FORMER)
+    shown = ("default", "MostAllocated, weight 20", *TUNED[cluster], *PACKING, ALONE, FORMER)
     return Table(title, cluster, RIVALS | TUNED[cluster], shown, most_nodes)
 
 

@@ -75,11 +75,10 @@ def tuned(*plugins: tuple[str, int, Json], balanced: int = 0, pod_affinity: int 
 ALL = {"cpu": 1, "memory": 1, GPU: 10}
 SMALL_FIRST = (fit(1, {"cpu": 1, GPU: 10}), balance(2, "cpu", GPU),
                prefer(2, (100, COUNT, "DoesNotExist"), (60, COUNT, "In 1 2"), (30, COUNT, "In 3 4")))
-UNSPREAD = "no spreading"
 RIVALS = {
     "default": DEFAULT,
     **{f"MostAllocated, weight {weight}": stock(fit(weight, ALL)) for weight in (1, 2, 5, 20)},
-    UNSPREAD: stock(fit(10, ALL), balance(0), spread(2)),
+    "no spreading": stock(fit(10, ALL), balance(0), spread(2)),
     "no spreading, balanced": stock(fit(1, ALL), spread(2)),
     "zones only": stock(fit(1, ALL), spread(2, DOMAIN)),
     "zones only, weight 2": stock(fit(2, ALL), spread(2, DOMAIN)),
@@ -113,14 +112,18 @@ RIVALS = {
 
 SAFE, LESS_SAFE = "stock, safe", "stock, less safe"
 SAFE_POOL, LESS_SAFE_POOL = "stock, safe, sized pool", "stock, less safe, sized pool"
-# For each cluster, the configurations with the fewest nodes that a random search found on the seeds 1 to 60.
+# This rival spreads over zones, and avoids one zone almost as strongly. A replica in that zone is therefore alone on
+# its node, so a ReplicaSet that scales in deletes it last.
+OTHER_ZONES = (100, ZONE, "NotIn 2")
+SPARING_A_ZONE = tuned(fit(3, ALL), skew(100, {ZONE: 1}), prefer(95, OTHER_ZONES))
+# For each cluster, the configurations with the fewest nodes that the searches of README.md found.
 # The percentages of workloads with all replicas, a majority or a quorum on one node had to be at most 0.1, 1.5 and 0.5
-# for a safe rival, and at most 1, 3 and 3 for a less safe one. The sized pools of GPU_18 are tuned for zones too.
+# for a safe rival, and at most 1, 3 and 3 for a less safe one.
 TUNED = {
     GPU_18: {
-        SAFE: tuned(fit(20, ALL, {0: 1, 50: 9, 100: 10}), skew(25, {ZONE: 1, HOST: 3})),
-        SAFE_POOL: tuned(fit(15, ALL, {0: 1, 13: 2, 25: 5, 50: 9, 75: 10}), skew(80, {ZONE: 1, MODEL: 1, HOST: 1}),
-                         pool(45, *range(6, 18))),
+        SAFE: SPARING_A_ZONE,
+        SAFE_POOL: tuned(fit(60, ALL, {13: 1, 25: 6, 37: 9, 62: 10, 100: 9}), skew(1000, {ZONE: 1}),
+                         prefer(954, *[OTHER_ZONES] * 3, *((1, "index", f"Lt {size}") for size in (6, 9, 12, 15)))),
         LESS_SAFE: tuned(fit(8, ALL, {0: 1, 13: 1, 25: 7, 100: 10}), skew(10, {ZONE: 1})),
         LESS_SAFE_POOL: tuned(fit(25, ALL, {0: 1, 13: 2, 25: 7, 38: 10, 50: 8, 75: 9, 100: 10}),
                               skew(45, {ZONE: 2, DOMAIN: 1, "third": 1, HOST: 1}), pool(37, *range(6, 18))),
@@ -134,7 +137,7 @@ TUNED = {
                               pool(20, 9, 10, 11, 12), balanced=5, pod_affinity=3),
     },
     CPU_60: {
-        SAFE: tuned(fit(30, ALL, {0: 1, 50: 8, 100: 10}), skew(40, {ZONE: 2, HOST: 4}), balanced=18, pod_affinity=5),
+        SAFE: SPARING_A_ZONE,
         SAFE_POOL: tuned(fit(43, ALL, {0: 1, 13: 1, 30: 9, 100: 8}), skew(50, {"quarter": 1, HOST: 1}),
                          pool(46, 22, 31, 40, 49)),
         LESS_SAFE: tuned(fit(7, ALL), skew(10, {ZONE: 1}), balanced=5),

@@ -58,7 +58,7 @@ def node_map(program: str) -> str:
 def results_chart() -> str:
     table = (ROOT / "docs/results.md").read_text().split("\n| 18 GPU nodes, 3 zones")[1].split("\n\n")[0]
     headings, _, *rows = ([cell.strip() for cell in line.strip("|").split("|")] for line in table.splitlines())
-    shown = [row for row in rows if row[0].startswith(("default", "no ", "stock")) or row[0] == "pack-gpus"]
+    shown = [row for row in rows if row[0].startswith(("default", "MostAllocated", "stock")) or row[0] == "pack-gpus"]
     parts = [text(12, 52 + 24 * i, row[0]) for i, row in enumerate(shown)]
     for x, column in (215, "nodes"), (410, "quorum on a node"), (605, "quorum in a zone"):
         parts.append(text(x, 24, column if column == "nodes" else f"{column}, %", "bold"))

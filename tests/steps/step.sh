@@ -48,7 +48,7 @@ upstream_tests() {
 }
 
 run() {
-  local packages version
+  local packages version status=0
   case "$1" in
     core) labelled_tests test core ;;
     style) tests/lint.sh --style ;;
@@ -131,12 +131,14 @@ run() {
     instructions) bench/instructions.py ;;
     emulation) tests/emulated.sh ;;
     policies)
-      python3 bench/policies.py build/release/packing_replay >build/policies.md
+      # A missed goal must not hide an outdated row.
+      python3 bench/policies.py build/release/packing_replay >build/policies.md || status="$?"
       python3 bench/scale_in.py build/release/bin/tightfit >>build/policies.md
       if grep '^|' build/policies.md | grep -vxF -f docs/results.md -f bench/packing/README.md; then
         echo "error: the published results lack these rows" >&2
         exit 1
       fi
+      return "$status"
       ;;
     pages) tests/page/run.sh ;;
     container) tests/install/container_test.py ;;
