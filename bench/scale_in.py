@@ -265,10 +265,10 @@ def main() -> None:
                 )
 
     print(
-        "| node types | not evictable | % saved | down if a node fails | on one node | down if a zone fails | evictions"
-        " | minutes Pending |"
+        "| node types | not evictable | policy | % saved | down if a node fails | on one node | down if a zone fails"
+        " | evictions | minutes Pending |"
     )
-    print("|---|---|---|---|---|---|---|---|")
+    print("|---|---|---|---|---|---|---|---|---|")
     savings, risks = [], []
     for (types, pinned), runs in pairs.items():
         saved = [100 - 100 * ours.price / plain.price for plain, ours in runs]
@@ -276,14 +276,12 @@ def main() -> None:
             name: [statistics.mean(getattr(pair[side], name) for pair in runs) for side in (0, 1)]
             for name in Run._fields[1:]
         }
-        cells = [
-            " → ".join(f"{value:.{0 if name in ('evictions', 'wait_minutes') else 1}f}" for value in both)
-            for name, both in means.items()
-        ]
-        print(
-            f"| {types} | {pinned} % | {statistics.mean(saved):.1f} [{min(saved):.1f} to {max(saved):.1f}] |"
-            f" {' | '.join(cells)} |"
-        )
+        saving = f"{statistics.mean(saved):.1f} ({min(saved):.1f} to {max(saved):.1f})"
+        for side, policy in enumerate(("pack-nodes", "pack-nodes-scale-in")):
+            cells = [
+                f"{both[side]:.{0 if name in ('evictions', 'wait_minutes') else 1}f}" for name, both in means.items()
+            ]
+            print(f"| {types} | {pinned} % | {policy} | {saving if side else ''} | {' | '.join(cells)} |")
         savings.append(statistics.mean(saved))
         risks += [means["down"], means["on_one_node"]]
     if max(savings) < 3 or min(savings) < -1 or any(ours > 2 * plain for plain, ours in risks):
