@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """An answer offers only the remedies that help in the engine, and marks those that it cannot try."""
 
+import re
+
 import pytest
 from small_cluster import (
     bound_claim,
@@ -204,6 +206,18 @@ def test_a_raised_quota_lets_the_whole_update_finish():
     assert UNTRIED not in text
     assert "finishes" in update_under_quota({"requests.cpu": "7", "requests.memory": "7Gi"})
     assert "stalls at 2 of 3" in update_under_quota({"requests.cpu": "6", "requests.memory": "7Gi"})
+
+
+def test_a_raised_quota_is_enough_for_all_updates_that_share_it():
+    def simulate(cores):
+        items = [node("a", has={"cpu": "32"}), quota_of("compute", {"requests.cpu": cores})]
+        items += [each for name in names for each in (workload(name, 3), *(pod(f"{name}-{i}", "a") for i in range(3)))]
+        return said(items, "simulate", "--manifests", "new", "--assume-complete",
+                    new=listing([workload(name, 3, cpu="2") for name in names]))
+
+    names = "api", "web"
+    assert set(re.findall(r"compute to at least (\w+)", simulate("6"))) == {"14"}
+    assert "stall" not in simulate("14")
 
 
 def test_a_raised_quota_names_the_cause_behind_it():

@@ -146,6 +146,7 @@ Answer shaped_forecast(const ForecastView& view) {
     tell_causes(causes, start, asks_about_pending(view.forecaster), out);
     for (const auto& [title, stall] : details.stalled_restarts) {
       if (!stall.pending) out.why.push_back(start + stall_text(title, stall));
+      if (stall.is_tried) out.fixes.push_back({stall.remedy});
     }
   }
   const Scenario& scenario = view.forecaster.scenario();

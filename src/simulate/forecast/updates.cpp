@@ -126,21 +126,42 @@ Stall find_obstacle(loop::EventLoop& events, loop::WorkloadIndex index) {
 }
 
 // A quota that admits the next pod may refuse the one after it. So this raises the quotas pod by
-// pod, until they no longer stop the workload.
+// pod, until they stop no workload of the namespace.
 void try_higher_quotas(const loop::EventLoop& events, loop::WorkloadIndex index, Stall& stall) {
   if (events.state().workload(index).refused == 0) return;
   loop::EventLoop trial(events);
   loop::ClusterState& state = trial.state();
-  while (const auto pod = likeliest_obstacle(state, state.workload(index))) {
-    const bool is_refused = state.pod(*pod).phase == loop::Phase::kRefused;
-    std::string advice = is_refused ? state.raise_quotas(*pod) : "";
-    if (advice.empty()) break;
+  const auto raises_for = [&](loop::PodIndex pod) {
+    std::string advice = state.raise_quotas(pod);
+    if (advice.empty()) return false;
     stall.remedy = std::move(advice);
     stall.is_tried = true;
-    state.mark_dirty(index);
-    trial.settle();
+    return true;
+  };
+  const auto finish = [&](loop::WorkloadIndex each) {
+    while (const auto pod = likeliest_obstacle(state, state.workload(each))) {
+      if (state.pod(*pod).phase != loop::Phase::kRefused || !raises_for(*pod)) break;
+      state.mark_dirty(each);
+      trial.settle();
+    }
+  };
+  finish(index);
+  if (!stall.is_tried) return;
+  std::vector<loop::WorkloadIndex> sharing;
+  for (loop::WorkloadIndex each = 0; each < state.workloads().size(); ++each) {
+    const loop::LiveWorkload& stalled = events.state().workload(each);
+    if (stalled.refused > 0 &&
+        stalled.facts->namespace_name == state.workload(index).facts->namespace_name) {
+      sharing.push_back(each);
+    }
   }
-  if (stall.is_tried && likeliest_obstacle(state, state.workload(index))) {
+  std::ranges::for_each(sharing, finish);
+  // In another run, any of them may be the last one that needs room for a surge pod.
+  for (const loop::WorkloadIndex each : sharing) {
+    const std::vector<loop::PodIndex>& pods = state.workload(each).pods;
+    if (sharing.size() > 1 && !pods.empty()) raises_for(pods.front());
+  }
+  if (likeliest_obstacle(state, state.workload(index))) {
     const Stall next = find_obstacle(trial, index);
     const std::string& cause = next.deciding.clause.empty() ? next.cause : next.deciding.clause;
     stall.remedy +=
