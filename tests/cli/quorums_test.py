@@ -87,13 +87,21 @@ class Loss(unittest.TestCase):
 
     def test_a_lost_majority_is_the_verdict(self):
         text = self.told(cluster("aab"), "a")
-        self.assertIn("The loss of node a takes down a quorum.", text)
-        self.assertIn("Risk That loss leaves team/statefulset/db without a quorum of Ready members.", text)
+        self.assertIn("The loss of node a leaves a workload without a quorum.", text)
+        self.assertIn("Risk The loss of a leaves team/statefulset/db without a quorum.", text)
 
     def test_a_member_that_is_not_ready_has_no_vote(self):
         self.assertNotIn("quorum", self.told(cluster("abc"), "a"))
         items = [*cluster("ab"), owned(pod("db-2", "c", ready="False"), "StatefulSet", "db")]
-        self.assertIn("takes down a quorum", self.told(items, "a"))
+        self.assertIn("without a quorum", self.told(items, "a"))
+
+    def test_the_last_ready_pod_counts_in_any_workload(self):
+        items = [*cluster(""), pod("web-0", "a"), pod("web-1", "b", ready="False")]
+        self.assertIn("The loss of node a leaves a workload without a Ready pod.", self.told(items, "a"))
+
+    def test_the_worst_node_hides_no_quorum_on_another(self):
+        text = self.told([*cluster("aab"), pod("web-0", "c")], "worst-node")
+        self.assertIn("The loss of a node leaves team/statefulset/db without a quorum.", text)
 
     def test_a_deployment_needs_no_majority(self):
         self.assertNotIn("quorum", self.told(cluster("aab", "ReplicaSet"), "a"))

@@ -307,16 +307,17 @@ class Story {
   void tell_loss_verdict(const std::string& what) {
     const Range down = range(MeasureId::kWorkloadsDown);
     const Range lost = range(MeasureId::kPodsLost);
-    const bool is_harmless = down.highest == 0 && details_.loss.without_quorum.empty();
-    std::string text = fmt::format("The loss of {} takes down {}", what,
-                                   is_harmless         ? "no workload"
-                                   : down.highest == 0 ? "a quorum"
-                                                       : down.of("workload"));
+    const LostReadiness& unready = details_.loss.unready;
+    const bool is_spared = down.highest == 0 && unready.empty();
+    std::string text = "takes down " + (is_spared ? "no workload" : down.of("workload"));
+    if (down.highest == 0 && !is_spared) {
+      text = "leaves a workload without " + unready.begin()->second;
+    }
     if (lost.highest > 0) {
-      text += fmt::format(", {} {} {} than now", is_harmless ? "but" : "and", lost.of("fewer pod"),
+      text += fmt::format(", {} {} {} than now", is_spared ? "but" : "and", lost.of("fewer pod"),
                           lost.verb("runs", "run"));
     }
-    say(text + ".", !is_harmless || lost.highest > 0);
+    say(fmt::format("The loss of {} {}.", what, text), !is_spared || lost.highest > 0);
     has_loss_verdict_ = true;
   }
 
@@ -349,10 +350,10 @@ class Story {
     }
     say(fmt::format("{} {} {} a new node.", text, counted(loss.displaced, "pod"),
                     loss.displaced == 1 ? "needs" : "need"));
-    if (scenario_.loss.kind != NodeLoss::Kind::kChosen) {
-      sentences_.back().why = sentences_.back().sentence;
-    }
-    if (!loss.without_quorum.empty()) say(lost_quorum_text("That loss", loss.without_quorum), true);
+    const bool is_chosen = scenario_.loss.kind == NodeLoss::Kind::kChosen;
+    if (!is_chosen) sentences_.back().why = sentences_.back().sentence;
+    const std::string any = loss.zone.empty() ? "a node" : "a zone";
+    if (!loss.unready.empty()) say(unready_text(is_chosen ? named : any, loss.unready), true);
     Range down = range(MeasureId::kWorkloadsDown);
     if (loss.control_plane) down = {down.lowest - 1, down.highest - 1};
     if (down.highest == 0) {

@@ -66,22 +66,19 @@ std::vector<std::string> delay_texts(const LossResult& loss) {
   return texts;
 }
 
-std::string lost_quorum_text(const std::string& loss, const std::set<std::string>& titles) {
-  if (titles.empty()) return "";
-  return fmt::format("{} leaves {} without a quorum of Ready members.", loss,
-                     listed_names({titles.begin(), titles.end()}, 5));
+std::string unready_text(const std::string& what, const LostReadiness& workloads) {
+  if (workloads.empty()) return "";
+  const auto text = [](const auto& one) { return one.first + " without " + one.second; };
+  return fmt::format("The loss of {} leaves {}.", what, listed_names(mapped(workloads, text), 5));
 }
 
 void tell_zones(std::vector<ZoneLoss> zones, Answer& out) {
   const auto is_lasting = [](const ZoneLoss& zone) {
     return zone.stops_control_plane || !zone.stays_down.empty();
   };
-  const auto is_harmless = [](const ZoneLoss& zone) {
-    return zone.down.empty() && zone.without_quorum.empty();
-  };
   std::ranges::stable_sort(zones, std::greater<>(), [](const ZoneLoss& zone) {
     return std::tuple(zone.stops_control_plane, zone.stays_down.size(), zone.most_missing,
-                      zone.down.size());
+                      zone.down.size(), zone.unready.size());
   });
   std::vector<std::string> names;
   for (const ZoneLoss& zone : zones) {
@@ -95,7 +92,7 @@ void tell_zones(std::vector<ZoneLoss> zones, Answer& out) {
                 ? fmt::format(
                       "No workload stays down if a zone fails, but up to {} would not come back.",
                       counted(worst.most_missing, "pod"))
-            : std::ranges::all_of(zones, is_harmless)
+            : worst.down.empty() && worst.unready.empty()
                 ? "Any zone can fail: every workload keeps a replica, and all pods come back."
                 : "All pods come back if a zone fails, but some workloads are down until then.",
             lasting > 0 || worst.most_missing > 0});
@@ -120,7 +117,7 @@ void tell_zones(std::vector<ZoneLoss> zones, Answer& out) {
          {(zone.fewest_missing < zone.most_missing ? fmt::format("{} to ", zone.fewest_missing)
                                                    : "") +
           std::to_string(zone.most_missing)}});
-    out.risks.push_back(lost_quorum_text("The loss of " + zone.name, zone.without_quorum));
+    out.risks.push_back(unready_text(zone.name, zone.unready));
     if (zone.down.empty()) continue;
     out.risks.push_back(fmt::format("The loss of {} takes all replicas of {}.", zone.name,
                                     listed_names({zone.down.begin(), zone.down.end()}, 5)));

@@ -3,7 +3,6 @@
 // functions only read.
 #pragma once
 
-#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -19,8 +18,8 @@ Statement control_plane_text(const LossResult& loss);
 // Returns the delayed workloads and the remedy, for each cause.
 std::vector<std::string> delay_texts(const LossResult& loss);
 
-// Returns "" if no workload loses its quorum. `loss` is the subject of the sentence.
-std::string lost_quorum_text(const std::string& loss, const std::set<std::string>& titles);
+// Returns "" if there is no such workload. `what` is the node or the zone that is lost.
+std::string unready_text(const std::string& what, const LostReadiness& workloads);
 
 // Adds a verdict on all zones, its causes and risks, and a table with a row for each zone.
 void tell_zones(std::vector<ZoneLoss> zones, Answer& out);

@@ -60,6 +60,17 @@ std::int64_t serving_pods(const loop::ClusterState& state, const loop::LiveWorkl
   });
 }
 
+// Returns what the workload has lost since it had `before` available pods, or "".
+std::string_view lost_readiness(const loop::ClusterState& state, const loop::LiveWorkload& workload,
+                                std::int64_t before) {
+  if (workload.kind == loop::WorkloadKind::kDaemonSet || workload.pods.empty()) return "";
+  if (before > 0 && workload.available == 0) return "a Ready pod";
+  const bool loses_majority = lacks_quorum(workload.replicas, workload.available) &&
+                              !lacks_quorum(workload.replicas, before);
+  return loses_majority && is_stateful_member(*state.pod(workload.pods.front()).source) ? "a quorum"
+                                                                                        : "";
+}
+
 LossResult delete_nodes(loop::EventLoop& events, const ControlPlane& control_plane,
                         const std::vector<NodeId>& nodes) {
   loop::ClusterState& state = events.state();
@@ -71,10 +82,11 @@ LossResult delete_nodes(loop::EventLoop& events, const ControlPlane& control_pla
   }
   std::vector<HitWorkload> all;
   all.reserve(state.workloads().size());
-  std::vector<bool> had_majority;
+  std::vector<std::int64_t> available;
+  available.reserve(state.workloads().size());
   for (const loop::LiveWorkload& workload : state.workloads()) {
     all.push_back({.title = "", .before = serving_pods(state, workload)});
-    had_majority.push_back(!lacks_quorum(workload.replicas, workload.available));
+    available.push_back(workload.available);
   }
   for (const NodeId node : nodes) {
     result.nodes.emplace_back(state.cluster().node_name(node));
@@ -83,11 +95,8 @@ LossResult delete_nodes(loop::EventLoop& events, const ControlPlane& control_pla
   for (std::size_t i = 0; i < all.size(); ++i) {
     const loop::LiveWorkload& workload = state.workloads()[i];
     all[i].survivors = serving_pods(state, workload);
-    if (had_majority[i] && all[i].survivors > 0 &&
-        lacks_quorum(workload.replicas, workload.available) &&
-        is_stateful_member(*state.pod(workload.pods.front()).source)) {
-      result.without_quorum.insert(workload.facts->title);
-    }
+    const std::string_view lost = lost_readiness(state, workload, available[i]);
+    if (all[i].survivors > 0 && !lost.empty()) result.unready.emplace(workload.facts->title, lost);
   }
   events.settle();
   for (std::size_t i = 0; i < all.size(); ++i) {
@@ -99,8 +108,7 @@ LossResult delete_nodes(loop::EventLoop& events, const ControlPlane& control_pla
       continue;
     }
     hit.title = workload.facts->title;
-    hit.stays_without_quorum = result.without_quorum.contains(hit.title) &&
-                               lacks_quorum(workload.replicas, workload.available);
+    hit.stays_unready = !lost_readiness(state, workload, available[i]).empty();
     result.displaced += hit.before - hit.survivors;
     result.down += hit.survivors == 0 ? 1 : 0;
     result.missing += std::max<std::int64_t>(0, hit.before - hit.after);
@@ -222,10 +230,10 @@ std::vector<std::vector<NodeId>> loss_candidates(const loop::ClusterState& state
 // REQUIRES: the cluster is as the loss has left it.
 void describe_zone(loop::EventLoop& events, const LossResult& loss, ZoneLoss& zone) {
   zone = {zone.name, loss.nodes.size(), loss.control_plane.has_value(), loss.missing, loss.missing};
-  zone.without_quorum = loss.without_quorum;
+  zone.unready = loss.unready;
   for (const HitWorkload& hit : loss.workloads) {
     if (hit.survivors == 0) zone.down.insert(hit.title);
-    if (hit.after == 0 || hit.stays_without_quorum) zone.stays_down.insert(hit.title);
+    if (hit.after == 0 || hit.stays_unready) zone.stays_down.insert(hit.title);
   }
   loop::ClusterState& state = events.state();
   PendingCauses causes(state.cluster(), events.configuration());
@@ -250,7 +258,7 @@ void ZoneLoss::add_run(const ZoneLoss& other) {
   fewest_missing = std::min(fewest_missing, other.fewest_missing);
   most_missing = std::max(most_missing, other.most_missing);
   down.insert(other.down.begin(), other.down.end());
-  without_quorum.insert(other.without_quorum.begin(), other.without_quorum.end());
+  unready.insert(other.unready.begin(), other.unready.end());
   stays_down.insert(other.stays_down.begin(), other.stays_down.end());
 }
 
@@ -280,6 +288,7 @@ LossResult lose_nodes(loop::EventLoop& events, const NodeLoss& loss, bool finds_
   std::vector<Harm> harms(candidates.size());
   std::size_t most_down = 0;
   std::vector<std::string> down_there;
+  LostReadiness unready;
   const bool by_zone = loss.kind == NodeLoss::Kind::kWorstZone;
   std::vector<ZoneLoss> zones(by_zone && finds_delays && candidates.size() > 1 ? candidates.size()
                                                                                : 0);
@@ -289,6 +298,7 @@ LossResult lose_nodes(loop::EventLoop& events, const NodeLoss& loss, bool finds_
   const auto note = [&](std::size_t i, const LossResult& tried) {
     if (!zones.empty()) describe_zone(events, tried, zones[i]);
     if (observer) observer(static_cast<double>(i) / static_cast<double>(candidates.size()));
+    unready.insert(tried.unready.begin(), tried.unready.end());
     harms[i] = {tried.control_plane.has_value(), tried.missing, tried.down, tried.displaced};
     if (!tried.control_plane && tried.down > std::ssize(down_there)) {
       most_down = i;
@@ -316,6 +326,7 @@ LossResult lose_nodes(loop::EventLoop& events, const NodeLoss& loss, bool finds_
   if (finds_delays && !control_plane.without(worst)) fail_nodes(outage.emplace(events), worst);
   LossResult result = delete_nodes(events, control_plane, worst);
   result.zone = std::move(zone);
+  result.unready.merge(unready);
   result.zones = std::move(zones);
   result.next_worst = std::move(next_worst);
   if (std::ssize(down_there) > result.down) {

@@ -22,7 +22,7 @@ struct HitWorkload {
   std::int64_t before = 0;     // running pods
   std::int64_t survivors = 0;  // those on other nodes
   std::int64_t after = 0;      // running pods once the cluster is at rest
-  bool stays_without_quorum = false;
+  bool stays_unready = false;
 };
 
 // A workload that runs fewer pods while the lost nodes still exist as NotReady than in the end.
@@ -39,6 +39,9 @@ struct DelayedWorkload {
 };
 
 // What the loss of one zone does, in one run or in several. Workloads are given by their titles.
+// By the titles of workloads that keep a running pod: "a quorum" or "a Ready pod", which they lose.
+using LostReadiness = std::map<std::string, std::string>;
+
 struct ZoneLoss {
   std::string name;
   std::size_t nodes = 0;
@@ -46,9 +49,9 @@ struct ZoneLoss {
   std::int64_t fewest_missing = 0;  // as LossResult::missing
   std::int64_t most_missing = 0;
   std::set<std::string> down{};        // They lose all replicas.
-  std::set<std::string> stays_down{};  // No pod of theirs, or no quorum, comes back.
+  std::set<std::string> stays_down{};  // Too few of their pods come back.
   std::vector<PendingCause> causes{};  // of the worst run
-  std::set<std::string> without_quorum{};
+  LostReadiness unready{};
 
   void add_run(const ZoneLoss& other);
 };
@@ -67,8 +70,7 @@ struct LossResult {
   std::string most_down;
   std::vector<std::string> down_there;
   std::vector<ZoneLoss> zones;  // of kWorstZone, by name
-  // Stateful workloads that keep a replica, but lose the majority of Ready members that they had.
-  std::set<std::string> without_quorum;
+  LostReadiness unready;        // also by the loss of any other node or zone that was tried
 };
 
 // Reads names of nodes, label selectors, "worst-node" or "worst-zone". An error is one line.
