@@ -157,7 +157,9 @@ setup_compiler_cache() {
   # never be taken.
   export CCACHE_BASEDIR="$1" CCACHE_NOHASHDIR=1
   export CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime
-  export CXXFLAGS="${CXXFLAGS:-} -fpch-preprocess"
+  # Assertions name their file, which CMake's units include by its absolute path.
+  CXXFLAGS="${CXXFLAGS:-} -fpch-preprocess $(printf %q "-fmacro-prefix-map=$1/=")"
+  export CXXFLAGS
 }
 
 # The minor of Go 1.x at this path, 0 where there is none.
