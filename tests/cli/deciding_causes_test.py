@@ -49,7 +49,8 @@ def test_every_zone_has_a_row():
 
 def test_a_smaller_request_hides_no_move():
     items = [node("a"), node("b", has={"cpu": "1"}), pod("web-1", "a"), pod("big-1", cpu="3500m")]
-    assert re.search("1. It would go to a if team/web-1 moved .* to b. 2. .* requested cpu 3 ", explained(items))
+    fixes = "1. It would go to a if team/web-1 moved .* to b. Cordon [^.]*. 2. .* requested cpu 3 "
+    assert re.search(fixes, explained(items))
     with_spec(items[2], nodeName="b")
     assert document(items, "explain")["node"] == "a"
 

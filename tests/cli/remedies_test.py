@@ -223,7 +223,10 @@ class Room(unittest.TestCase):
             "Enough is free in all, but on no single node. What is free adds up to 5: a (3) and b (2).",
             answer["freeRoom"],
         )
-        self.assertEqual(answer["change"], "It would go to a if team/one-1 moved from there to b.")
+        self.assertEqual(
+            answer["change"],
+            "It would go to a if team/one-1 moved from there to b. Cordon the first node during the move.",
+        )
         self.assertEqual(document([*rest, pod("one-1", "b", more={GPU: "1"})], "explain")["node"], "a")
 
     def test_no_move_that_would_not_work(self):
@@ -260,7 +263,9 @@ class Room(unittest.TestCase):
         self.assertEqual(blocker(items, "NoPlaceToMovePods")["change"], change)
         self.assertIn("2.5 cores: b (1.5) and c (1). Fix " + change, " ".join(run(items, "drain", "a").stdout.split()))
         picky = [node("a", {"disk": "ssd"}), node("b"), pod("web-1", "a", nodeSelector={"disk": "ssd"})]
-        self.assertIn("More room would not help", blocker(picky, "NoPlaceToMovePods")["cause"])
+        self.assertEqual(
+            blocker(picky, "NoPlaceToMovePods")["cause"], "Without its node, no node has the label disk=ssd."
+        )
 
     def test_the_limit_of_drain(self):
         items = [node("a"), node("b"), pod("web-1", "a", cpu="1900m"), pod("db-1", "b", cpu="1850m")]
