@@ -89,8 +89,7 @@ Figure options_figure(const SuggestView& view, const SuggestWords& words) {
     const double baseline =
         view.suggestion.lasting_monthly.value_or(view.suggestion.baseline_monthly);
     const ShownSaving money = option == 0 ? shown_saving(view, {1, 1, 1}, baseline) : row.saving;
-    const bool has_money = !money.money.empty() && money.percent > 0;
-    if (has_money) value += (option == 0 ? ", " : ", saves ") + money.monthly_text();
+    if (!money.money.empty()) value += (option == 0 ? ", " : ", saves ") + money.monthly_text();
     Bar bar{row.name, value, 0, 1 - row.saving.percent / 100};
     if (is_recommended(view, option)) {
       bar.name += " (recommended)";
