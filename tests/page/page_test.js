@@ -151,7 +151,8 @@ test("a node says its name under the pointer", async () => {
 test("without script everything is there, and on paper too", async () => {
   const { page, close } = await open("small", { javaScriptEnabled: false });
   assert.match(await page.locator("h1").innerText(), /^If all pods are placed again, pack.yaml uses 7 of 12 nodes but leaves pods Pending/);
-  assert.match(await page.locator("#verdict").innerText(), /Not a forecast/);
+  assert.match(await page.locator("#verdict").innerText(), /Fix: Before you decide, make a forecast/);
+  assert.match(await page.locator("main").innerText(), /Not a forecast/);
   assert.equal(await page.locator("figure").count(), 3);
   assert.match(await page.locator("main").innerText(), /3 Insufficient cpu/);
   await page.locator("summary").click();
