@@ -38,10 +38,10 @@ struct DelayedWorkload {
   std::int64_t pods = 0;  // how many fewer
 };
 
-// What the loss of one zone does, in one run or in several. Workloads are given by their titles.
 // By the titles of workloads that keep a running pod: "a quorum" or "a Ready pod", which they lose.
 using LostReadiness = std::map<std::string, std::string>;
 
+// What the loss of one zone does, in one run or in several. Workloads are given by their titles.
 struct ZoneLoss {
   std::string name;
   std::size_t nodes = 0;
