@@ -103,6 +103,16 @@ class Loss(unittest.TestCase):
         text = self.told([*cluster("aab"), pod("web-0", "c")], "worst-node")
         self.assertIn("The loss of a node leaves team/statefulset/db without a quorum.", text)
 
+    def test_a_quorum_outweighs_pods_that_only_move(self):
+        web = [pod(f"web-{i}", host, cpu="10m") for i, host in enumerate("bcccc")]
+        self.assertIn("The worst node to lose is a.", self.told([*cluster("aab"), *web], "worst-node"))
+
+    def test_the_worst_node_is_not_blamed_for_the_quorum_of_another(self):
+        pinned = [pod(f"web-{host}", host, nodeSelector={"kubernetes.io/hostname": host}) for host in "cd"]
+        text = self.told([*cluster("aab"), *pinned], "worst-node")
+        self.assertIn("The loss of a node leaves a workload without a quorum, and 1 fewer pod runs than now.", text)
+        self.assertIn("The worst node to lose is c.", text)
+
     def test_a_deployment_needs_no_majority(self):
         self.assertNotIn("quorum", self.told(cluster("aab", "ReplicaSet"), "a"))
 

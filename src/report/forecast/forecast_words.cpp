@@ -332,12 +332,14 @@ class Story {
               "no replica is left of " + listed_names(loss.down_there)),
           true);
     }
+    const bool is_chosen = scenario_.loss.kind == NodeLoss::Kind::kChosen;
+    const std::string kind = loss.zone.empty() ? "node" : "zone";
     if (sentences_.empty() && view_.count() == 1) {
       // Each run chooses its own worst zone or node, so the ranges are not those of a named one.
-      tell_loss_verdict(!loss.zone.empty()                                  ? "the worst zone"
-                        : scenario_.loss.kind == NodeLoss::Kind::kWorstNode ? "the worst node"
-                        : loss.nodes.size() == 1                            ? "node " + named
-                                                                            : named);
+      // A quorum can depend on another one than the worst.
+      const bool is_worst = loss.unready.empty() || range(MeasureId::kWorkloadsDown).highest > 0;
+      const std::string worst = (is_worst ? "the worst " : "a ") + kind;
+      tell_loss_verdict(!is_chosen ? worst : loss.nodes.size() == 1 ? "node " + named : named);
     }
     std::string text = "Without " + named + ",";
     if (!loss.most_down.empty() && !loss.control_plane) {
@@ -350,10 +352,9 @@ class Story {
     }
     say(fmt::format("{} {} {} a new node.", text, counted(loss.displaced, "pod"),
                     loss.displaced == 1 ? "needs" : "need"));
-    const bool is_chosen = scenario_.loss.kind == NodeLoss::Kind::kChosen;
     if (!is_chosen) sentences_.back().why = sentences_.back().sentence;
-    const std::string any = loss.zone.empty() ? "a node" : "a zone";
-    if (!loss.unready.empty()) say(unready_text(is_chosen ? named : any, loss.unready), true);
+    if (!loss.unready.empty())
+      say(unready_text(is_chosen ? named : "a " + kind, loss.unready), true);
     Range down = range(MeasureId::kWorkloadsDown);
     if (loss.control_plane) down = {down.lowest - 1, down.highest - 1};
     if (down.highest == 0) {

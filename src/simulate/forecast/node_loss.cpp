@@ -284,7 +284,7 @@ LossResult lose_nodes(loop::EventLoop& events, const NodeLoss& loss, bool finds_
   const ControlPlane control_plane(state.scene());
   const std::vector<std::vector<NodeId>> candidates = loss_candidates(state, control_plane, loss);
   if (candidates.empty()) return {};
-  using Harm = std::tuple<bool, std::int64_t, std::int64_t, std::int64_t>;
+  using Harm = std::tuple<bool, std::int64_t, std::int64_t, std::size_t, std::int64_t>;
   std::vector<Harm> harms(candidates.size());
   std::size_t most_down = 0;
   std::vector<std::string> down_there;
@@ -299,7 +299,8 @@ LossResult lose_nodes(loop::EventLoop& events, const NodeLoss& loss, bool finds_
     if (!zones.empty()) describe_zone(events, tried, zones[i]);
     if (observer) observer(static_cast<double>(i) / static_cast<double>(candidates.size()));
     unready.insert(tried.unready.begin(), tried.unready.end());
-    harms[i] = {tried.control_plane.has_value(), tried.missing, tried.down, tried.displaced};
+    harms[i] = {tried.control_plane.has_value(), tried.missing, tried.down, tried.unready.size(),
+                tried.displaced};
     if (!tried.control_plane && tried.down > std::ssize(down_there)) {
       most_down = i;
       down_there.clear();

@@ -85,9 +85,9 @@ std::map<std::string, NodeLoss> single_losses(const NodeLoss& worst, const Scene
 std::size_t most_nodes_tried(std::size_t pods);
 
 // Deletes the nodes and lets the cluster come to rest. The worst node or zone is one that stops
-// the control plane, then leaves most pods missing, then takes most workloads down, then has most
-// pods. `finds_delays`: fill in LossResult::delayed and zones, which takes as long again. Not
-// thread-safe.
+// the control plane, then leaves most pods missing, then takes most workloads down, then leaves
+// most of them unready, then has most pods. `finds_delays`: fill in LossResult::delayed and zones,
+// which takes as long again. Not thread-safe.
 LossResult lose_nodes(loop::EventLoop& events, const NodeLoss& loss, bool finds_delays,
                       const RunObserver& observer);
 
