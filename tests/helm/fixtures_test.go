@@ -29,11 +29,11 @@ func scripts(t *testing.T, page string) (commands []string) {
 	return commands
 }
 
-// valuesOfGuide returns the values of each `helm install` in the guide.
-func valuesOfGuide(t *testing.T) []string {
+// valuesOfPage returns the values of each `helm install` on the page.
+func valuesOfPage(t *testing.T, page string) []string {
 	t.Helper()
 	var all []string
-	for _, command := range scripts(t, "docs/deploy.md") {
+	for _, command := range scripts(t, page) {
 		rest, found := strings.CutPrefix(command, "helm install tightfit-scheduler configs/deploy/chart -n kube-system ")
 		values := map[string]any{}
 		for _, setting := range strings.Split(rest, "--set ")[1:] {
@@ -52,7 +52,7 @@ func valuesOfGuide(t *testing.T) []string {
 
 // The end-to-end tests, which cannot import Helm, install these files.
 func TestFixtures(t *testing.T) {
-	guide := valuesOfGuide(t)
+	guide := valuesOfPage(t, "docs/deploy.md")
 	if len(guide) != 2 {
 		t.Fatalf("the guide has %d installations, want one for all pods and one for GPU pods", len(guide))
 	}
@@ -71,6 +71,20 @@ func TestFixtures(t *testing.T) {
 		files := release{namespace: "tightfit", values: fixture.values}.mustRender(t)
 		objects(t, files.documents())
 		wantGenerated(t, fixtures+name, generated+strings.TrimPrefix(files.documents(fixture.templates...), "---\n"))
+	}
+}
+
+func TestTheReadmeInstallsAPolicyAndRoutesPods(t *testing.T) {
+	files := release{namespace: "kube-system", values: valuesOfPage(t, "README.md")[0]}.mustRender(t)
+	objects(t, files.documents())
+	for file, want := range map[string]string{
+		"config.yaml":     "nvidia.com/gpu",
+		"routing.yaml":    "kind: MutatingAdmissionPolicy",
+		"deployment.yaml": "REGISTRY/tightfit-scheduler:",
+	} {
+		if !strings.Contains(files[file], want) {
+			t.Errorf("%s lacks %q:\n%s", file, want, files[file])
+		}
 	}
 }
 
