@@ -101,7 +101,7 @@ class Loss(unittest.TestCase):
 
     def test_the_worst_node_hides_no_quorum_on_another(self):
         text = self.told([*cluster("aab"), pod("web-0", "c")], "worst-node")
-        self.assertIn("The loss of a node leaves team/statefulset/db without a quorum.", text)
+        self.assertIn("The loss of a leaves team/statefulset/db without a quorum.", text)
 
     def test_a_quorum_outweighs_pods_that_only_move(self):
         web = [pod(f"web-{i}", host, cpu="10m") for i, host in enumerate("bcccc")]
@@ -110,8 +110,25 @@ class Loss(unittest.TestCase):
     def test_the_worst_node_is_not_blamed_for_the_quorum_of_another(self):
         pinned = [pod(f"web-{host}", host, nodeSelector={"kubernetes.io/hostname": host}) for host in "cd"]
         text = self.told([*cluster("aab"), *pinned], "worst-node")
-        self.assertIn("The loss of a node leaves a workload without a quorum, and 1 fewer pod runs than now.", text)
-        self.assertIn("The worst node to lose is c.", text)
+        self.assertRegex(text, r"^The loss of node a leaves a workload without a quorum\.")
+        self.assertIn("The loss of node c leaves the most pods without a node.", text)
+        self.assertIn("Risk In the end 1 fewer pod runs than now.", text)
+
+    def test_a_quorum_that_stays_lost_comes_before_a_brief_outage(self):
+        items = [*cluster("aab"), pod("web-0", "c")]
+        for member in items[4:6]:
+            member["spec"]["nodeSelector"] = {"kubernetes.io/hostname": "a"}
+        text = self.told(items, "worst-node")
+        self.assertRegex(text, "^The loss of node a leaves a workload without a quorum, which does not come back")
+        self.assertIn("The loss of node c takes down 1 workload", text)
+
+    def test_three_nodes_with_quorums_are_named_and_no_workload_is_left_out(self):
+        members = [owned(pod(f"db{host}-{i}", on, cpu="10m"), "StatefulSet", f"db{host}")
+                   for host, other in ("ab", "bc", "cd", "da") for i, on in enumerate(host + host + other)]
+        text = self.told([*cluster(""), *members], "worst-node")
+        for host in "abc":
+            self.assertIn(f"The loss of {host} leaves team/statefulset/db{host} without a quorum.", text)
+        self.assertIn("The loss of another node leaves team/statefulset/dbd without a quorum.", text)
 
     def test_a_deployment_needs_no_majority(self):
         self.assertNotIn("quorum", self.told(cluster("aab", "ReplicaSet"), "a"))
@@ -119,6 +136,7 @@ class Loss(unittest.TestCase):
     def test_a_zone_is_a_lasting_outage_only_if_the_members_cannot_come_back(self):
         text = self.told(cluster("abc", zones="xxyz"), "worst-zone")
         self.assertIn("some workloads are down until then", text)
+        self.assertIn("PODS LOST x 2 - 1 0", text)
         self.assertIn("The loss of x leaves team/statefulset/db without a quorum", text)
         items = cluster("abc", zones="xxyz")
         for member in items[4:6]:

@@ -325,40 +325,49 @@ class Story {
     const LossResult& loss = details_.loss;
     const std::string nodes = counted(std::ssize(loss.nodes), "node");
     const std::string named = loss.nodes.size() == 1 ? loss.nodes.front() : nodes;
+    const std::string kind = loss.zone.empty() ? "node" : "zone";
+    const std::string& worst = loss.zone.empty() ? named : loss.zone;
+    Range down = range(MeasureId::kWorkloadsDown);
+    bool names_another = !loss.most_down.empty();
+    if (!loss.unready_losses.empty() && view_.count() == 1) {
+      const auto& [name, workloads, lasting] = loss.unready_losses.front();
+      if (!lasting.empty() || (down.highest == 0 && !names_another)) {
+        say(fmt::format("The loss of {} {} leaves a workload without {}.", kind, name,
+                        lasting.empty() ? workloads.begin()->second
+                                        : lasting + ", which does not come back"),
+            true);
+        names_another = names_another || name != worst;
+      }
+    }
     if (!loss.most_down.empty()) {
-      say(with_clause(
-              fmt::format("The loss of {} {} takes down {}", loss.zone.empty() ? "node" : "zone",
-                          loss.most_down, counted(std::ssize(loss.down_there), "workload")),
-              "no replica is left of " + listed_names(loss.down_there)),
+      say(with_clause(fmt::format("The loss of {} {} takes down {}", kind, loss.most_down,
+                                  counted(std::ssize(loss.down_there), "workload")),
+                      "no replica is left of " + listed_names(loss.down_there)),
           true);
     }
     const bool is_chosen = scenario_.loss.kind == NodeLoss::Kind::kChosen;
-    const std::string kind = loss.zone.empty() ? "node" : "zone";
     if (sentences_.empty() && view_.count() == 1) {
       // Each run chooses its own worst zone or node, so the ranges are not those of a named one.
-      // A quorum can depend on another one than the worst.
-      const bool is_worst = loss.unready.empty() || range(MeasureId::kWorkloadsDown).highest > 0;
-      const std::string worst = (is_worst ? "the worst " : "a ") + kind;
-      tell_loss_verdict(!is_chosen ? worst : loss.nodes.size() == 1 ? "node " + named : named);
+      const std::string chosen = loss.nodes.size() == 1 ? "node " + named : named;
+      tell_loss_verdict(is_chosen ? chosen : "the worst " + kind);
     }
     std::string text = "Without " + named + ",";
-    if (!loss.most_down.empty() && !loss.control_plane) {
-      text = fmt::format("The loss of {} leaves the most pods without a node. Without it,",
-                         loss.zone.empty() ? "node " + named : "zone " + loss.zone);
+    if (names_another && !loss.control_plane) {
+      text = fmt::format("The loss of {} {} leaves the most pods without a node. Without it,", kind,
+                         worst);
     } else if (!loss.zone.empty()) {
       text = fmt::format("The worst zone to lose is {}. Without its {},", loss.zone, nodes);
-    } else if (scenario_.loss.kind == NodeLoss::Kind::kWorstNode) {
-      text = fmt::format("The worst node to lose is {}. Without it,", fmt::join(loss.nodes, ""));
+    } else if (!is_chosen) {
+      text = fmt::format("The worst node to lose is {}. Without it,", named);
     }
     say(fmt::format("{} {} {} a new node.", text, counted(loss.displaced, "pod"),
                     loss.displaced == 1 ? "needs" : "need"));
     if (!is_chosen) sentences_.back().why = sentences_.back().sentence;
-    if (!loss.unready.empty())
-      say(unready_text(is_chosen ? named : "a " + kind, loss.unready), true);
-    Range down = range(MeasureId::kWorkloadsDown);
+    for (std::string& each : unready_texts(loss, worst)) say(std::move(each), true);
     if (loss.control_plane) down = {down.lowest - 1, down.highest - 1};
     if (down.highest == 0) {
-      if (!loss.control_plane && !has_loss_verdict_ && loss.most_down.empty()) {
+      if (!loss.control_plane && !has_loss_verdict_ && loss.most_down.empty() &&
+          loss.unready_losses.empty()) {
         say("Every workload keeps a replica.");
       }
       return;

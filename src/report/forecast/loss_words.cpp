@@ -31,6 +31,13 @@ constexpr std::array<DelayWords, 4> kDelayWords = {{
     {"Toleration", "a toleration keeps pods on unreachable nodes", "Narrow that toleration."},
 }};
 
+// Returns "" if there is no such workload.
+std::string unready_text(const std::string& what, const LostReadiness& workloads) {
+  if (workloads.empty()) return "";
+  const auto text = [](const auto& one) { return one.first + " without " + one.second; };
+  return fmt::format("The loss of {} leaves {}.", what, listed_names(mapped(workloads, text), 5));
+}
+
 }  // namespace
 
 Statement control_plane_text(const LossResult& loss) {
@@ -66,10 +73,20 @@ std::vector<std::string> delay_texts(const LossResult& loss) {
   return texts;
 }
 
-std::string unready_text(const std::string& what, const LostReadiness& workloads) {
-  if (workloads.empty()) return "";
-  const auto text = [](const auto& one) { return one.first + " without " + one.second; };
-  return fmt::format("The loss of {} leaves {}.", what, listed_names(mapped(workloads, text), 5));
+std::vector<std::string> unready_texts(const LossResult& loss, const std::string& lost) {
+  constexpr std::size_t kMostNamed = 3;
+  std::vector<std::string> texts;
+  LostReadiness rest = loss.unready_losses.empty() ? loss.unready : LostReadiness();
+  for (const UnreadyLoss& each : loss.unready_losses) {
+    if (texts.size() < kMostNamed) {
+      texts.push_back(unready_text(each.name, each.workloads));
+    } else {
+      rest.insert(each.workloads.begin(), each.workloads.end());
+    }
+  }
+  const char* const other = loss.zone.empty() ? "another node" : "another zone";
+  if (!rest.empty()) texts.push_back(unready_text(texts.empty() ? lost : other, rest));
+  return texts;
 }
 
 void tell_zones(std::vector<ZoneLoss> zones, Answer& out) {
@@ -103,9 +120,9 @@ void tell_zones(std::vector<ZoneLoss> zones, Answer& out) {
                {"PODS LOST", true}});
   for (const ZoneLoss& zone : zones) {
     const std::string stays = listed_names({zone.stays_down.begin(), zone.stays_down.end()}, 3);
-    const auto is_brief = [&](const std::string& title) {
-      return !zone.stays_down.contains(title);
-    };
+    std::set<std::string> brief = zone.down;
+    for (const auto& each : zone.unready) brief.insert(each.first);
+    std::erase_if(brief, [&](const auto& title) { return zone.stays_down.contains(title); });
     table.add(
         {{zone.name},
          {std::to_string(zone.nodes)},
@@ -113,7 +130,7 @@ void tell_zones(std::vector<ZoneLoss> zones, Answer& out) {
           : stays.empty()          ? "-"
                                    : stays,
           is_lasting(zone) ? CellStyle::kBad : CellStyle::kPlain},
-         {std::to_string(std::ranges::count_if(zone.down, is_brief))},
+         {std::to_string(brief.size())},
          {(zone.fewest_missing < zone.most_missing ? fmt::format("{} to ", zone.fewest_missing)
                                                    : "") +
           std::to_string(zone.most_missing)}});

@@ -18,8 +18,9 @@ Statement control_plane_text(const LossResult& loss);
 // Returns the delayed workloads and the remedy, for each cause.
 std::vector<std::string> delay_texts(const LossResult& loss);
 
-// Returns "" if there is no such workload. `what` is the node or the zone that is lost.
-std::string unready_text(const std::string& what, const LostReadiness& workloads);
+// Names the workloads that lose a quorum or their last Ready pod, by the node or zone that causes
+// it. `lost` stands for the lost nodes if no others were tried.
+std::vector<std::string> unready_texts(const LossResult& loss, const std::string& lost);
 
 // Adds a verdict on all zones, its causes and risks, and a table with a row for each zone.
 void tell_zones(std::vector<ZoneLoss> zones, Answer& out);

@@ -227,6 +227,14 @@ std::vector<std::vector<NodeId>> loss_candidates(const loop::ClusterState& state
   return candidates;
 }
 
+// The result has no name yet.
+UnreadyLoss unready_loss(const LossResult& loss) {
+  const auto lasts = std::ranges::find_if(loss.workloads, [&](const HitWorkload& hit) {
+    return hit.stays_unready && loss.unready.contains(hit.title);
+  });
+  return {"", loss.unready, lasts == loss.workloads.end() ? "" : loss.unready.at(lasts->title)};
+}
+
 // REQUIRES: the cluster is as the loss has left it.
 void describe_zone(loop::EventLoop& events, const LossResult& loss, ZoneLoss& zone) {
   zone = {zone.name, loss.nodes.size(), loss.control_plane.has_value(), loss.missing, loss.missing};
@@ -288,7 +296,7 @@ LossResult lose_nodes(loop::EventLoop& events, const NodeLoss& loss, bool finds_
   std::vector<Harm> harms(candidates.size());
   std::size_t most_down = 0;
   std::vector<std::string> down_there;
-  LostReadiness unready;
+  std::vector<std::pair<std::size_t, UnreadyLoss>> unready;  // by the place in `candidates`
   const bool by_zone = loss.kind == NodeLoss::Kind::kWorstZone;
   std::vector<ZoneLoss> zones(by_zone && finds_delays && candidates.size() > 1 ? candidates.size()
                                                                                : 0);
@@ -298,7 +306,7 @@ LossResult lose_nodes(loop::EventLoop& events, const NodeLoss& loss, bool finds_
   const auto note = [&](std::size_t i, const LossResult& tried) {
     if (!zones.empty()) describe_zone(events, tried, zones[i]);
     if (observer) observer(static_cast<double>(i) / static_cast<double>(candidates.size()));
-    unready.insert(tried.unready.begin(), tried.unready.end());
+    if (!tried.unready.empty()) unready.emplace_back(i, unready_loss(tried));
     harms[i] = {tried.control_plane.has_value(), tried.missing, tried.down, tried.unready.size(),
                 tried.displaced};
     if (!tried.control_plane && tried.down > std::ssize(down_there)) {
@@ -322,12 +330,16 @@ LossResult lose_nodes(loop::EventLoop& events, const NodeLoss& loss, bool finds_
   const auto next = std::ranges::max_element(
       harms, {}, [](const Harm& harm) { return std::pair(!std::get<bool>(harm), harm); });
   if (&nodes_of(next) != &worst && !std::get<bool>(*next)) next_worst = name_of(nodes_of(next));
+  for (auto& [place, each] : unready) each.name = name_of(candidates[place]);
+  std::ranges::stable_sort(unready, std::greater<>(), [&](const auto& each) {
+    return std::pair(!each.second.lasting.empty(), harms[each.first]);
+  });
 
   std::optional<loop::EventLoop> outage;
   if (finds_delays && !control_plane.without(worst)) fail_nodes(outage.emplace(events), worst);
   LossResult result = delete_nodes(events, control_plane, worst);
   result.zone = std::move(zone);
-  result.unready.merge(unready);
+  for (auto& each : unready) result.unready_losses.push_back(std::move(each.second));
   result.zones = std::move(zones);
   result.next_worst = std::move(next_worst);
   if (std::ssize(down_there) > result.down) {

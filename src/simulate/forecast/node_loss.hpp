@@ -41,6 +41,13 @@ struct DelayedWorkload {
 // By the titles of workloads that keep a running pod: "a quorum" or "a Ready pod", which they lose.
 using LostReadiness = std::map<std::string, std::string>;
 
+// A node or a zone whose loss leaves workloads unready.
+struct UnreadyLoss {
+  std::string name;
+  LostReadiness workloads;
+  std::string lasting;  // what one of them does not get back; "": nothing
+};
+
 // What the loss of one zone does, in one run or in several. Workloads are given by their titles.
 struct ZoneLoss {
   std::string name;
@@ -70,7 +77,8 @@ struct LossResult {
   std::string most_down;
   std::vector<std::string> down_there;
   std::vector<ZoneLoss> zones;  // of kWorstZone, by name
-  LostReadiness unready;        // also by the loss of any other node or zone that was tried
+  LostReadiness unready;
+  std::vector<UnreadyLoss> unready_losses;  // of all that were tried: the lasting and worst first
 };
 
 // Reads names of nodes, label selectors, "worst-node" or "worst-zone". An error is one line.
