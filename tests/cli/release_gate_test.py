@@ -38,6 +38,12 @@ class Gate(Case):
             self.apply([workload(name, cpu="2")], *GATE, items=items)
             self.assertIn("rolloutsStalled is 1", self.apply([workload(name, cpu="9")], *GATE, status=1, items=items))
 
+    def test_a_pod_that_waits_already_is_not_the_verdict_on_an_install(self):
+        items = [*CLUSTER, pod("stuck-1", cpu="9")]
+        self.assertRegex(self.apply([workload("cart")], *GATE, items=items), r"^The manifests add no Pending pod\.")
+        for too_large in workload("cart", cpu="9"), job("9"):
+            self.assertNotIn("add no Pending pod", self.apply([too_large], *GATE, status=1, items=items))
+
     def test_names_the_new_workload_that_stalls_in_an_upgrade(self):
         for kind in "Deployment", "StatefulSet", "DaemonSet":
             answer = self.apply([workload("web", cpu="2"), workload("cart", kind=kind, cpu="9")], *GATE, status=1)

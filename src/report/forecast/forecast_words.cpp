@@ -421,6 +421,12 @@ class Story {
     }
     if (!details_.unattached.empty()) say(fmt::format("A {}.", details_.unattached), true);
     if (waiting.highest > 0) {
+      const bool all_are_old = waiting.highest <= now(MeasureId::kPodsWaiting) &&
+                               std::ranges::all_of(details_.causes, &PendingCause::is_old);
+      if (sentences_.empty() && all_are_old && !forecaster_.changes().empty() &&
+          range(MeasureId::kRolloutsStalled).highest == 0) {
+        say("The manifests add no Pending pod.");
+      }
       say(fmt::format("{} {} no node ({} now).", waiting.of("pod"), waiting.verb("has", "have"),
                       now(MeasureId::kPodsWaiting)),
           waiting.highest > now(MeasureId::kPodsWaiting));
