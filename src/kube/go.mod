@@ -1,2 +1,2 @@
 // Keeps this folder out of the archive that users of the module download.
-module tightfit.dev/src/kube/source
+module tightfit.dev/src/kube

@@ -1,2 +1,0 @@
-// Keeps this folder out of the archive that users of the module download.
-module tightfit.dev/src/kube/redact
