@@ -39,7 +39,8 @@ func TestSuggestedFileLeavesNoPodPending(t *testing.T) {
 	for _, c := range []suggestedFor{
 		{"one size", "pack-nodes", quantities("cpu", "8", "memory", "32Gi"), nil, quantities("cpu", "1"), 0},
 		{"required nodes", "pack-nodes + addedAffinity", quantities("cpu", "4", "memory", "16Gi"), map[string]string{"disk": "ssd"}, quantities("cpu", "2500m"), 0},
-		{"GPUs", "pack-gpus", quantities("cpu", "8", "memory", "32Gi", gpu, "4"), nil, quantities("cpu", "6", gpu, "4"), 0},
+		// Plain packing fills small nodes first. With GPU nodes of the usual size, ties decide which policy wins.
+		{"GPUs", "pack-gpus", quantities("cpu", "4", "memory", "16Gi", gpu, "4"), nil, quantities("cpu", "3", gpu, "4"), 0},
 		{"zones", "pack-in-zones", quantities("cpu", "8", "memory", "32Gi"), nil, quantities("cpu", "200m"), 2},
 	} {
 		t.Run(c.name, func(t *testing.T) { checkSuggestion(t, c) })
