@@ -33,7 +33,7 @@ def check_archive(archive, folder):
     """The executable needs no library and contains nothing about the build machine."""
     with tarfile.open(archive) as tar:
         tar.extractall(folder)
-    program = next(folder.glob("*/bin/tightfit"))
+    program = folder / archive.name.removesuffix(".tar.gz") / "bin/tightfit"
     check(str(ROOT).encode() not in program.read_bytes(), f"{program} names {ROOT}")
     check("NEEDED" not in output("readelf", "--dynamic", program), f"{program} needs a library")
     print(f"{archive.name}: {archive.stat().st_size} bytes, {program.stat().st_size} unpacked")
