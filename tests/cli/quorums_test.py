@@ -122,6 +122,17 @@ class Loss(unittest.TestCase):
         self.assertRegex(text, "^The loss of node a leaves a workload without a quorum, which does not come back")
         self.assertIn("The loss of node c takes down 1 workload", text)
 
+    def test_a_quorum_that_stays_lost_has_its_own_cause_and_fix(self):
+        host = "kubernetes.io/hostname"
+        web = [pod(f"web-{i}", on, cpu="10m", nodeSelector={host: on}) for i, on in enumerate("ccccd")]
+        items = [*cluster("aab"), *web]
+        for member in items[4:6]:
+            member["spec"]["nodeSelector"] = {host: "a"}
+        text = self.told(items, "worst-node")
+        self.assertRegex(text, r"^The loss of node a .* Why Without a, a pod of team/statefulset/db waits: .*hostname=a")
+        self.assertIn("Fix 1. team/statefulset/db: Change its nodeSelector.", text)
+        self.assertIn("The loss of node c leaves the most pods without a node.", text)
+
     def test_three_nodes_with_quorums_are_named_and_no_workload_is_left_out(self):
         members = [owned(pod(f"db{host}-{i}", on, cpu="10m"), "StatefulSet", f"db{host}")
                    for host, other in ("ab", "bc", "cd", "da") for i, on in enumerate(host + host + other)]

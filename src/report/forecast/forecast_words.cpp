@@ -323,47 +323,21 @@ class Story {
 
   void tell_loss() {
     const LossResult& loss = details_.loss;
-    const std::string nodes = counted(std::ssize(loss.nodes), "node");
-    const std::string named = loss.nodes.size() == 1 ? loss.nodes.front() : nodes;
-    const std::string kind = loss.zone.empty() ? "node" : "zone";
-    const std::string& worst = loss.zone.empty() ? named : loss.zone;
     Range down = range(MeasureId::kWorkloadsDown);
-    bool names_another = !loss.most_down.empty();
-    if (!loss.unready_losses.empty() && view_.count() == 1) {
-      const auto& [name, workloads, lasting] = loss.unready_losses.front();
-      if (!lasting.empty() || (down.highest == 0 && !names_another)) {
-        say(fmt::format("The loss of {} {} leaves a workload without {}.", kind, name,
-                        lasting.empty() ? workloads.begin()->second
-                                        : lasting + ", which does not come back"),
-            true);
-        names_another = names_another || name != worst;
-      }
-    }
-    if (!loss.most_down.empty()) {
-      say(with_clause(fmt::format("The loss of {} {} takes down {}", kind, loss.most_down,
-                                  counted(std::ssize(loss.down_there), "workload")),
-                      "no replica is left of " + listed_names(loss.down_there)),
-          true);
-    }
+    const TriedLoss* const leading =
+        view_.count() == 1 ? leading_unready_loss(loss, down.highest > 0) : nullptr;
+    if (leading != nullptr) say(unready_verdict(loss, *leading), true);
+    if (!loss.most_down.empty()) say(most_down_text(loss), true);
     const bool is_chosen = scenario_.loss.kind == NodeLoss::Kind::kChosen;
     if (sentences_.empty() && view_.count() == 1) {
       // Each run chooses its own worst zone or node, so the ranges are not those of a named one.
-      const std::string chosen = loss.nodes.size() == 1 ? "node " + named : named;
-      tell_loss_verdict(is_chosen ? chosen : "the worst " + kind);
+      const std::string worst = loss.zone.empty() ? "the worst node" : "the worst zone";
+      const std::string chosen = (loss.nodes.size() == 1 ? "node " : "") + lost_name(loss);
+      tell_loss_verdict(is_chosen ? chosen : worst);
     }
-    std::string text = "Without " + named + ",";
-    if (names_another && !loss.control_plane) {
-      text = fmt::format("The loss of {} {} leaves the most pods without a node. Without it,", kind,
-                         worst);
-    } else if (!loss.zone.empty()) {
-      text = fmt::format("The worst zone to lose is {}. Without its {},", loss.zone, nodes);
-    } else if (!is_chosen) {
-      text = fmt::format("The worst node to lose is {}. Without it,", named);
-    }
-    say(fmt::format("{} {} {} a new node.", text, counted(loss.displaced, "pod"),
-                    loss.displaced == 1 ? "needs" : "need"));
+    say(displaced_text(loss, is_chosen, leading));
     if (!is_chosen) sentences_.back().why = sentences_.back().sentence;
-    for (std::string& each : unready_texts(loss, worst)) say(std::move(each), true);
+    for (std::string& each : unready_texts(loss)) say(std::move(each), true);
     if (loss.control_plane) down = {down.lowest - 1, down.highest - 1};
     if (down.highest == 0) {
       if (!loss.control_plane && !has_loss_verdict_ && loss.most_down.empty() &&

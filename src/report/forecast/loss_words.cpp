@@ -38,7 +38,68 @@ std::string unready_text(const std::string& what, const LostReadiness& workloads
   return fmt::format("The loss of {} leaves {}.", what, listed_names(mapped(workloads, text), 5));
 }
 
+// Returns why the pods wait of the workloads that stay down, or else of the others.
+std::vector<PendingCause> causes_of(const TriedLoss& loss, bool of_outage) {
+  const auto stays_down = [&](const auto& title) { return loss.stays_down.contains(title); };
+  std::vector<PendingCause> causes = loss.causes;
+  for (PendingCause& each : causes) std::ranges::stable_partition(each.workloads, stays_down);
+  std::erase_if(causes,
+                [&](const auto& each) { return stays_down(each.workloads.front()) != of_outage; });
+  return causes;
+}
+
+const char* kind_of(const LossResult& loss) { return loss.zone.empty() ? "node" : "zone"; }
+
 }  // namespace
+
+std::string lost_name(const LossResult& loss) {
+  if (!loss.zone.empty()) return loss.zone;
+  return loss.nodes.size() == 1 ? loss.nodes.front() : counted(std::ssize(loss.nodes), "node");
+}
+
+const TriedLoss* leading_unready_loss(const LossResult& loss, bool takes_down) {
+  if (loss.unready_losses.empty()) return nullptr;
+  const TriedLoss& first = loss.unready_losses.front();
+  const bool leads = !first.stays_without().empty() || (!takes_down && loss.most_down.empty());
+  return leads ? &first : nullptr;
+}
+
+Statement unready_verdict(const LossResult& loss, const TriedLoss& tried) {
+  const std::string lasting = tried.stays_without();
+  Statement told{fmt::format(
+      "The loss of {} {} leaves a workload without {}.", kind_of(loss), tried.name,
+      lasting.empty() ? tried.unready.begin()->second : lasting + ", which does not come back")};
+  if (tried.name == lost_name(loss)) return told;  // The rest of the answer has its causes.
+  Answer causes;
+  tell_causes(causes_of(tried, true), "Without " + tried.name + ", ", false, causes);
+  told.why = joined(causes.why);
+  told.fixes = std::move(causes.fixes);
+  return told;
+}
+
+Statement most_down_text(const LossResult& loss) {
+  return with_clause(fmt::format("The loss of {} {} takes down {}", kind_of(loss), loss.most_down,
+                                 counted(std::ssize(loss.down_there), "workload")),
+                     "no replica is left of " + listed_names(loss.down_there));
+}
+
+std::string displaced_text(const LossResult& loss, bool is_chosen, const TriedLoss* leading) {
+  const std::string name = lost_name(loss);
+  const bool follows_another =
+      !loss.most_down.empty() || (leading != nullptr && leading->name != name);
+  std::string text = "Without " + name + ",";
+  if (follows_another && !loss.control_plane) {
+    text = fmt::format("The loss of {} {} leaves the most pods without a node. Without it,",
+                       kind_of(loss), name);
+  } else if (!loss.zone.empty()) {
+    text = fmt::format("The worst zone to lose is {}. Without its {},", name,
+                       counted(std::ssize(loss.nodes), "node"));
+  } else if (!is_chosen) {
+    text = fmt::format("The worst node to lose is {}. Without it,", name);
+  }
+  return fmt::format("{} {} {} a new node.", text, counted(loss.displaced, "pod"),
+                     loss.displaced == 1 ? "needs" : "need");
+}
 
 Statement control_plane_text(const LossResult& loss) {
   TIGHTFIT_REQUIRE(loss.control_plane.has_value());
@@ -73,36 +134,36 @@ std::vector<std::string> delay_texts(const LossResult& loss) {
   return texts;
 }
 
-std::vector<std::string> unready_texts(const LossResult& loss, const std::string& lost) {
+std::vector<std::string> unready_texts(const LossResult& loss) {
   constexpr std::size_t kMostNamed = 3;
   std::vector<std::string> texts;
   LostReadiness rest = loss.unready_losses.empty() ? loss.unready : LostReadiness();
-  for (const UnreadyLoss& each : loss.unready_losses) {
+  for (const TriedLoss& each : loss.unready_losses) {
     if (texts.size() < kMostNamed) {
-      texts.push_back(unready_text(each.name, each.workloads));
+      texts.push_back(unready_text(each.name, each.unready));
     } else {
-      rest.insert(each.workloads.begin(), each.workloads.end());
+      rest.insert(each.unready.begin(), each.unready.end());
     }
   }
   const char* const other = loss.zone.empty() ? "another node" : "another zone";
-  if (!rest.empty()) texts.push_back(unready_text(texts.empty() ? lost : other, rest));
+  if (!rest.empty()) texts.push_back(unready_text(texts.empty() ? lost_name(loss) : other, rest));
   return texts;
 }
 
-void tell_zones(std::vector<ZoneLoss> zones, Answer& out) {
-  const auto is_lasting = [](const ZoneLoss& zone) {
+void tell_zones(std::vector<TriedLoss> zones, Answer& out) {
+  const auto is_lasting = [](const TriedLoss& zone) {
     return zone.stops_control_plane || !zone.stays_down.empty();
   };
-  std::ranges::stable_sort(zones, std::greater<>(), [](const ZoneLoss& zone) {
+  std::ranges::stable_sort(zones, std::greater<>(), [](const TriedLoss& zone) {
     return std::tuple(zone.stops_control_plane, zone.stays_down.size(), zone.most_missing,
                       zone.down.size(), zone.unready.size());
   });
   std::vector<std::string> names;
-  for (const ZoneLoss& zone : zones) {
+  for (const TriedLoss& zone : zones) {
     if (is_lasting(zone)) names.push_back(zone.name);
   }
   const std::size_t lasting = names.size();
-  const ZoneLoss& worst = zones.front();
+  const TriedLoss& worst = zones.front();
   out.tell({lasting > 0 ? fmt::format("{} of {} zones cannot fail without a lasting outage: {}.",
                                       lasting, zones.size(), listed_names(names, 3))
             : worst.most_missing > 0
@@ -118,7 +179,7 @@ void tell_zones(std::vector<ZoneLoss> zones, Answer& out) {
                {"STAYS DOWN"},
                {"DOWN BRIEFLY", true},
                {"PODS LOST", true}});
-  for (const ZoneLoss& zone : zones) {
+  for (const TriedLoss& zone : zones) {
     const std::string stays = listed_names({zone.stays_down.begin(), zone.stays_down.end()}, 3);
     std::set<std::string> brief = zone.down;
     for (const auto& each : zone.unready) brief.insert(each.first);
@@ -141,15 +202,8 @@ void tell_zones(std::vector<ZoneLoss> zones, Answer& out) {
   }
   std::set<std::string> advised;  // A workload gets the fix for its worst zone only.
   for (const bool of_outage : {true, false}) {
-    for (const ZoneLoss& zone : zones) {
-      std::vector<PendingCause> causes = zone.causes;
-      for (PendingCause& each : causes) {
-        std::ranges::stable_partition(
-            each.workloads, [&](const auto& title) { return zone.stays_down.contains(title); });
-      }
-      std::erase_if(causes, [&](const auto& each) {
-        return zone.stays_down.contains(each.workloads.front()) != of_outage;
-      });
+    for (const TriedLoss& zone : zones) {
+      std::vector<PendingCause> causes = causes_of(zone, of_outage);
       for (PendingCause& each : causes) {
         if (!each.change.empty() && !advised.insert(each.workloads.front()).second) {
           each.change.clear();

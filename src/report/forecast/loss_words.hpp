@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What a loss of nodes does to the control plane, and before the Node objects are deleted. All
-// functions only read.
+// What a loss of nodes does to workloads and to the control plane. All functions only read.
 #pragma once
 
 #include <string>
@@ -12,6 +11,22 @@
 
 namespace tightfit {
 
+// Returns the name of the lost zone or node, or a text such as "3 nodes".
+std::string lost_name(const LossResult& loss);
+
+// Returns the tried loss whose lost quorum or last Ready pod is the verdict, or null. A brief one
+// is the verdict only if no loss takes a workload down, as the worst one does if `takes_down`.
+const TriedLoss* leading_unready_loss(const LossResult& loss, bool takes_down);
+
+// Returns that verdict. It has causes and fixes of its own if `tried` is not the worst loss.
+Statement unready_verdict(const LossResult& loss, const TriedLoss& tried);
+
+// REQUIRES: the loss has a `most_down`.
+Statement most_down_text(const LossResult& loss);
+
+// Says how many pods need a new node. `leading` is the loss that the verdict names, or null.
+std::string displaced_text(const LossResult& loss, bool is_chosen, const TriedLoss* leading);
+
 // REQUIRES: the control plane fails.
 Statement control_plane_text(const LossResult& loss);
 
@@ -19,11 +34,11 @@ Statement control_plane_text(const LossResult& loss);
 std::vector<std::string> delay_texts(const LossResult& loss);
 
 // Names the workloads that lose a quorum or their last Ready pod, by the node or zone that causes
-// it. `lost` stands for the lost nodes if no others were tried.
-std::vector<std::string> unready_texts(const LossResult& loss, const std::string& lost);
+// it.
+std::vector<std::string> unready_texts(const LossResult& loss);
 
 // Adds a verdict on all zones, its causes and risks, and a table with a row for each zone.
-void tell_zones(std::vector<ZoneLoss> zones, Answer& out);
+void tell_zones(std::vector<TriedLoss> zones, Answer& out);
 
 // The names in documents.
 std::string_view cause_name(ControlPlaneFailure::Cause cause);

@@ -71,10 +71,10 @@ class ConfigurationRuns {
 
   // The values of a run are those of its worst zone alone, so some runs are made again.
   void widen_zones() const {
-    std::vector<ZoneLoss>& zones = result_.details.loss.zones;
+    std::vector<TriedLoss>& zones = result_.details.loss.zones;
     if (zones.empty() || forecaster_.scenario().period) return;
     for (std::size_t number = 1; number <= runs_.size() / 5; ++number) {
-      const std::vector<ZoneLoss> more = details_of(number).loss.zones;
+      const std::vector<TriedLoss> more = details_of(number).loss.zones;
       for (std::size_t i = 0; i < zones.size(); ++i) zones[i].add_run(more[i]);
     }
   }

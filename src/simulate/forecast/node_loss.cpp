@@ -227,38 +227,35 @@ std::vector<std::vector<NodeId>> loss_candidates(const loop::ClusterState& state
   return candidates;
 }
 
-// The result has no name yet.
-UnreadyLoss unready_loss(const LossResult& loss) {
-  const auto lasts = std::ranges::find_if(loss.workloads, [&](const HitWorkload& hit) {
-    return hit.stays_unready && loss.unready.contains(hit.title);
-  });
-  return {"", loss.unready, lasts == loss.workloads.end() ? "" : loss.unready.at(lasts->title)};
+TriedLoss tried_loss(std::string name, const LossResult& loss) {
+  TriedLoss tried{std::move(name), loss.nodes.size(), loss.control_plane.has_value(), loss.missing,
+                  loss.missing};
+  tried.unready = loss.unready;
+  for (const HitWorkload& hit : loss.workloads) {
+    if (hit.survivors == 0) tried.down.insert(hit.title);
+    if (hit.after == 0 || hit.stays_unready) tried.stays_down.insert(hit.title);
+  }
+  return tried;
 }
 
-// REQUIRES: the cluster is as the loss has left it.
-void describe_zone(loop::EventLoop& events, const LossResult& loss, ZoneLoss& zone) {
-  zone = {zone.name, loss.nodes.size(), loss.control_plane.has_value(), loss.missing, loss.missing};
-  zone.unready = loss.unready;
-  for (const HitWorkload& hit : loss.workloads) {
-    if (hit.survivors == 0) zone.down.insert(hit.title);
-    if (hit.after == 0 || hit.stays_unready) zone.stays_down.insert(hit.title);
-  }
+// Returns why the replacements wait. REQUIRES: the cluster is as a loss has left it.
+std::vector<PendingCause> new_pending_causes(loop::EventLoop& events) {
   loop::ClusterState& state = events.state();
   PendingCauses causes(state.cluster(), events.configuration());
   std::map<const schedule::Pod*, std::string> messages;
-  for (loop::PodIndex index = 0; index < state.pods().size() && !loss.control_plane; ++index) {
+  for (loop::PodIndex index = 0; index < state.pods().size(); ++index) {
     const loop::LivePod& pod = state.pod(index);
     if (!pod.is_waiting() || pod.in_input) continue;
     std::string& message = messages[pod.spec];
     if (message.empty()) message = events.why_waiting(index);
     causes.add(*pod.spec, state.workload(pod.workload).facts->title, message, false);
   }
-  zone.causes = causes.take();
+  return causes.take();
 }
 
 }  // namespace
 
-void ZoneLoss::add_run(const ZoneLoss& other) {
+void TriedLoss::add_run(const TriedLoss& other) {
   if (std::pair(other.stays_down.size(), other.most_missing) >
       std::pair(stays_down.size(), most_missing)) {
     causes = other.causes;
@@ -268,6 +265,13 @@ void ZoneLoss::add_run(const ZoneLoss& other) {
   down.insert(other.down.begin(), other.down.end());
   unready.insert(other.unready.begin(), other.unready.end());
   stays_down.insert(other.stays_down.begin(), other.stays_down.end());
+}
+
+std::string TriedLoss::stays_without() const {
+  for (const auto& [title, what] : unready) {
+    if (stays_down.contains(title)) return what;
+  }
+  return "";
 }
 
 std::size_t most_nodes_tried(std::size_t pods) {
@@ -292,58 +296,57 @@ LossResult lose_nodes(loop::EventLoop& events, const NodeLoss& loss, bool finds_
   const ControlPlane control_plane(state.scene());
   const std::vector<std::vector<NodeId>> candidates = loss_candidates(state, control_plane, loss);
   if (candidates.empty()) return {};
+  const bool by_zone = loss.kind == NodeLoss::Kind::kWorstZone;
+  // A deleted node has no name, so all are named before the first loss.
+  std::vector<std::string> names;
+  for (std::size_t i = 0; i < candidates.size() && loss.kind != NodeLoss::Kind::kChosen; ++i) {
+    const NodeId node = candidates[i].front();
+    names.emplace_back(by_zone ? zone_name(*state.nodes()[node].source)
+                               : state.cluster().node_name(node));
+  }
   using Harm = std::tuple<bool, std::int64_t, std::int64_t, std::size_t, std::int64_t>;
   std::vector<Harm> harms(candidates.size());
   std::size_t most_down = 0;
   std::vector<std::string> down_there;
-  std::vector<std::pair<std::size_t, UnreadyLoss>> unready;  // by the place in `candidates`
-  const bool by_zone = loss.kind == NodeLoss::Kind::kWorstZone;
-  std::vector<ZoneLoss> zones(by_zone && finds_delays && candidates.size() > 1 ? candidates.size()
-                                                                               : 0);
-  for (std::size_t i = 0; i < zones.size(); ++i) {
-    zones[i].name = zone_name(*state.nodes()[candidates[i].front()].source);
-  }
-  const auto note = [&](std::size_t i, const LossResult& tried) {
-    if (!zones.empty()) describe_zone(events, tried, zones[i]);
+  std::vector<TriedLoss> zones;
+  std::vector<std::pair<Harm, TriedLoss>> unready;
+  const auto note = [&](std::size_t i, const LossResult& result) {
     if (observer) observer(static_cast<double>(i) / static_cast<double>(candidates.size()));
-    if (!tried.unready.empty()) unready.emplace_back(i, unready_loss(tried));
-    harms[i] = {tried.control_plane.has_value(), tried.missing, tried.down, tried.unready.size(),
-                tried.displaced};
-    if (!tried.control_plane && tried.down > std::ssize(down_there)) {
+    harms[i] = {result.control_plane.has_value(), result.missing, result.down,
+                result.unready.size(), result.displaced};
+    TriedLoss tried = tried_loss(names[i], result);
+    if (finds_delays && !result.control_plane && (by_zone || !tried.stays_without().empty())) {
+      tried.causes = new_pending_causes(events);
+    }
+    if (finds_delays && by_zone) zones.push_back(tried);
+    if (!result.unready.empty()) unready.emplace_back(harms[i], std::move(tried));
+    if (!result.control_plane && result.down > std::ssize(down_there)) {
       most_down = i;
       down_there.clear();
-      for (const HitWorkload& hit : tried.workloads) {
+      for (const HitWorkload& hit : result.workloads) {
         if (hit.survivors == 0) down_there.push_back(hit.title);
       }
     }
   };
   if (candidates.size() > 1) try_losses(events, candidates, note);
-  const auto nodes_of = [&](auto harm) -> const auto& { return candidates[harm - harms.begin()]; };
-  const auto name_of = [&](const std::vector<NodeId>& nodes) {
-    return std::string(by_zone ? zone_name(*state.nodes()[nodes.front()].source)
-                               : state.cluster().node_name(nodes.front()));
-  };
-  const std::vector<NodeId>& worst = nodes_of(std::ranges::max_element(harms));
-  std::string zone = by_zone ? name_of(worst) : "";
-  std::string down_name = down_there.empty() ? "" : name_of(candidates[most_down]);
-  std::string next_worst;
-  const auto next = std::ranges::max_element(
-      harms, {}, [](const Harm& harm) { return std::pair(!std::get<bool>(harm), harm); });
-  if (&nodes_of(next) != &worst && !std::get<bool>(*next)) next_worst = name_of(nodes_of(next));
-  for (auto& [place, each] : unready) each.name = name_of(candidates[place]);
-  std::ranges::stable_sort(unready, std::greater<>(), [&](const auto& each) {
-    return std::pair(!each.second.lasting.empty(), harms[each.first]);
+  const auto place_of = [&](auto harm) { return static_cast<std::size_t>(harm - harms.begin()); };
+  const std::size_t worst = place_of(std::ranges::max_element(harms));
+  const std::size_t next = place_of(std::ranges::max_element(
+      harms, {}, [](const Harm& harm) { return std::pair(!std::get<bool>(harm), harm); }));
+  std::ranges::stable_sort(unready, std::greater<>(), [](const auto& each) {
+    return std::pair(!each.second.stays_without().empty(), each.first);
   });
 
+  const std::vector<NodeId>& lost = candidates[worst];
   std::optional<loop::EventLoop> outage;
-  if (finds_delays && !control_plane.without(worst)) fail_nodes(outage.emplace(events), worst);
-  LossResult result = delete_nodes(events, control_plane, worst);
-  result.zone = std::move(zone);
+  if (finds_delays && !control_plane.without(lost)) fail_nodes(outage.emplace(events), lost);
+  LossResult result = delete_nodes(events, control_plane, lost);
+  if (by_zone) result.zone = names[worst];
+  if (next != worst && !std::get<bool>(harms[next])) result.next_worst = names[next];
   for (auto& each : unready) result.unready_losses.push_back(std::move(each.second));
   result.zones = std::move(zones);
-  result.next_worst = std::move(next_worst);
   if (std::ssize(down_there) > result.down) {
-    result.most_down = std::move(down_name);
+    result.most_down = names[most_down];
     result.down_there = std::move(down_there);
   }
   if (outage) result.delayed = find_delays(*outage, state);

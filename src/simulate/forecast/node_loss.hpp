@@ -41,15 +41,9 @@ struct DelayedWorkload {
 // By the titles of workloads that keep a running pod: "a quorum" or "a Ready pod", which they lose.
 using LostReadiness = std::map<std::string, std::string>;
 
-// A node or a zone whose loss leaves workloads unready.
-struct UnreadyLoss {
-  std::string name;
-  LostReadiness workloads;
-  std::string lasting;  // what one of them does not get back; "": nothing
-};
-
-// What the loss of one zone does, in one run or in several. Workloads are given by their titles.
-struct ZoneLoss {
+// What the loss of one node or zone does, in one run or in several. Workloads are given by their
+// titles.
+struct TriedLoss {
   std::string name;
   std::size_t nodes = 0;
   bool stops_control_plane = false;
@@ -60,7 +54,9 @@ struct ZoneLoss {
   std::vector<PendingCause> causes{};  // of the worst run
   LostReadiness unready{};
 
-  void add_run(const ZoneLoss& other);
+  void add_run(const TriedLoss& other);
+  // Returns "a quorum" or "a Ready pod" if a workload does not get that back, and otherwise "".
+  std::string stays_without() const;
 };
 
 struct LossResult {
@@ -76,9 +72,9 @@ struct LossResult {
   // Another node or zone whose loss takes more workloads down, and these workloads; "": none.
   std::string most_down;
   std::vector<std::string> down_there;
-  std::vector<ZoneLoss> zones;  // of kWorstZone, by name
+  std::vector<TriedLoss> zones;  // of kWorstZone, by name
   LostReadiness unready;
-  std::vector<UnreadyLoss> unready_losses;  // of all that were tried: the lasting and worst first
+  std::vector<TriedLoss> unready_losses;  // of all that were tried: the lasting and worst first
 };
 
 // Reads names of nodes, label selectors, "worst-node" or "worst-zone". An error is one line.
@@ -94,8 +90,8 @@ std::size_t most_nodes_tried(std::size_t pods);
 
 // Deletes the nodes and lets the cluster come to rest. The worst node or zone is one that stops
 // the control plane, then leaves most pods missing, then takes most workloads down, then leaves
-// most of them unready, then has most pods. `finds_delays`: fill in LossResult::delayed and zones,
-// which takes as long again. Not thread-safe.
+// most of them unready, then has most pods. `finds_delays`: fill in LossResult::delayed, zones
+// and the causes of outages, which takes as long again. Not thread-safe.
 LossResult lose_nodes(loop::EventLoop& events, const NodeLoss& loss, bool finds_delays,
                       const RunObserver& observer);
 
