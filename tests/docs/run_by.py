@@ -31,7 +31,7 @@ def words(code: str) -> str:
 def follows(code: str, page: pathlib.Path, block: Block) -> bool:
     """Whether the code passes the page to a function that runs this block. Naming the page is not enough."""
     name = re.escape(str(page.relative_to(ROOT) if page.is_relative_to(ROOT) else page))
-    if re.search(rf"""\b(?:scripts|follow|valuesOfPage)\((?:t, )?["']{name}["']""", code):
+    if re.search(rf"""\b(?:scripts|follow)\((?:t, )?["']{name}["']""", code):
         return True
     # followPage runs the first block with its keyword.
     pages = "|".join([f'"{name}"', *re.findall(rf'(\w+) +:?= "{name}"', code)])

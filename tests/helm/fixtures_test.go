@@ -29,11 +29,11 @@ func scripts(t *testing.T, page string) (commands []string) {
 	return commands
 }
 
-// valuesOfPage returns the values of each `helm install` on the page.
-func valuesOfPage(t *testing.T, page string) []string {
+// installedValues returns the values of each of the commands, which must be `helm install`.
+func installedValues(t *testing.T, commands []string) []string {
 	t.Helper()
 	var all []string
-	for _, command := range scripts(t, page) {
+	for _, command := range commands {
 		rest, found := strings.CutPrefix(command, "helm install tightfit-scheduler configs/deploy/chart -n kube-system ")
 		values := map[string]any{}
 		for _, setting := range strings.Split(rest, "--set ")[1:] {
@@ -52,7 +52,7 @@ func valuesOfPage(t *testing.T, page string) []string {
 
 // The end-to-end tests, which cannot import Helm, install these files.
 func TestFixtures(t *testing.T) {
-	guide := valuesOfPage(t, "docs/deploy.md")
+	guide := installedValues(t, scripts(t, "docs/deploy.md"))
 	if len(guide) != 2 {
 		t.Fatalf("the guide has %d installations, want one for all pods and one for GPU pods", len(guide))
 	}
@@ -75,7 +75,7 @@ func TestFixtures(t *testing.T) {
 }
 
 func TestTheReadmeInstallsAPolicyAndRoutesPods(t *testing.T) {
-	files := release{namespace: "kube-system", values: valuesOfPage(t, "README.md")[0]}.mustRender(t)
+	files := release{namespace: "kube-system", values: installedValues(t, scripts(t, "README.md"))[0]}.mustRender(t)
 	objects(t, files.documents())
 	for file, want := range map[string]string{
 		"config.yaml":     "nvidia.com/gpu",
