@@ -130,8 +130,37 @@ class Loss(unittest.TestCase):
             member["spec"]["nodeSelector"] = {host: "a"}
         text = self.told(items, "worst-node")
         self.assertRegex(text, r"^The loss of node a .* Why Without a, a pod of team/statefulset/db waits: .*hostname=a")
-        self.assertIn("Fix 1. team/statefulset/db: Change its nodeSelector.", text)
+        self.assertIn("2. team/statefulset/db: Change its nodeSelector.", text)
         self.assertIn("The loss of node c leaves the most pods without a node.", text)
+
+    def test_a_workload_that_stays_down_has_its_own_cause(self):
+        host = "kubernetes.io/hostname"
+        web = [pod(f"web-{i}", on, cpu="10m", nodeSelector={host: on}) for i, on in enumerate("ccccd")]
+        text = self.told([*cluster("aaa", nodeSelector={host: "a"}), *web], "worst-node")
+        self.assertRegex(text, r"^The loss of node a takes down .* Why Without a, a pod of team/statefulset/db waits")
+        self.assertIn("Risk These workloads stay down: team/statefulset/db if a fails.", text)
+
+    def test_a_second_quorum_that_stays_lost_does_not_read_as_brief(self):
+        def members(name, hosts):
+            return [owned(pod(f"{name}-{i}", on, cpu="10m", nodeSelector={"kubernetes.io/hostname": on}),
+                          "StatefulSet", name) for i, on in enumerate(hosts)]
+
+        text = self.told([*cluster(""), *members("db", "aab"), *members("zk", "ccd")], "worst-node")
+        self.assertIn("stay down: team/statefulset/db if a fails, team/statefulset/zk if c fails.", text)
+        self.assertNotIn("stay down", self.told([*cluster(""), *members("db", "aab")], "worst-node"))
+
+    def test_the_first_fix_of_a_lost_quorum_keeps_it(self):
+        def pinned(hosts):
+            items = cluster(hosts, zones="abcd")
+            for member, host in zip(items[4:], hosts):
+                member["spec"]["nodeSelector"] = {"kubernetes.io/hostname": host}
+            return items
+
+        for lost in "a", "worst-node", "worst-zone":
+            with self.subTest(lost):
+                self.assertIn("Fix 1. Move members of team/statefulset/db away from a, until a majority is Ready",
+                              self.told(pinned("aab"), lost))
+                self.assertNotIn("quorum", self.told(pinned("acb"), lost))
 
     def test_three_nodes_with_quorums_are_named_and_no_workload_is_left_out(self):
         members = [owned(pod(f"db{host}-{i}", on, cpu="10m"), "StatefulSet", f"db{host}")

@@ -337,11 +337,14 @@ class Story {
     }
     say(displaced_text(loss, is_chosen, leading));
     if (!is_chosen) sentences_.back().why = sentences_.back().sentence;
-    for (std::string& each : unready_texts(loss)) say(std::move(each), true);
+    for (Statement& each : unready_texts(loss)) say(std::move(each), true);
+    if (view_.count() == 1 && !tells_zones(view_)) {
+      if (std::string text = lasting_text(loss, leading); !text.empty()) say(std::move(text), true);
+    }
     if (loss.control_plane) down = {down.lowest - 1, down.highest - 1};
     if (down.highest == 0) {
       if (!loss.control_plane && !has_loss_verdict_ && loss.most_down.empty() &&
-          loss.unready_losses.empty()) {
+          loss.outages.empty()) {
         say("Every workload keeps a replica.");
       }
       return;

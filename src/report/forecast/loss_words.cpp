@@ -50,6 +50,31 @@ std::vector<PendingCause> causes_of(const TriedLoss& loss, bool of_outage) {
 
 const char* kind_of(const LossResult& loss) { return loss.zone.empty() ? "node" : "zone"; }
 
+// One more member elsewhere, which is the fix for a waiting pod, does not make a majority.
+std::vector<ProposedFix> quorum_fixes(const TriedLoss& loss) {
+  std::vector<std::string> titles;
+  for (const auto& [title, what] : loss.unready) {
+    if (what == kQuorum && loss.stays_down.contains(title)) titles.push_back(title);
+  }
+  if (titles.empty()) return {};
+  return {{fmt::format("Move members of {} away from {}, until a majority is Ready elsewhere.",
+                       listed_names(titles, 3), loss.name)}};
+}
+
+// The rest of the answer has only the causes of the worst loss.
+Statement with_causes(Statement told, const LossResult& loss, const std::string& name) {
+  const auto tried = std::ranges::find(loss.outages, name, &TriedLoss::name);
+  if (tried == loss.outages.end()) return told;
+  Answer causes;
+  causes.fixes = quorum_fixes(*tried);
+  if (name != lost_name(loss)) {
+    tell_causes(causes_of(*tried, true), "Without " + name + ", ", false, causes);
+  }
+  told.why = joined(causes.why);
+  told.fixes = std::move(causes.fixes);
+  return told;
+}
+
 }  // namespace
 
 std::string lost_name(const LossResult& loss) {
@@ -58,29 +83,26 @@ std::string lost_name(const LossResult& loss) {
 }
 
 const TriedLoss* leading_unready_loss(const LossResult& loss, bool takes_down) {
-  if (loss.unready_losses.empty()) return nullptr;
-  const TriedLoss& first = loss.unready_losses.front();
+  if (loss.outages.empty() || loss.outages.front().unready.empty()) return nullptr;
+  const TriedLoss& first = loss.outages.front();
   const bool leads = !first.stays_without().empty() || (!takes_down && loss.most_down.empty());
   return leads ? &first : nullptr;
 }
 
 Statement unready_verdict(const LossResult& loss, const TriedLoss& tried) {
   const std::string lasting = tried.stays_without();
-  Statement told{fmt::format(
+  const Statement told{fmt::format(
       "The loss of {} {} leaves a workload without {}.", kind_of(loss), tried.name,
       lasting.empty() ? tried.unready.begin()->second : lasting + ", which does not come back")};
-  if (tried.name == lost_name(loss)) return told;  // The rest of the answer has its causes.
-  Answer causes;
-  tell_causes(causes_of(tried, true), "Without " + tried.name + ", ", false, causes);
-  told.why = joined(causes.why);
-  told.fixes = std::move(causes.fixes);
-  return told;
+  return with_causes(told, loss, tried.name);
 }
 
 Statement most_down_text(const LossResult& loss) {
-  return with_clause(fmt::format("The loss of {} {} takes down {}", kind_of(loss), loss.most_down,
-                                 counted(std::ssize(loss.down_there), "workload")),
-                     "no replica is left of " + listed_names(loss.down_there));
+  const Statement told =
+      with_clause(fmt::format("The loss of {} {} takes down {}", kind_of(loss), loss.most_down,
+                              counted(std::ssize(loss.down_there), "workload")),
+                  "no replica is left of " + listed_names(loss.down_there));
+  return with_causes(told, loss, loss.most_down);
 }
 
 std::string displaced_text(const LossResult& loss, bool is_chosen, const TriedLoss* leading) {
@@ -134,20 +156,36 @@ std::vector<std::string> delay_texts(const LossResult& loss) {
   return texts;
 }
 
-std::vector<std::string> unready_texts(const LossResult& loss) {
+std::vector<Statement> unready_texts(const LossResult& loss) {
   constexpr std::size_t kMostNamed = 3;
-  std::vector<std::string> texts;
-  LostReadiness rest = loss.unready_losses.empty() ? loss.unready : LostReadiness();
-  for (const TriedLoss& each : loss.unready_losses) {
+  const std::vector<TriedLoss> only = {tried_loss(lost_name(loss), loss)};
+  std::vector<Statement> texts;
+  LostReadiness rest;
+  for (const TriedLoss& each : loss.outages.empty() ? only : loss.outages) {
+    if (each.unready.empty()) continue;
     if (texts.size() < kMostNamed) {
-      texts.push_back(unready_text(each.name, each.unready));
+      texts.push_back(
+          {.sentence = unready_text(each.name, each.unready), .fixes = quorum_fixes(each)});
     } else {
       rest.insert(each.unready.begin(), each.unready.end());
     }
   }
-  const char* const other = loss.zone.empty() ? "another node" : "another zone";
-  if (!rest.empty()) texts.push_back(unready_text(texts.empty() ? lost_name(loss) : other, rest));
+  if (!rest.empty())
+    texts.push_back({unready_text(fmt::format("another {}", kind_of(loss)), rest)});
   return texts;
+}
+
+std::string lasting_text(const LossResult& loss, const TriedLoss* leading) {
+  std::vector<std::string> workloads;
+  bool is_news = false;
+  for (const TriedLoss& each : loss.outages) {
+    if (each.stops_control_plane) continue;  // Then nothing comes back, which the answer says.
+    for (const std::string& title : each.stays_down) {
+      workloads.push_back(fmt::format("{} if {} fails", title, each.name));
+      is_news = is_news || (&each != leading && each.name != lost_name(loss));
+    }
+  }
+  return is_news ? fmt::format("These workloads stay down: {}.", listed_names(workloads, 5)) : "";
 }
 
 void tell_zones(std::vector<TriedLoss> zones, Answer& out) {
@@ -196,6 +234,7 @@ void tell_zones(std::vector<TriedLoss> zones, Answer& out) {
                                                    : "") +
           std::to_string(zone.most_missing)}});
     out.risks.push_back(unready_text(zone.name, zone.unready));
+    append(out.fixes, quorum_fixes(zone));
     if (zone.down.empty()) continue;
     out.risks.push_back(fmt::format("The loss of {} takes all replicas of {}.", zone.name,
                                     listed_names({zone.down.begin(), zone.down.end()}, 5)));

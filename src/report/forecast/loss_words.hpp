@@ -21,7 +21,7 @@ const TriedLoss* leading_unready_loss(const LossResult& loss, bool takes_down);
 // Returns that verdict. It has causes and fixes of its own if `tried` is not the worst loss.
 Statement unready_verdict(const LossResult& loss, const TriedLoss& tried);
 
-// REQUIRES: the loss has a `most_down`.
+// Returns the like for the loss that takes most workloads down. REQUIRES: `most_down` is set.
 Statement most_down_text(const LossResult& loss);
 
 // Says how many pods need a new node. `leading` is the loss that the verdict names, or null.
@@ -35,7 +35,11 @@ std::vector<std::string> delay_texts(const LossResult& loss);
 
 // Names the workloads that lose a quorum or their last Ready pod, by the node or zone that causes
 // it.
-std::vector<std::string> unready_texts(const LossResult& loss);
+std::vector<Statement> unready_texts(const LossResult& loss);
+
+// Lists the workloads that stay down, each with its loss. Returns "" if only the worst loss and
+// `leading`, which may be null, have any.
+std::string lasting_text(const LossResult& loss, const TriedLoss* leading);
 
 // Adds a verdict on all zones, its causes and risks, and a table with a row for each zone.
 void tell_zones(std::vector<TriedLoss> zones, Answer& out);

@@ -67,7 +67,7 @@ std::string_view lost_readiness(const loop::ClusterState& state, const loop::Liv
   if (before > 0 && workload.available == 0) return "a Ready pod";
   const bool loses_majority = lacks_quorum(workload.replicas, workload.available) &&
                               !lacks_quorum(workload.replicas, before);
-  return loses_majority && is_stateful_member(*state.pod(workload.pods.front()).source) ? "a quorum"
+  return loses_majority && is_stateful_member(*state.pod(workload.pods.front()).source) ? kQuorum
                                                                                         : "";
 }
 
@@ -227,17 +227,6 @@ std::vector<std::vector<NodeId>> loss_candidates(const loop::ClusterState& state
   return candidates;
 }
 
-TriedLoss tried_loss(std::string name, const LossResult& loss) {
-  TriedLoss tried{std::move(name), loss.nodes.size(), loss.control_plane.has_value(), loss.missing,
-                  loss.missing};
-  tried.unready = loss.unready;
-  for (const HitWorkload& hit : loss.workloads) {
-    if (hit.survivors == 0) tried.down.insert(hit.title);
-    if (hit.after == 0 || hit.stays_unready) tried.stays_down.insert(hit.title);
-  }
-  return tried;
-}
-
 // Returns why the replacements wait. REQUIRES: the cluster is as a loss has left it.
 std::vector<PendingCause> new_pending_causes(loop::EventLoop& events) {
   loop::ClusterState& state = events.state();
@@ -254,6 +243,17 @@ std::vector<PendingCause> new_pending_causes(loop::EventLoop& events) {
 }
 
 }  // namespace
+
+TriedLoss tried_loss(std::string name, const LossResult& loss) {
+  TriedLoss tried{std::move(name), loss.nodes.size(), loss.control_plane.has_value(), loss.missing,
+                  loss.missing};
+  tried.unready = loss.unready;
+  for (const HitWorkload& hit : loss.workloads) {
+    if (hit.survivors == 0) tried.down.insert(hit.title);
+    if (hit.after == 0 || hit.stays_unready) tried.stays_down.insert(hit.title);
+  }
+  return tried;
+}
 
 void TriedLoss::add_run(const TriedLoss& other) {
   if (std::pair(other.stays_down.size(), other.most_missing) >
@@ -309,17 +309,19 @@ LossResult lose_nodes(loop::EventLoop& events, const NodeLoss& loss, bool finds_
   std::size_t most_down = 0;
   std::vector<std::string> down_there;
   std::vector<TriedLoss> zones;
-  std::vector<std::pair<Harm, TriedLoss>> unready;
+  std::vector<std::pair<Harm, TriedLoss>> outages;
   const auto note = [&](std::size_t i, const LossResult& result) {
     if (observer) observer(static_cast<double>(i) / static_cast<double>(candidates.size()));
     harms[i] = {result.control_plane.has_value(), result.missing, result.down,
                 result.unready.size(), result.displaced};
     TriedLoss tried = tried_loss(names[i], result);
-    if (finds_delays && !result.control_plane && (by_zone || !tried.stays_without().empty())) {
+    if (finds_delays && !result.control_plane && (by_zone || !tried.stays_down.empty())) {
       tried.causes = new_pending_causes(events);
     }
     if (finds_delays && by_zone) zones.push_back(tried);
-    if (!result.unready.empty()) unready.emplace_back(harms[i], std::move(tried));
+    if (!tried.unready.empty() || !tried.stays_down.empty()) {
+      outages.emplace_back(harms[i], std::move(tried));
+    }
     if (!result.control_plane && result.down > std::ssize(down_there)) {
       most_down = i;
       down_there.clear();
@@ -333,8 +335,9 @@ LossResult lose_nodes(loop::EventLoop& events, const NodeLoss& loss, bool finds_
   const std::size_t worst = place_of(std::ranges::max_element(harms));
   const std::size_t next = place_of(std::ranges::max_element(
       harms, {}, [](const Harm& harm) { return std::pair(!std::get<bool>(harm), harm); }));
-  std::ranges::stable_sort(unready, std::greater<>(), [](const auto& each) {
-    return std::pair(!each.second.stays_without().empty(), each.first);
+  std::ranges::stable_sort(outages, std::greater<>(), [](const auto& each) {
+    return std::tuple(!each.second.stays_without().empty(), !each.second.unready.empty(),
+                      each.first);
   });
 
   const std::vector<NodeId>& lost = candidates[worst];
@@ -343,7 +346,7 @@ LossResult lose_nodes(loop::EventLoop& events, const NodeLoss& loss, bool finds_
   LossResult result = delete_nodes(events, control_plane, lost);
   if (by_zone) result.zone = names[worst];
   if (next != worst && !std::get<bool>(harms[next])) result.next_worst = names[next];
-  for (auto& each : unready) result.unready_losses.push_back(std::move(each.second));
+  for (auto& each : outages) result.outages.push_back(std::move(each.second));
   result.zones = std::move(zones);
   if (std::ssize(down_there) > result.down) {
     result.most_down = names[most_down];

@@ -38,7 +38,9 @@ struct DelayedWorkload {
   std::int64_t pods = 0;  // how many fewer
 };
 
-// By the titles of workloads that keep a running pod: "a quorum" or "a Ready pod", which they lose.
+inline constexpr const char* kQuorum = "a quorum";
+
+// By the titles of workloads that keep a running pod: kQuorum or "a Ready pod", which they lose.
 using LostReadiness = std::map<std::string, std::string>;
 
 // What the loss of one node or zone does, in one run or in several. Workloads are given by their
@@ -74,8 +76,13 @@ struct LossResult {
   std::vector<std::string> down_there;
   std::vector<TriedLoss> zones;  // of kWorstZone, by name
   LostReadiness unready;
-  std::vector<TriedLoss> unready_losses;  // of all that were tried: the lasting and worst first
+  // The tried losses that leave a workload unready, the lasting and worst first, and then the
+  // others after which one stays down.
+  std::vector<TriedLoss> outages;
 };
+
+// Returns the summary of one result, without causes. Thread-safe.
+TriedLoss tried_loss(std::string name, const LossResult& loss);
 
 // Reads names of nodes, label selectors, "worst-node" or "worst-zone". An error is one line.
 Result<NodeLoss, std::string> find_loss(const std::vector<std::string>& words, const Scene& scene);
