@@ -140,6 +140,12 @@ class Loss(unittest.TestCase):
         self.assertRegex(text, r"^The loss of node a takes down .* Why Without a, a pod of team/statefulset/db waits")
         self.assertIn("Risk These workloads stay down: team/statefulset/db if a fails.", text)
 
+    def test_a_lasting_outage_comes_before_a_brief_one_of_more_workloads(self):
+        brief = [pod(f"{name}-0", "a") for name in ("web", "api")]
+        text = self.told([*cluster("b", nodeSelector={"kubernetes.io/hostname": "b"}), *brief], "worst-node")
+        self.assertRegex(text, "^The loss of node b leaves 1 workload down: too few pods of team/statefulset/db come")
+        self.assertRegex(text, "Risk The loss of node a takes down 2 workloads.* That ends when the pods are replaced")
+
     def test_a_second_quorum_that_stays_lost_does_not_read_as_brief(self):
         def members(name, hosts):
             return [owned(pod(f"{name}-{i}", on, cpu="10m", nodeSelector={"kubernetes.io/hostname": on}),

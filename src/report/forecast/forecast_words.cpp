@@ -325,8 +325,8 @@ class Story {
     const LossResult& loss = details_.loss;
     Range down = range(MeasureId::kWorkloadsDown);
     const TriedLoss* const leading =
-        view_.count() == 1 ? leading_unready_loss(loss, down.highest > 0) : nullptr;
-    if (leading != nullptr) say(unready_verdict(loss, *leading), true);
+        view_.count() == 1 ? leading_outage(loss, down.highest > 0) : nullptr;
+    if (leading != nullptr) say(outage_verdict(loss, *leading), true);
     if (!loss.most_down.empty()) say(most_down_text(loss), true);
     const bool is_chosen = scenario_.loss.kind == NodeLoss::Kind::kChosen;
     if (sentences_.empty() && view_.count() == 1) {

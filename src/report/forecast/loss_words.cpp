@@ -50,6 +50,12 @@ std::vector<PendingCause> causes_of(const TriedLoss& loss, bool of_outage) {
 
 const char* kind_of(const LossResult& loss) { return loss.zone.empty() ? "node" : "zone"; }
 
+// Returns whether a workload stays down after the tried loss with that name.
+bool lasts(const LossResult& loss, const std::string& name) {
+  const auto tried = std::ranges::find(loss.outages, name, &TriedLoss::name);
+  return tried != loss.outages.end() && !tried->stays_down.empty();
+}
+
 // One more member elsewhere, which is the fix for a waiting pod, does not make a majority.
 std::vector<ProposedFix> quorum_fixes(const TriedLoss& loss) {
   std::vector<std::string> titles;
@@ -82,27 +88,42 @@ std::string lost_name(const LossResult& loss) {
   return loss.nodes.size() == 1 ? loss.nodes.front() : counted(std::ssize(loss.nodes), "node");
 }
 
-const TriedLoss* leading_unready_loss(const LossResult& loss, bool takes_down) {
-  if (loss.outages.empty() || loss.outages.front().unready.empty()) return nullptr;
+const TriedLoss* leading_outage(const LossResult& loss, bool takes_down) {
+  if (loss.outages.empty()) return nullptr;
   const TriedLoss& first = loss.outages.front();
-  const bool leads = !first.stays_without().empty() || (!takes_down && loss.most_down.empty());
-  return leads ? &first : nullptr;
+  if (!first.stays_without().empty()) return &first;
+  if (!loss.control_plane &&
+      !lasts(loss, loss.most_down.empty() ? lost_name(loss) : loss.most_down)) {
+    const auto lasting = std::ranges::find_if(
+        loss.outages, [](const TriedLoss& each) { return !each.stays_down.empty(); });
+    if (lasting != loss.outages.end()) return &*lasting;
+  }
+  return !takes_down && loss.most_down.empty() && !first.unready.empty() ? &first : nullptr;
 }
 
-Statement unready_verdict(const LossResult& loss, const TriedLoss& tried) {
-  const std::string lasting = tried.stays_without();
-  const Statement told{fmt::format(
-      "The loss of {} {} leaves a workload without {}.", kind_of(loss), tried.name,
-      lasting.empty() ? tried.unready.begin()->second : lasting + ", which does not come back")};
-  return with_causes(told, loss, tried.name);
+Statement outage_verdict(const LossResult& loss, const TriedLoss& tried) {
+  const std::string start = fmt::format("The loss of {} {}", kind_of(loss), tried.name);
+  Statement told;
+  if (const std::string what = tried.stays_without(); !what.empty()) {
+    told = {fmt::format("{} leaves a workload without {}, which does not come back.", start, what)};
+  } else if (tried.stays_down.empty() || tried.stops_control_plane) {
+    told = {fmt::format("{} leaves a workload without {}.", start, tried.unready.begin()->second)};
+  } else {
+    told = with_clause(
+        fmt::format("{} leaves {} down", start, counted(std::ssize(tried.stays_down), "workload")),
+        "too few pods of " + listed_names({tried.stays_down.begin(), tried.stays_down.end()}) +
+            " come back");
+  }
+  return with_causes(std::move(told), loss, tried.name);
 }
 
 Statement most_down_text(const LossResult& loss) {
-  const Statement told =
+  Statement told =
       with_clause(fmt::format("The loss of {} {} takes down {}", kind_of(loss), loss.most_down,
                               counted(std::ssize(loss.down_there), "workload")),
                   "no replica is left of " + listed_names(loss.down_there));
-  return with_causes(told, loss, loss.most_down);
+  if (!lasts(loss, loss.most_down)) told.add("That ends when the pods are replaced.");
+  return with_causes(std::move(told), loss, loss.most_down);
 }
 
 std::string displaced_text(const LossResult& loss, bool is_chosen, const TriedLoss* leading) {
@@ -170,8 +191,8 @@ std::vector<Statement> unready_texts(const LossResult& loss) {
       rest.insert(each.unready.begin(), each.unready.end());
     }
   }
-  if (!rest.empty())
-    texts.push_back({unready_text(fmt::format("another {}", kind_of(loss)), rest)});
+  const std::string other = fmt::format("another {}", kind_of(loss));
+  if (!rest.empty()) texts.push_back({unready_text(other, rest)});
   return texts;
 }
 

@@ -14,12 +14,13 @@ namespace tightfit {
 // Returns the name of the lost zone or node, or a text such as "3 nodes".
 std::string lost_name(const LossResult& loss);
 
-// Returns the tried loss whose lost quorum or last Ready pod is the verdict, or null. A brief one
-// is the verdict only if no loss takes a workload down, as the worst one does if `takes_down`.
-const TriedLoss* leading_unready_loss(const LossResult& loss, bool takes_down);
+// Returns the tried loss that is the verdict in place of `most_down` and the worst loss, or null.
+// A lasting outage comes before a brief one. A brief loss of a quorum is the verdict only if no
+// loss takes a workload down, as the worst one does if `takes_down`.
+const TriedLoss* leading_outage(const LossResult& loss, bool takes_down);
 
 // Returns that verdict. It has causes and fixes of its own if `tried` is not the worst loss.
-Statement unready_verdict(const LossResult& loss, const TriedLoss& tried);
+Statement outage_verdict(const LossResult& loss, const TriedLoss& tried);
 
 // Returns the like for the loss that takes most workloads down. REQUIRES: `most_down` is set.
 Statement most_down_text(const LossResult& loss);
