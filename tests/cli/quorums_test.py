@@ -129,7 +129,8 @@ class Loss(unittest.TestCase):
         for member in items[4:6]:
             member["spec"]["nodeSelector"] = {host: "a"}
         text = self.told(items, "worst-node")
-        self.assertRegex(text, r"^The loss of node a .* Why Without a, a pod of team/statefulset/db waits: .*hostname=a")
+        self.assertRegex(
+            text, r"^The loss of node a .* Why Without a, a pod of team/statefulset/db waits: .*hostname=a")
         self.assertIn("2. team/statefulset/db: Change its nodeSelector.", text)
         self.assertIn("The loss of node c leaves the most pods without a node.", text)
 
