@@ -2,6 +2,11 @@
 tightfit_add_test(cli.install quick tightfit_cli ${PROJECT_SOURCE_DIR}/tests/install/cli_test.sh ${PROJECT_BINARY_DIR})
 set_tests_properties(cli.install PROPERTIES TIMEOUT 300)
 
+set(timeout 900)
+if(TIGHTFIT_SANITIZE)
+  set(timeout 3600)  # The sanitizers slow forecasts down many times.
+endif()
+
 # CTest runs pytest once for each file, so that files run side by side. A file's marks are its label.
 file(GLOB SCRIPTS CONFIGURE_DEPENDS *_test.py)
 foreach(script ${SCRIPTS})
@@ -14,11 +19,9 @@ foreach(script ${SCRIPTS})
   endif()
   list(JOIN words - label)
   tightfit_add_test(cli.${name} ${label} tightfit_cli pytest -q -p no:cacheprovider ${script})
-  set_tests_properties(cli.${name} PROPERTIES TIMEOUT 900 ENVIRONMENT TIGHTFIT_BUILD=${PROJECT_BINARY_DIR})
+  set_tests_properties(cli.${name} PROPERTIES TIMEOUT ${timeout} ENVIRONMENT TIGHTFIT_BUILD=${PROJECT_BINARY_DIR})
 endforeach()
 if(TIGHTFIT_SANITIZE)
   # It replaces malloc, and a sanitizer has an allocator of its own.
   set_tests_properties(cli.memory PROPERTIES DISABLED ON)
-  # They make many forecasts, which the sanitizers slow down many times.
-  set_tests_properties(cli.cases cli.suggest cli.karpenter cli.one_story PROPERTIES TIMEOUT 3600)
 endif()
