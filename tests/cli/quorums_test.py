@@ -147,6 +147,31 @@ class Loss(unittest.TestCase):
         self.assertRegex(text, "^The loss of node b leaves 1 workload down: too few pods of team/statefulset/db come")
         self.assertRegex(text, "Risk The loss of node a takes down 2 workloads.* That ends when the pods are replaced")
 
+    def test_an_outage_that_lasts_in_some_runs_never_reads_as_brief(self):
+        # Without b, api and three workers compete for two cores.
+        sizes = {"a": "8", "b": "4", "c": "2"}
+        items = [node(name, {ZONE: name}, {"cpu": cpu}) for name, cpu in sizes.items()]
+        items += [pod(f"worker-{i}", on) for i, on in enumerate("aaaaaaabbb")]
+        items += [pod("api-0", "b", cpu="250m"), pod("api-1", "b", cpu="250m"), pod("db-0", "c")]
+        for lost, lasts in {
+            "worst-node": "stay down: team/deployment/api if b fails",
+            "worst-zone": "cannot fail without a lasting outage: b",
+            "b": "team/deployment/api 2 0 0|too few pods of team/deployment/api come back",
+        }.items():
+            for seed in range(20, 140, 20):
+                with self.subTest(lost=lost, seed=seed):
+                    text = said(items, "simulate", "--assume-complete", "--runs=11", f"--seed={seed}", "-o", "wide",
+                                "--remove-nodes", lost)
+                    self.assertRegex(text, lasts)
+                    self.assertNotIn("That ends", text)
+
+    def test_a_named_node_names_each_workload_that_can_lose_the_last_room(self):
+        items = [node("a"), node("b", has={"cpu": "1"}), pod("api-0", "a"), pod("web-0", "a")]
+        text = said(items, "simulate", "--assume-complete", "--runs=11", "--remove-nodes", "a")
+        in_table = re.findall(r"team/deployment/(\w+) 1 0 0", text)
+        in_others = re.findall(r"In other runs than the table's, too few pods of team/deployment/(\w+) come back", text)
+        self.assertEqual((len(in_table), sorted(in_table + in_others)), (1, ["api", "web"]), text)
+
     def test_a_second_quorum_that_stays_lost_does_not_read_as_brief(self):
         def members(name, hosts):
             return [owned(pod(f"{name}-{i}", on, cpu="10m", nodeSelector={"kubernetes.io/hostname": on}),

@@ -341,10 +341,16 @@ class Story {
     if (view_.count() == 1 && !tells_zones(view_)) {
       if (std::string text = lasting_text(loss, leading); !text.empty()) say(std::move(text), true);
     }
+    if (const auto& others = loss.down_in_other_runs; !others.empty()) {
+      say(fmt::format("In other runs than the table's, too few pods of {} come back, which is a "
+                      "lasting outage.",
+                      listed_names({others.begin(), others.end()}, 5)),
+          true);
+    }
     if (loss.control_plane) down = {down.lowest - 1, down.highest - 1};
     if (down.highest == 0) {
       if (!loss.control_plane && !has_loss_verdict_ && loss.most_down.empty() &&
-          loss.outages.empty()) {
+          loss.outages.empty() && loss.down_in_other_runs.empty()) {
         say("Every workload keeps a replica.");
       }
       return;

@@ -198,12 +198,14 @@ std::vector<Statement> unready_texts(const LossResult& loss) {
 
 std::string lasting_text(const LossResult& loss, const TriedLoss* leading) {
   std::vector<std::string> workloads;
+  const TriedLoss shown = tried_loss(lost_name(loss), loss);
   bool is_news = false;
   for (const TriedLoss& each : loss.outages) {
     if (each.stops_control_plane) continue;  // Then nothing comes back, which the answer says.
     for (const std::string& title : each.stays_down) {
       workloads.push_back(fmt::format("{} if {} fails", title, each.name));
-      is_news = is_news || (&each != leading && each.name != lost_name(loss));
+      const bool is_in_table = each.name == shown.name && shown.stays_down.contains(title);
+      is_news = is_news || (&each != leading && !is_in_table);
     }
   }
   return is_news ? fmt::format("These workloads stay down: {}.", listed_names(workloads, 5)) : "";

@@ -40,8 +40,8 @@ class ConfigurationRuns {
       }
     }
     if (result_.shown != 0) result_.details = details_of(result_.shown);
+    widen_loss();
     find_unattached();
-    widen_zones();
     constexpr int kMostExplained = 10;
     int explained = 0;
     result_.settings.resize(forecaster_.updates().size());
@@ -69,14 +69,25 @@ class ConfigurationRuns {
     return run.details();
   }
 
-  // The values of a run are those of its worst zone alone, so some runs are made again.
-  void widen_zones() const {
-    std::vector<TriedLoss>& zones = result_.details.loss.zones;
-    if (zones.empty() || forecaster_.scenario().period) return;
-    for (std::size_t number = 1; number <= runs_.size() / 5; ++number) {
-      const std::vector<TriedLoss> more = details_of(number).loss.zones;
-      for (std::size_t i = 0; i < zones.size(); ++i) zones[i].add_run(more[i]);
-    }
+  // Replacements compete for the room that is left, so a workload may come back in one run and
+  // stay down in another. Nothing stays down if no pod is lost.
+  bool outages_may_differ() const {
+    const auto lost = forecaster_.find(MeasureId::kPodsLost);
+    return !result_.details.loss.nodes.empty() && lost &&
+           std::ranges::any_of(runs_, [&](const auto& run) { return run[*lost] > 0; });
+  }
+
+  // The values of a run are those of its worst loss alone, and name no workload, so runs are made
+  // again.
+  void widen_loss() const {
+    if (forecaster_.scenario().period) return;
+    LossResult& loss = result_.details.loss;
+    const std::size_t for_zones = loss.zones.empty() ? 0 : runs_.size() / 5 + 1;
+    std::vector<LossResult> losses(outages_may_differ() ? runs_.size() : for_zones);
+    for_each_index(losses.size(), 1, options_.threads, [&](std::size_t number) {
+      losses[number] = number == result_.shown ? loss : details_of(number).loss;
+    });
+    for (const LossResult& other : losses) loss.add_run(other);
   }
 
   // No value tells in which runs the new pods of a manifest do not start.

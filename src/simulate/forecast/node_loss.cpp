@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <optional>
 #include <set>
@@ -242,6 +243,11 @@ std::vector<PendingCause> new_pending_causes(loop::EventLoop& events) {
   return causes.take();
 }
 
+// The order of LossResult::outages, the highest first.
+std::pair<bool, bool> outage_rank(const TriedLoss& loss) {
+  return {!loss.stays_without().empty(), !loss.unready.empty()};
+}
+
 }  // namespace
 
 TriedLoss tried_loss(std::string name, const LossResult& loss) {
@@ -265,6 +271,22 @@ void TriedLoss::add_run(const TriedLoss& other) {
   down.insert(other.down.begin(), other.down.end());
   unready.insert(other.unready.begin(), other.unready.end());
   stays_down.insert(other.stays_down.begin(), other.stays_down.end());
+}
+
+void LossResult::add_run(const LossResult& other) {
+  for (std::size_t i = 0; i < zones.size(); ++i) zones[i].add_run(other.zones[i]);
+  for (const TriedLoss& each : other.outages) {
+    const auto known = std::ranges::find(outages, each.name, &TriedLoss::name);
+    if (known == outages.end()) {
+      outages.push_back(each);
+    } else {
+      known->add_run(each);
+    }
+  }
+  std::ranges::stable_sort(outages, std::greater<>(), outage_rank);
+  if (other.nodes != nodes) return;
+  std::ranges::set_difference(tried_loss("", other).stays_down, tried_loss("", *this).stays_down,
+                              std::inserter(down_in_other_runs, down_in_other_runs.end()));
 }
 
 std::string TriedLoss::stays_without() const {
@@ -336,8 +358,7 @@ LossResult lose_nodes(loop::EventLoop& events, const NodeLoss& loss, bool finds_
   const std::size_t next = place_of(std::ranges::max_element(
       harms, {}, [](const Harm& harm) { return std::pair(!std::get<bool>(harm), harm); }));
   std::ranges::stable_sort(outages, std::greater<>(), [](const auto& each) {
-    return std::tuple(!each.second.stays_without().empty(), !each.second.unready.empty(),
-                      each.first);
+    return std::pair(outage_rank(each.second), each.first);
   });
 
   const std::vector<NodeId>& lost = candidates[worst];

@@ -79,6 +79,11 @@ struct LossResult {
   // The tried losses that leave a workload unready, the lasting and worst first, and then the
   // others after which one stays down.
   std::vector<TriedLoss> outages;
+  // The workloads that stay down without these nodes in other runs only.
+  std::set<std::string> down_in_other_runs;
+
+  // Adds what another run of the same scenario found.
+  void add_run(const LossResult& other);
 };
 
 // Returns the summary of one result, without causes. Thread-safe.
