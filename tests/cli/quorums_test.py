@@ -172,6 +172,39 @@ class Loss(unittest.TestCase):
         in_others = re.findall(r"In other runs than the table's, too few pods of team/deployment/(\w+) come back", text)
         self.assertEqual((len(in_table), sorted(in_table + in_others)), (1, ["api", "web"]), text)
 
+    def test_a_workload_whose_last_pod_is_preempted_is_down(self):
+        items = [node(name, has={"cpu": "2"}) for name in "ab"]
+        items += [pod(f"api-{on}", on, priority=1000) for on in "ab"] + [pod("report-0", "b")]
+        # The replacement of api does not tolerate c, but that of report does.
+        elsewhere = items[:-1] + [node("c", taints=[{"key": "batch", "effect": "NoSchedule"}]),
+                                  pod("report-0", "b", tolerations=[{"key": "batch", "operator": "Exists"}])]
+        for in_the_end, objects in enumerate((items, elsewhere)):
+            with self.subTest(in_the_end=in_the_end):
+                words = ("simulate", "--assume-complete", "--remove-nodes", "a")
+                text = said(objects, *words)
+                self.assertRegex(text, "^The loss of node a takes down 1 workload")
+                self.assertIn(f"team/deployment/report 1 0 {in_the_end}", text)
+                self.assertIn("Without a, 1 pod needs a new node.", text)
+                self.assertEqual(run(objects, *words, "--fail-on", "workloadsDown > 0").returncode, 1)
+
+    def test_a_preempted_member_counts_against_the_quorum(self):
+        items = [node(name, has={"cpu": "1"}) for name in "bc"] + [node("a")]
+        items += [owned(pod(f"db-{i}", on), "StatefulSet", "db") for i, on in enumerate("abc")]
+        items.append(pod("api-0", "a", priority=1000))
+        text = said(items, "simulate", "--assume-complete", "--remove-nodes", "a")
+        self.assertIn("Risk The loss of a leaves team/statefulset/db without a quorum.", text)
+        self.assertIn("team/statefulset/db 3 1 1", text)
+
+    def test_a_preempted_replacement_was_no_survivor(self):
+        # web-0's replacement takes c before the second member of db is created, which preempts it.
+        items = [node("a"), node("b", has={"cpu": "500m"}), node("c", has={"cpu": "1"})]
+        items += [pod("web-0", "a"), pod("web-1", "b", cpu="500m")]
+        items += [owned(pod(f"db-{i}", "a", cpu=cpu, priority=1000), "StatefulSet", "db")
+                  for i, cpu in enumerate(("0", "1"))]
+        text = said(items, "simulate", "--assume-complete", "--remove-nodes", "a")
+        self.assertIn("1 pod is preempted.", text)
+        self.assertIn("team/deployment/web 2 1 1", text)
+
     def test_a_second_quorum_that_stays_lost_does_not_read_as_brief(self):
         def members(name, hosts):
             return [owned(pod(f"{name}-{i}", on, cpu="10m", nodeSelector={"kubernetes.io/hostname": on}),

@@ -53,23 +53,38 @@ struct SoleHosts {
 };
 
 // A pod that is Pending in the input gets a node at once if it fits, but serves nobody yet.
-std::int64_t serving_pods(const loop::ClusterState& state, const loop::LiveWorkload& workload) {
-  if (!workload.facts->has_pending && state.unattached().empty()) return workload.running;
-  return std::ranges::count_if(workload.pods, [&](loop::PodIndex index) {
-    const loop::LivePod& pod = state.pod(index);
-    return pod.is_running() && (!pod.in_input || pod.source->state == PodState::kBound);
-  });
+bool serves(const loop::LivePod& pod) {
+  return pod.is_running() && (!pod.in_input || pod.source->state == PodState::kBound);
 }
 
-// Returns what the workload has lost since it had `before` available pods, or "".
+std::int64_t serving_pods(const loop::ClusterState& state, const loop::LiveWorkload& workload) {
+  if (!workload.facts->has_pending && state.unattached().empty()) return workload.running;
+  return std::ranges::count_if(workload.pods,
+                               [&](loop::PodIndex index) { return serves(state.pod(index)); });
+}
+
+// Returns what the workload loses if its available pods fall from `before` to `left`, or "".
 std::string_view lost_readiness(const loop::ClusterState& state, const loop::LiveWorkload& workload,
-                                std::int64_t before) {
+                                std::int64_t before, std::int64_t left) {
   if (workload.kind == loop::WorkloadKind::kDaemonSet || workload.pods.empty()) return "";
-  if (before > 0 && workload.available == 0) return "a Ready pod";
-  const bool loses_majority = lacks_quorum(workload.replicas, workload.available) &&
-                              !lacks_quorum(workload.replicas, before);
+  if (before > 0 && left <= 0) return "a Ready pod";
+  const bool loses_majority =
+      lacks_quorum(workload.replicas, left) && !lacks_quorum(workload.replicas, before);
   return loses_majority && is_stateful_member(*state.pod(workload.pods.front()).source) ? kQuorum
                                                                                         : "";
+}
+
+// Lets the cluster come to rest, and reports each preempted pod that is older than this call.
+void settle(loop::EventLoop& events, const std::function<void(const loop::LivePod&)>& on_victim) {
+  loop::ClusterState& state = events.state();
+  const std::uint64_t last_old = state.last_serial();
+  const auto listener = state.on_preemption;
+  state.on_preemption = [&](const loop::LivePod& victim, const loop::LivePod& by) {
+    if (listener) listener(victim, by);
+    if (victim.serial <= last_old) on_victim(victim);
+  };
+  events.settle();
+  state.on_preemption = listener;
 }
 
 LossResult delete_nodes(loop::EventLoop& events, const ControlPlane& control_plane,
@@ -93,13 +108,21 @@ LossResult delete_nodes(loop::EventLoop& events, const ControlPlane& control_pla
     result.nodes.emplace_back(state.cluster().node_name(node));
     loop::delete_node(state, node);
   }
+  std::vector<std::int64_t> still_available(all.size());
   for (std::size_t i = 0; i < all.size(); ++i) {
     const loop::LiveWorkload& workload = state.workloads()[i];
     all[i].survivors = serving_pods(state, workload);
-    const std::string_view lost = lost_readiness(state, workload, available[i]);
-    if (all[i].survivors > 0 && !lost.empty()) result.unready.emplace(workload.facts->title, lost);
+    still_available[i] = workload.available;
+    if (workload.kind != loop::WorkloadKind::kDaemonSet) {
+      result.displaced += all[i].before - all[i].survivors;
+    }
   }
-  events.settle();
+  // A pod that is preempted for a replacement stops as surely as one on a lost node.
+  settle(events, [&](const loop::LivePod& victim) {
+    if (!serves(victim) || all[victim.workload].survivors == 0) return;
+    --all[victim.workload].survivors;
+    if (victim.phase == loop::Phase::kAvailable) --still_available[victim.workload];
+  });
   for (std::size_t i = 0; i < all.size(); ++i) {
     const loop::LiveWorkload& workload = state.workloads()[i];
     HitWorkload& hit = all[i];
@@ -109,8 +132,9 @@ LossResult delete_nodes(loop::EventLoop& events, const ControlPlane& control_pla
       continue;
     }
     hit.title = workload.facts->title;
-    hit.stays_unready = !lost_readiness(state, workload, available[i]).empty();
-    result.displaced += hit.before - hit.survivors;
+    const std::string_view lost = lost_readiness(state, workload, available[i], still_available[i]);
+    if (hit.survivors > 0 && !lost.empty()) result.unready.emplace(hit.title, lost);
+    hit.stays_unready = !lost_readiness(state, workload, available[i], workload.available).empty();
     result.down += hit.survivors == 0 ? 1 : 0;
     result.missing += std::max<std::int64_t>(0, hit.before - hit.after);
     result.workloads.push_back(std::move(hit));

@@ -20,7 +20,7 @@ namespace tightfit {
 struct HitWorkload {
   std::string title;
   std::int64_t before = 0;     // running pods
-  std::int64_t survivors = 0;  // those on other nodes
+  std::int64_t survivors = 0;  // those on other nodes that are not preempted
   std::int64_t after = 0;      // running pods once the cluster is at rest
   bool stays_unready = false;
 };

@@ -171,6 +171,9 @@ class ClusterState : public StateRecords {
   // Gives the node this taint besides its own ones, in place of an earlier one.
   void set_taint(schedule::NodeId node, const std::optional<schedule::Taint>& taint);
 
+  // A pod that is created after this call has a higher LivePod::serial.
+  std::uint64_t last_serial() const { return serials_; }
+
   Millis now() const { return now_; }
   // When the next pod becomes Ready or available, or ends, or gets its volumes.
   std::optional<Millis> next_timer() const;
