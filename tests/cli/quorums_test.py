@@ -188,12 +188,19 @@ class Loss(unittest.TestCase):
                 self.assertEqual(run(objects, *words, "--fail-on", "workloadsDown > 0").returncode, 1)
 
     def test_a_preempted_member_counts_against_the_quorum(self):
-        items = [node(name, has={"cpu": "1"}) for name in "bc"] + [node("a")]
-        items += [owned(pod(f"db-{i}", on), "StatefulSet", "db") for i, on in enumerate("abc")]
-        items.append(pod("api-0", "a", priority=1000))
-        text = said(items, "simulate", "--assume-complete", "--remove-nodes", "a")
+        def answer(priority):
+            items = [node(name, has={"cpu": "1"}) for name in "bc"] + [node("a"), pod("api-0", "a", priority=1000)]
+            items += [owned(pod(f"db-{i}", on, priority=priority), "StatefulSet", "db") for i, on in enumerate("abc")]
+            return said(items, "simulate", "--assume-complete", "--remove-nodes", "a")
+
+        text = answer(0)
         self.assertIn("Risk The loss of a leaves team/statefulset/db without a quorum.", text)
         self.assertIn("team/statefulset/db 3 1 1", text)
+        self.assertIn("Raise the priority of team/statefulset/db", text)
+        self.assertNotIn("Move members", text)
+        raised = answer(1000)
+        self.assertIn("team/statefulset/db 3 2 2", raised)
+        self.assertNotIn("quorum", raised)
 
     def test_a_preempted_replacement_was_no_survivor(self):
         # web-0's replacement takes c before the second member of db is created, which preempts it.

@@ -58,13 +58,24 @@ bool lasts(const LossResult& loss, const std::string& name) {
 
 // One more member elsewhere, which is the fix for a waiting pod, does not make a majority.
 std::vector<ProposedFix> quorum_fixes(const TriedLoss& loss) {
-  std::vector<std::string> titles;
+  std::vector<std::string> crowded;
+  std::vector<std::string> preempted;
   for (const auto& [title, what] : loss.unready) {
-    if (what == kQuorum && loss.stays_down.contains(title)) titles.push_back(title);
+    if (what != kQuorum || !loss.stays_down.contains(title)) continue;
+    (loss.by_preemption.contains(title) ? preempted : crowded).push_back(title);
   }
-  if (titles.empty()) return {};
-  return {{fmt::format("Move members of {} away from {}, until a majority is Ready elsewhere.",
-                       listed_names(titles, 3), loss.name)}};
+  std::vector<ProposedFix> fixes;
+  if (!crowded.empty()) {
+    fixes.push_back(
+        {fmt::format("Move members of {} away from {}, until a majority is Ready elsewhere.",
+                     listed_names(crowded, 3), loss.name)});
+  }
+  if (!preempted.empty()) {
+    fixes.push_back(
+        {fmt::format("Raise the priority of {}, until no replacement preempts a member.",
+                     listed_names(preempted, 3))});
+  }
+  return fixes;
 }
 
 // The rest of the answer has only the causes of the worst loss.

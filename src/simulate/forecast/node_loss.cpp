@@ -117,6 +117,7 @@ LossResult delete_nodes(loop::EventLoop& events, const ControlPlane& control_pla
       result.displaced += all[i].before - all[i].survivors;
     }
   }
+  const std::vector<std::int64_t> available_elsewhere = still_available;
   // A pod that is preempted for a replacement stops as surely as one on a lost node.
   settle(events, [&](const loop::LivePod& victim) {
     if (!serves(victim) || all[victim.workload].survivors == 0) return;
@@ -134,6 +135,9 @@ LossResult delete_nodes(loop::EventLoop& events, const ControlPlane& control_pla
     hit.title = workload.facts->title;
     const std::string_view lost = lost_readiness(state, workload, available[i], still_available[i]);
     if (hit.survivors > 0 && !lost.empty()) result.unready.emplace(hit.title, lost);
+    hit.unready_by_preemption =
+        !lost.empty() &&
+        lost_readiness(state, workload, available[i], available_elsewhere[i]).empty();
     hit.stays_unready = !lost_readiness(state, workload, available[i], workload.available).empty();
     result.down += hit.survivors == 0 ? 1 : 0;
     result.missing += std::max<std::int64_t>(0, hit.before - hit.after);
@@ -281,6 +285,7 @@ TriedLoss tried_loss(std::string name, const LossResult& loss) {
   for (const HitWorkload& hit : loss.workloads) {
     if (hit.survivors == 0) tried.down.insert(hit.title);
     if (hit.after == 0 || hit.stays_unready) tried.stays_down.insert(hit.title);
+    if (hit.unready_by_preemption) tried.by_preemption.insert(hit.title);
   }
   return tried;
 }
@@ -295,6 +300,7 @@ void TriedLoss::add_run(const TriedLoss& other) {
   down.insert(other.down.begin(), other.down.end());
   unready.insert(other.unready.begin(), other.unready.end());
   stays_down.insert(other.stays_down.begin(), other.stays_down.end());
+  by_preemption.insert(other.by_preemption.begin(), other.by_preemption.end());
 }
 
 void LossResult::add_run(const LossResult& other) {

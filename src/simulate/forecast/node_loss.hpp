@@ -23,6 +23,7 @@ struct HitWorkload {
   std::int64_t survivors = 0;  // those on other nodes that are not preempted
   std::int64_t after = 0;      // running pods once the cluster is at rest
   bool stays_unready = false;
+  bool unready_by_preemption = false;  // Enough of its pods were available on other nodes.
 };
 
 // A workload that runs fewer pods while the lost nodes still exist as NotReady than in the end.
@@ -55,6 +56,7 @@ struct TriedLoss {
   std::set<std::string> stays_down{};  // Too few of their pods come back.
   std::vector<PendingCause> causes{};  // of the worst run
   LostReadiness unready{};
+  std::set<std::string> by_preemption{};  // They would stay ready if no pod were preempted.
 
   void add_run(const TriedLoss& other);
   // Returns "a quorum" or "a Ready pod" if a workload does not get that back, and otherwise "".
